@@ -40,10 +40,10 @@
     <module>wire-protocol</module>
     <module>jdbc-driver</module>
     <module>sql-layer</module>
+    <module>calcite</module>
     <module>raft-server</module>
     <module>embedded</module>
     <module>migrations</module>
-    <module>liquibase</module>
     <module>hibernate</module>
     <module>testkit</module>
     <module>spring-boot</module>
@@ -114,10 +114,25 @@
     <junit.version>5.14.4</junit.version>
 
     <skipTests>false</skipTests>
-    <!-- So that -DskipTests skips all tests, and -DskipITs the integration tests only. -->
+    <!--
+      -DskipTests is for a quick build: it neither runs nor compiles tests, and leaves out what the profile "checks" does.
+      -DskipITs leaves out the integration tests only.
+    -->
     <skipITs>${skipTests}</skipITs>
-    <!-- Leaks of Netty buffers are reported in every test, and Netty's trace is long enough to find them. -->
-    <test.jvm.arguments>-Xmx1g -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=20</test.jvm.arguments>
+    <maven.test.skip>${skipTests}</maven.test.skip>
+    <enforcer.skip>true</enforcer.skip>
+    <spotless.check.skip>true</spotless.check.skip>
+    <!-- JVMs that run test classes side by side: most of them wait most of the time. -->
+    <test.jvms>4</test.jvms>
+    <!-- Generated cases, which take nothing but processor time: .ci/run has more of them. -->
+    <lockstep.generator.cases>400</lockstep.generator.cases>
+    <lockstep.simulation.seeds>25</lockstep.simulation.seeds>
+    <lockstep.transactions.seeds>15</lockstep.transactions.seeds>
+    <!--
+      Leaks of Netty buffers are reported in every test, and Netty's trace is long enough to find them. The quick compiler alone:
+      what runs for seconds does not earn the time of the other.
+    -->
+    <test.jvm.arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=20 -Djqwik.database=target/jqwik-database-${surefire.forkNumber}</test.jvm.arguments>
   </properties>
 
   <dependencyManagement>
@@ -608,20 +623,7 @@
           <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
-            <showWarnings>true</showWarnings>
-            <compilerArgs>
-              <arg>-Xlint:all,-processing,-classfile,-options,-serial</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*sources/.* -Xep:MissingOverride:ERROR -Xep:EqualsHashCode:ERROR -Xep:StreamResourceLeak:ERROR -Xep:DefaultCharset:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:FallThrough:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:UnusedVariable:ERROR -Xep:NonAtomicVolatileUpdate:ERROR -Xep:WaitNotInLoop:ERROR -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ReferenceEquality:ERROR</arg>
-            </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-            </annotationProcessorPaths>
+            <showWarnings>false</showWarnings>
           </configuration>
         </plugin>
         <plugin>
@@ -631,16 +633,22 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <argLine>${test.jvm.arguments}</argLine>
+            <forkCount>${test.jvms}</forkCount>
+            <!-- The same on every machine; in testkit it begins with the longest. -->
+            <runOrder>alphabetical</runOrder>
+            <!-- What several JVMs say at once is no use on the console: target/*-reports/CLASS-output.txt. -->
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>false</trimStackTrace>
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <systemPropertyVariables>
+              <lockstep.generator.cases>${lockstep.generator.cases}</lockstep.generator.cases>
+              <lockstep.simulation.seeds>${lockstep.simulation.seeds}</lockstep.simulation.seeds>
+              <lockstep.transactions.seeds>${lockstep.transactions.seeds}</lockstep.transactions.seeds>
+            </systemPropertyVariables>
             <includes>
               <include>**/*Test.java</include>
               <include>**/*PropertyTest.java</include>
             </includes>
-            <properties>
-              <configurationParameters>
-                jqwik.database=target/jqwik-database
-              </configurationParameters>
-            </properties>
           </configuration>
         </plugin>
         <plugin>
@@ -650,7 +658,13 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <argLine>${test.jvm.arguments}</argLine>
+            <forkCount>${test.jvms}</forkCount>
+            <!-- The same on every machine; in testkit it begins with the longest. -->
+            <runOrder>alphabetical</runOrder>
+            <!-- What several JVMs say at once is no use on the console: target/*-reports/CLASS-output.txt. -->
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <trimStackTrace>false</trimStackTrace>
+            <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <!-- The compiled classes, not the jar: the driver's jar is shaded, and its tests see its parts. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <includes>
@@ -751,7 +765,54 @@
   </build>
 
   <profiles>
-    <!-- What Maven Central wants beside the jars; docs/RELEASING.md. -->
+    <!-- What a quick build leaves out. -P-checks leaves it out while tests are run. -->
+    <profile>
+      <id>checks</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <properties>
+        <enforcer.skip>false</enforcer.skip>
+        <spotless.check.skip>false</spotless.check.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <showWarnings>true</showWarnings>
+                <compilerArgs>
+                  <arg>-Xlint:all,-processing,-classfile,-options,-serial</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepExcludedPaths:.*/generated-.*sources/.* -Xep:MissingOverride:ERROR -Xep:EqualsHashCode:ERROR -Xep:StreamResourceLeak:ERROR -Xep:DefaultCharset:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:FallThrough:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:UnusedVariable:ERROR -Xep:NonAtomicVolatileUpdate:ERROR -Xep:WaitNotInLoop:ERROR -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ReferenceEquality:ERROR</arg>
+                </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${error-prone.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <!-- Modules with tests of further libraries; testkit and examples/jobs have more in it. -->
+    <profile>
+      <id>library-versions</id>
+      <modules>
+        <module>libraries</module>
+      </modules>
+    </profile>
+    <!-- What Maven Central wants beside the jars; CONTRIBUTING.md. -->
     <profile>
       <id>release</id>
       <build>

@@ -42,10 +42,6 @@
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-sql</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-csv</artifactId>
-    </dependency>
     <!-- Not managed for all modules: sqlline, which some tests run, needs its own. -->
     <dependency>
       <groupId>org.jline</groupId>
@@ -77,6 +73,47 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sts</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <!-- For profiles of "aws sso login". -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sso</artifactId>
+      <version>${aws-sdk.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>ssooidc</artifactId>
+      <version>${aws-sdk.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -137,6 +174,7 @@
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/s3proxy</outputDirectory>
+              <skip>${maven.test.skip}</skip>
             </configuration>
           </execution>
         </executions>
@@ -195,7 +233,10 @@
                     </not>
                   </restrict>
                 </copy>
-                <zip destfile="${project.build.directory}/archive/lib/rocksdbjni-${rocksdb.version}.jar" encoding="UTF-8">
+                <!-- Only the converter of old logs has it on its class path. -->
+                <delete dir="${project.build.directory}/archive/upgrade"/>
+                <mkdir dir="${project.build.directory}/archive/upgrade"/>
+                <zip destfile="${project.build.directory}/archive/upgrade/rocksdbjni-${rocksdb.version}.jar" encoding="UTF-8">
                   <zipfileset src="${org.rocksdb:rocksdbjni:jar}">
                     <exclude name="librocksdbjni-linux32*"/>
                     <exclude name="librocksdbjni-linux-ppc64le*"/>

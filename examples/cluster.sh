@@ -14,11 +14,15 @@ start() {
   ports+=("$port")
 }
 
-# Waits until all that were started take connections.
+# Waits until all that were started take connections: as long as they say something, and two minutes more.
 await_ports() {
-  local i deadline=$((SECONDS + 120))
+  local i said="" now deadline=$((SECONDS + 120))
   for i in "${!pids[@]}"; do
     until (: <"/dev/tcp/127.0.0.1/${ports[i]}") 2>/dev/null; do
+      now=$(cat "${logs[@]}" | wc -c)
+      if [ "$now" != "$said" ]; then
+        said=$now deadline=$((SECONDS + 120))
+      fi
       if [ $SECONDS -ge $deadline ] || ! kill -0 "${pids[i]}" 2>/dev/null; then
         tail -n 20 "${logs[i]}" >&2
         fail "A process did not start; above is the end of what it said."

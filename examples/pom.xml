@@ -20,6 +20,7 @@
     <module>plain-jdbc</module>
     <module>failover</module>
     <module>flyway</module>
+    <module>jobs</module>
     <module>spring-boot</module>
   </modules>
 

@@ -12,12 +12,17 @@ case $name in
   plain-jdbc) main=dev.lockstep.examples.jdbc.PlainJdbc ;;
   flyway) main=dev.lockstep.examples.flyway.Migrations ;;
   failover) main=dev.lockstep.examples.failover.Failover ;;
+  jobs) main=dev.lockstep.examples.jobs.Jobs ;;
   spring-boot) main=dev.lockstep.examples.spring.MusicShop ;;
-  *) fail "Usage: examples/run.sh plain-jdbc|flyway|failover|spring-boot [URL]" ;;
+  *) fail "Usage: examples/run.sh plain-jdbc|flyway|failover|jobs|spring-boot [URL]" ;;
 esac
-if [ "$name" = failover ] && [ -n "$url" ]; then
-  fail "failover kills nodes: it starts its own ones and takes no URL."
-fi
+case $name in
+  failover | jobs)
+    own_nodes=yes
+    [ -z "$url" ] || fail "$name kills nodes: it starts its own ones and takes no URL."
+    ;;
+  *) own_nodes="" ;;
+esac
 
 build "examples/$name" examples/shop
 data=$(mktemp -d "${TMPDIR:-/tmp}/lockstep-$name.XXXXXX")
@@ -25,13 +30,13 @@ trap 'end_processes; rm -rf "$data"' EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM
 
-if [ "$name" != failover ] && [ -z "$url" ]; then
+if [ -z "$own_nodes" ] && [ -z "$url" ]; then
   start_cluster "$data"
 fi
 addresses=""
 run=("$java" -cp "examples/$name/target/classes:examples/$name/target/lib/*" "$main")
 case $name in
-  failover) "${run[@]}" "$data" ;;
+  failover | jobs) "${run[@]}" "$data" ;;
   spring-boot)
     for instance in 1 2 3; do
       find_port

@@ -41,6 +41,11 @@
       <artifactId>lockstep-jdbc</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-test</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -10,37 +10,17 @@
     <version>0.1.0</version>
   </parent>
 
-  <artifactId>lockstep-flyway</artifactId>
-  <name>Lockstep: Flyway plug-in</name>
-  <description>Flyway on Lockstep.</description>
+  <artifactId>lockstep-migrations</artifactId>
+  <packaging>pom</packaging>
+  <name>Lockstep: migrations</name>
+  <description>Builds the plug-ins for tools that migrate schemas.</description>
 
-  <dependencies>
-    <dependency>
-      <groupId>org.flywaydb</groupId>
-      <artifactId>flyway-core</artifactId>
-      <scope>provided</scope>
-    </dependency>
-    <!-- Behind the fake of Lockstep in this module's tests. -->
-    <dependency>
-      <groupId>org.xerial</groupId>
-      <artifactId>sqlite-jdbc</artifactId>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
+  <modules>
+    <module>flyway</module>
+    <module>liquibase</module>
+  </modules>
 
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Automatic-Module-Name>dev.lockstep.flyway</Automatic-Module-Name>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
 </project>

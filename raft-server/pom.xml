@@ -23,6 +23,12 @@
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-sql</artifactId>
     </dependency>
+    <!-- Found by ServiceLoader; an application can exclude it. -->
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-calcite</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>com.alipay.sofa</groupId>
       <artifactId>jraft-core</artifactId>
@@ -101,6 +107,7 @@
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
     </dependency>
+    <!-- Loaded only to convert a log of format 1. An application without such a log may exclude it. -->
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>

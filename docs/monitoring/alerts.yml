@@ -10,19 +10,27 @@ groups:
           summary: "{{ $labels.instance }} does not answer. The others go on as long as they are a majority."
           action: "Look at the process and its log; start it again."
       - alert: LockstepNoLeader
-        expr: max by (cluster) (lockstep_leader) == 0
+        # Nodes that are all down have no sample of lockstep_leader.
+        expr: (max by (cluster) (lockstep_leader) or max by (cluster) (up{job="lockstep"})) == 0
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: "No node leads {{ $labels.cluster }}: nothing can be written."
           action: "A majority of the nodes must run and reach each other at their ports for nodes."
+      - alert: LockstepUnknown
+        expr: absent(up{job="lockstep"})
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "Prometheus knows no node of Lockstep."
+          action: "See that there are nodes, and that Prometheus finds them under the job lockstep."
       - alert: LockstepOutOfService
         expr: lockstep_fault == 1 and lockstep_rebuilding == 0
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} does not serve the database."
-          action: "lockstep status says why; docs/FAULTS.md what to do."
+          action: "lockstep status says why; docs/OPERATIONS.md what to do."
       - alert: LockstepRebuilding
         expr: lockstep_rebuilding == 1
         for: 1h
@@ -82,14 +90,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} refuses work with {{ $labels.sqlstate }}: it is at a limit."
-          action: "docs/LIMITS.md has the limit of each SQLSTATE."
+          action: "docs/CONFIGURATION.md has the limit of each SQLSTATE."
       - alert: LockstepManyConflicts
         expr: sum by (instance) (rate(lockstep_conflicts_total[10m])) > 0.1 * sum by (instance) (rate(lockstep_transactions_certified_total[10m])) + 0.1
         for: 10m
         labels: {severity: info}
         annotations:
           summary: "One transaction in ten ends with 40001."
-          action: "Keep transactions short; docs/TRANSACTIONS.md tells how turns avoid conflicts."
+          action: "Keep transactions short; docs/JDBC.md says how transactions take turns."
       - alert: LockstepClocksDiffer
         expr: |
           max by (cluster) (lockstep_time_seconds - timestamp(lockstep_time_seconds))
@@ -98,4 +106,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The clocks of the nodes of {{ $labels.cluster }} differ by {{ $value }} s."
-          action: "Every node needs NTP; lockstep doctor names the clocks' difference, too."
+          action: "Every node needs NTP; lockstep status names the clock that is wrong."
+      - alert: LockstepTimeStandsStill
+        expr: min by (cluster) (lockstep_clock_ahead_seconds) > 300
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The time of the database of {{ $labels.cluster }} is {{ $value }} s ahead of all clocks, and stands still."
+          action: "A write came while a clock was wrong. lockstep reset-clock puts it right."

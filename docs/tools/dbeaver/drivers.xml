@@ -1,11 +1,15 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Lockstep's driver for DBeaver; docs/TOOLS.md says where this file goes. -->
+<!-- Lockstep's driver for DBeaver; docs/FRAMEWORKS.md says where this file goes. -->
 <drivers>
   <provider id="sqlite">
     <driver id="lockstep" name="Lockstep" description="Lockstep, a replicated SQL store" categories="sql"
             class="dev.lockstep.jdbc.Driver" url="jdbc:lockstep://{host}[:{port}]/{database}" port="7400"
-            custom="true" embedded="false" anonymous="true">
+            custom="true" embedded="false">
       <library type="jar" path="${drivers_home}/lockstep/lockstep-jdbc-0.1.0.jar" custom="true"/>
+      <!-- DBeaver would write a date or time that is an object back as a timestamp. -->
+      <property name="dateTimeObjects" value="text"/>
+      <!-- It takes a column's length from the name of its type. -->
+      <property name="typeNames" value="full"/>
       <!-- SQLite's model: tables' text, triggers, sequences, editing by rowid. -->
       <parameter name="meta-model" value="sqlite"/>
       <parameter name="omit-single-schema" value="true"/>

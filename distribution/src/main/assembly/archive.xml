@@ -44,14 +44,6 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>
-  <files>
-    <file>
-      <source>${maven.multiModuleProjectDirectory}/docs/DEPENDENCIES.md</source>
-      <outputDirectory>licenses</outputDirectory>
-      <destName>LIBRARIES.md</destName>
-      <fileMode>0644</fileMode>
-    </file>
-  </files>
   <dependencySets>
     <dependencySet>
       <outputDirectory>lib</outputDirectory>

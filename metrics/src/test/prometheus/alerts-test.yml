@@ -15,14 +15,40 @@ tests:
       - {series: 'lockstep_time_seconds{cluster="demo", instance="a"}', values: '0+15x80'}
       - {series: 'lockstep_time_seconds{cluster="demo", instance="b"}', values: '1+15x80'}
       - {series: 'lockstep_disk_free_bytes{cluster="demo", instance="b"}', values: '9e10-1000x80'}
+      - {series: 'lockstep_clock_ahead_seconds{cluster="demo", instance="a"}', values: '-0.1-15x80'}
     alert_rule_test:
       - {eval_time: 20m, alertname: LockstepNodeDown}
       - {eval_time: 20m, alertname: LockstepNoLeader}
+      - {eval_time: 20m, alertname: LockstepUnknown}
+      - {eval_time: 20m, alertname: LockstepTimeStandsStill}
       - {eval_time: 20m, alertname: LockstepOutOfService}
       - {eval_time: 20m, alertname: LockstepReplicasDiffer}
       - {eval_time: 20m, alertname: LockstepSnapshotsFail}
       - {eval_time: 20m, alertname: LockstepClocksDiffer}
       - {eval_time: 20m, alertname: LockstepDiskFillsUp}
+
+  - name: nodes that are all down are the worst, though they say nothing
+    interval: 15s
+    input_series:
+      - {series: 'up{job="lockstep", cluster="demo", instance="a"}', values: '1x20 0x80'}
+      - {series: 'up{job="lockstep", cluster="demo", instance="b"}', values: '1x20 0x80'}
+      - {series: 'lockstep_leader{cluster="demo", instance="a"}', values: '1x20 stale'}
+      - {series: 'lockstep_leader{cluster="demo", instance="b"}', values: '0x20 stale'}
+    promql_expr_test:
+      - expr: count by (alertname, cluster, severity) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="LockstepNoLeader", cluster="demo", severity="critical"}', value: 1}
+
+  - name: Prometheus that has lost sight of all nodes says so
+    interval: 15s
+    input_series:
+      - {series: 'up{job="lockstep", cluster="demo", instance="a"}', values: '1x20 stale'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="LockstepUnknown"}', value: 1}
 
   - name: what is wrong is told
     interval: 15s
@@ -32,6 +58,7 @@ tests:
       - {series: 'lockstep_rebuilds_total{cluster="demo", instance="b"}', values: '_x4 0x40 1x35'}
       - {series: 'lockstep_time_seconds{cluster="demo", instance="a"}', values: '0+15x80'}
       - {series: 'lockstep_time_seconds{cluster="demo", instance="b"}', values: '7+15x80'}
+      - {series: 'lockstep_clock_ahead_seconds{cluster="demo", instance="a"}', values: '31536000-15x80'}
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 20m
@@ -40,3 +67,4 @@ tests:
           - {labels: '{alertname="LockstepNoLeader"}', value: 1}
           - {labels: '{alertname="LockstepReplicasDiffer"}', value: 1}
           - {labels: '{alertname="LockstepClocksDiffer"}', value: 1}
+          - {labels: '{alertname="LockstepTimeStandsStill"}', value: 1}

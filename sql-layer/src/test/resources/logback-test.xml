@@ -7,7 +7,6 @@
   </appender>
   <!-- The engine reports every lost connection at length, and tests lose many. -->
   <logger name="com.alipay" level="OFF"/>
-  <logger name="org.apache.calcite" level="WARN"/>
   <root level="WARN">
     <appender-ref ref="CONSOLE"/>
   </root>

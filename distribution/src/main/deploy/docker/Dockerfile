@@ -1,10 +1,12 @@
 # An image of a node. In the directory that holds the archive:
 #
 #   docker build --file lockstep-0.1.0/deploy/docker/Dockerfile --build-arg VERSION=0.1.0 --tag lockstep:0.1.0 .
-#   docker run --env LOCKSTEP_INSECURE=true --volume lockstep-data:/data --publish 127.0.0.1:7400:7400 lockstep:0.1.0
+#   docker run --env LOCKSTEP_INSECURE=true --volume lockstep-data:/data --publish 127.0.0.1:7400:7400 \
+#     --stop-timeout 60 lockstep:0.1.0
 #
 # That is a single node to try things with, which lets in whoever reaches it. Settings are variables: LOCKSTEP_MEMBERS=…,
-# and LOCKSTEP_ADMIN_PASSWORD_FILE=… in place of LOCKSTEP_INSECURE.
+# and LOCKSTEP_ADMIN_PASSWORD_FILE=… in place of LOCKSTEP_INSECURE. Without --stop-timeout Docker kills a node after 10 s,
+# which may still be answering. Publish a port under its own number: clients are told the address of LOCKSTEP_MEMBERS.
 FROM eclipse-temurin:21-jre
 
 ARG VERSION
@@ -12,12 +14,13 @@ ADD lockstep-${VERSION}.tar.gz /opt/
 RUN ln -s /opt/lockstep-${VERSION} /opt/lockstep \
     && ln -s /opt/lockstep/bin/lockstep /usr/local/bin/lockstep \
     && useradd --system --uid 7400 lockstep \
-    && install --directory --owner lockstep --mode 0750 /data
+    # Some platforms run it as a user of their own choice, whose group is root.
+    && install --directory --owner lockstep --group root --mode 0770 /data
 
 USER lockstep
 VOLUME /data
 EXPOSE 7400 7410 7480
-ENV JAVA_OPTS="-XX:MaxRAMPercentage=60" \
+ENV JAVA_OPTS="-XX:MaxRAMPercentage=40" \
     LOCKSTEP_CLUSTER=demo \
     LOCKSTEP_NODE=n1 \
     LOCKSTEP_MEMBERS=n1=127.0.0.1:7410:7400 \

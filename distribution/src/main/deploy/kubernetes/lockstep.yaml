@@ -46,11 +46,14 @@ spec:
     spec:
       # Kubernetes would set variables that begin with LOCKSTEP_.
       enableServiceLinks: false
+      automountServiceAccountToken: false
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
         runAsUser: 7400
         fsGroup: 7400
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -60,6 +63,10 @@ spec:
       containers:
         - name: lockstep
           image: lockstep:0.1.0
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
+            readOnlyRootFilesystem: true
           env:
             - name: LOCKSTEP_CLUSTER
               value: shop
@@ -90,13 +97,18 @@ spec:
             httpGet: {path: /health/live, port: health}
             periodSeconds: 10
             failureThreshold: 6
+          # The image gives 40 % of it to the heap. Values of many MB take as much again beside it, and SQLite the rest.
           resources:
-            requests: {cpu: 500m, memory: 1Gi}
-            limits: {memory: 1Gi}
+            requests: {cpu: 500m, memory: 2Gi}
+            limits: {memory: 2Gi}
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: secrets, mountPath: /secrets, readOnly: true}
+            # For commands in the pod, such as a backup that goes to a bucket.
+            - {name: tmp, mountPath: /tmp}
       volumes:
+        - name: tmp
+          emptyDir: {}
         - name: secrets
           secret: {secretName: lockstep}
   volumeClaimTemplates:

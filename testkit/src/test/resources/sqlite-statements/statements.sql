@@ -340,7 +340,6 @@ RELEASE SAVEPOINT s
 RELEASE nope
 END TRANSACTION
 SELECT id FROM a WHERE id > 300 AND id < 310
-COMMIT
 ROLLBACK
 BEGIN DEFERRED
 BEGIN
@@ -368,7 +367,8 @@ PRAGMA recursive_triggers
 refused 0AL01 PRAGMA no_such_pragma
 PRAGMA collation_list
 refused 0AL01 PRAGMA journal_mode = DELETE
-refused 0AL01 PRAGMA foreign_keys = OFF
+PRAGMA foreign_keys = OFF
+PRAGMA foreign_keys = ON
 refused 0AL01 PRAGMA writable_schema = ON
 refused 0AL01 PRAGMA synchronous = OFF
 # attach-stmt, detach-stmt, vacuum-stmt

@@ -10,7 +10,11 @@ CREATE TABLE album (
   released DATE,
   price DECIMAL(10, 2),
   available BOOLEAN NOT NULL,
-  changed TIMESTAMP
+  changed TIMESTAMP,
+  recorded TIMESTAMP,
+  length TIME,
+  announced TIMESTAMP,
+  broadcast TIMESTAMP
 );
 CREATE TABLE counter (id INTEGER PRIMARY KEY, n INTEGER NOT NULL);
 INSERT INTO counter VALUES (1, 0);

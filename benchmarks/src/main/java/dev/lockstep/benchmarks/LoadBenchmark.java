@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description = {
       "Runs one workload against a database, with one connection for each thread, and tells"
-          + " throughput and latencies. Makes and drops the tables bench_entry and bench_account.",
+          + " throughput and latencies. Makes and drops tables whose names begin with bench_.",
       ""
     })
 public final class LoadBenchmark implements Callable<Integer> {
@@ -38,7 +38,7 @@ public final class LoadBenchmark implements Callable<Integer> {
       paramLabel = "NAME",
       defaultValue = "insert",
       description =
-          "insert, update, batch100, read, mixed (95 reads, 5 updates), transfer (a transaction)"
+          "insert, update, batch100, read, mixed (95 reads, 5 updates), transfer, order"
               + " or scan. Default: ${DEFAULT-VALUE}.")
   private Workload workload;
 

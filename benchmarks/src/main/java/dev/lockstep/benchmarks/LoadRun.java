@@ -58,6 +58,9 @@ final class LoadRun {
   LoadResult run(double warmUpSeconds, double seconds) throws SQLException, InterruptedException {
     try (Connection connection = connections.open()) {
       BenchmarkTables.create(connection, rows);
+      if (workload == Workload.ORDER) {
+        BenchmarkTables.createOrders(connection);
+      }
     }
     AtomicInteger nextId = new AtomicInteger();
     LoadPhase phase = new LoadPhase();
@@ -123,17 +126,22 @@ final class LoadRun {
   /** A fast database that loses writes is not fast. */
   private void check(List<LoadThread> workers) throws SQLException {
     boolean failed = workers.stream().anyMatch(worker -> worker.errors() > 0);
+    long succeeded = workers.stream().mapToLong(LoadThread::succeeded).sum();
     try (Connection connection = connections.open()) {
       if (workload == Workload.TRANSFER && !BenchmarkTables.moneyIsAllThere(connection, rows)) {
         throw new IllegalStateException("transfers have made or lost money");
       }
       if ((workload == Workload.INSERT || workload == Workload.BATCH100) && !failed) {
-        long expected =
-            workers.stream().mapToLong(LoadThread::succeeded).sum() * workload.rowsEach(rows);
+        long expected = succeeded * workload.rowsEach(rows);
         long found = BenchmarkTables.entries(connection);
         if (found != expected) {
           throw new IllegalStateException(expected + " rows inserted, " + found + " found");
         }
+      }
+      if (workload == Workload.ORDER
+          && !failed
+          && BenchmarkTables.lines(connection) != succeeded * OrderOperation.LINES) {
+        throw new IllegalStateException("the lines are not those of " + succeeded + " orders");
       }
       BenchmarkTables.drop(connection);
     }

@@ -43,7 +43,8 @@ final class NodeWatch implements AutoCloseable {
       for (int node = 0; node < LocalCluster.NODES; node++) {
         residentMax = Math.max(residentMax, resident(cluster.pid(node)));
         walMax = Math.max(walMax, bytes(cluster.directory(node).resolve("state"), "-wal"));
-        logMax = Math.max(logMax, bytes(cluster.directory(node).resolve("log").resolve("log"), ""));
+        logMax =
+            Math.max(logMax, bytes(cluster.directory(node).resolve("log").resolve("entries"), ""));
         copies |= Files.exists(cluster.directory(node).resolve("log/snapshots/temp"));
         snapshots.addAll(completeSnapshots(node));
       }

@@ -49,6 +49,13 @@ enum Workload {
       return new TransferOperation(connection, rows);
     }
   },
+  /** A transaction: an order with a generated key, three lines, three accounts charged. */
+  ORDER(1) {
+    @Override
+    Operation prepare(Connection connection, int rows, AtomicInteger nextId) throws SQLException {
+      return new OrderOperation(connection, rows);
+    }
+  },
   /** All rows of the account table. */
   SCAN(0) {
     @Override

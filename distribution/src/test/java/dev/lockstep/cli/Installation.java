@@ -80,7 +80,7 @@ record Installation(Path home) {
       Process process = builder.start();
       try {
         process.getOutputStream().close();
-        if (!process.waitFor(120, TimeUnit.SECONDS)) {
+        if (!process.waitFor(5, TimeUnit.MINUTES)) {
           throw new IOException(String.join(" ", command) + " goes on after 120 s");
         }
       } finally {

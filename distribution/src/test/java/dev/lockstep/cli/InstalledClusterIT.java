@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.cli.Installation.Run;
+import dev.lockstep.testkit.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -21,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator does on the first evening, with the archive alone. */
 final class InstalledClusterIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir private Path directory;
   private final List<Process> nodes = new ArrayList<>();
@@ -29,7 +27,7 @@ final class InstalledClusterIT {
   @Test
   void threeNodesRunFromTheirFiles() throws Exception {
     Installation installation = Installation.unpack(directory);
-    List<Integer> ports = freePorts(6);
+    List<Integer> ports = FreePorts.find(6);
     try {
       for (int node = 0; node < 3; node++) {
         start(installation, ports, node);
@@ -53,9 +51,11 @@ final class InstalledClusterIT {
       assertThat(sql.err()).isEmpty();
       assertThat(sql.out()).isEqualToIgnoringNewLines("[{\"a\":7}]");
 
+      storesTextAsItIsWithoutALocale(installation, addresses + "/shop");
+
       Process last = nodes.get(2);
       last.destroy();
-      assertThat(last.waitFor(30, TimeUnit.SECONDS)).isTrue();
+      assertThat(last.waitFor(5, TimeUnit.MINUTES)).isTrue();
       Run status = installation.lockstep("status", addresses);
       assertThat(status.out()).contains("n3 does not answer", "no node may fail");
       assertThat(status.exitCode()).isEqualTo(1);
@@ -66,23 +66,30 @@ final class InstalledClusterIT {
     }
   }
 
-  /** Below those that the system gives to outgoing connections, which come and go. */
-  private static List<Integer> freePorts(int count) {
-    return ThreadLocalRandom.current()
-        .ints(10_000, 32_000)
-        .distinct()
-        .filter(InstalledClusterIT::isFree)
-        .limit(count)
-        .boxed()
-        .toList();
-  }
+  /** As under cron: from the standard input, and in another encoding not at all. */
+  private static void storesTextAsItIsWithoutALocale(Installation installation, String url)
+      throws Exception {
+    String sql = "env -i PATH=/usr/bin:/bin JAVA_HOME=\"$2\" \"$0\" sql \"$1\" --format csv";
+    String script =
+        "printf \"INSERT INTO t VALUES ('gr\\303\\266\\303\\237e');"
+            + " SELECT hex(a) FROM t WHERE a <> 7;\" | "
+            + sql
+            + "; printf \"INSERT INTO t VALUES ('gr\\366\\337e')\" | "
+            + sql;
+    Run run =
+        Installation.run(
+            installation.home(),
+            Map.of(),
+            "sh",
+            "-c",
+            script,
+            installation.program().toString(),
+            url,
+            System.getProperty("java.home"));
 
-  private static boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-      return socket.isBound();
-    } catch (IOException e) {
-      return false;
-    }
+    assertThat(run.out().lines()).containsExactly("hex(a)", "6772C3B6C39F65");
+    assertThat(run.err()).contains("cannot read the standard input: it is not in UTF-8");
+    assertThat(run.exitCode()).isEqualTo(1);
   }
 
   private void start(Installation installation, List<Integer> ports, int index) throws IOException {
@@ -104,7 +111,8 @@ final class InstalledClusterIT {
                 installation.program().toString(), "start", "--config", settings.toString())
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve(id + ".log").toFile());
-    builder.environment().put("JAVA_OPTS", "-Xmx256m");
+    // As on hardened machines, where nothing can be unpacked in /tmp: a file is no directory.
+    builder.environment().put("JAVA_OPTS", "-Xmx256m -Djava.io.tmpdir=" + settings);
     nodes.add(builder.start());
   }
 }

@@ -1,13 +1,18 @@
 package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -35,7 +40,7 @@ final class ProgramIT {
 
   @Test
   void archiveHasTheNativeLibrariesOfTheDocumentedPlatformsAndNoOthers() throws Exception {
-    assertThat(nativeLibraries("rocksdbjni-"))
+    assertThat(nativeLibraries("upgrade", "rocksdbjni-"))
         .containsExactlyInAnyOrder(
             "librocksdbjni-linux64.so",
             "librocksdbjni-linux64-musl.so",
@@ -44,7 +49,7 @@ final class ProgramIT {
             "librocksdbjni-osx-x86_64.jnilib",
             "librocksdbjni-osx-arm64.jnilib",
             "librocksdbjni-win64.dll");
-    assertThat(nativeLibraries("sqlite-jdbc-"))
+    assertThat(nativeLibraries("lib", "sqlite-jdbc-"))
         .containsExactlyInAnyOrder(
             "org/sqlite/native/Linux/x86_64/libsqlitejdbc.so",
             "org/sqlite/native/Linux/aarch64/libsqlitejdbc.so",
@@ -55,9 +60,19 @@ final class ProgramIT {
             "org/sqlite/native/Windows/x86_64/sqlitejdbc.dll");
   }
 
-  private static List<String> nativeLibraries(String jar) throws IOException {
-    Path library;
+  /** They are found by name when the program runs. */
+  @Test
+  void archiveHasWhatProfilesOfAmazonNeed() throws Exception {
     try (Stream<Path> libraries = Files.list(installation.home().resolve("lib"))) {
+      assertThat(libraries.map(file -> file.getFileName().toString().replaceFirst("-\\d.*", "")))
+          .contains("sts", "sso", "ssooidc")
+          .doesNotContain("netty-nio-client", "apache-client", "apache5-client");
+    }
+  }
+
+  private static List<String> nativeLibraries(String place, String jar) throws IOException {
+    Path library;
+    try (Stream<Path> libraries = Files.list(installation.home().resolve(place))) {
       library =
           libraries
               .filter(file -> file.getFileName().toString().startsWith(jar))
@@ -112,6 +127,30 @@ final class ProgramIT {
   }
 
   @Test
+  void damagedClassDataArchiveIsIgnored() throws Exception {
+    Path cache = Files.createDirectory(directory.resolve("cache with a space"));
+    Map<String, String> environment =
+        Map.of("CACHE_DIRECTORY", cache.toString(), "JAVA_OPTS", "-XX:+PrintCommandLineFlags");
+    Matcher list =
+        Pattern.compile("DumpLoadedClassList=(.*?\\.jsa)")
+            .matcher(installation.lockstep(environment, "start", "--help").out());
+    assertThat(list.find()).isTrue();
+    await()
+        .atMost(Duration.ofMinutes(5))
+        .until(() -> Arrays.stream(cache.toFile().list()).allMatch(name -> name.endsWith(".jsa")));
+    Path archive = Path.of(list.group(1));
+    Files.deleteIfExists(archive);
+    Files.writeString(archive, "damaged");
+
+    Installation.Run run = installation.lockstep(environment, "start", "--help");
+
+    assertThat(run.out())
+        .contains("SharedArchiveFile=" + archive, "--data")
+        .doesNotContain("DumpLoadedClassList");
+    assertThat(run.exitCode()).isZero();
+  }
+
+  @Test
   void oldJavaIsRefused() throws Exception {
     Path old = java("1.8.0_402");
 
@@ -132,6 +171,35 @@ final class ProgramIT {
     assertThat(wrong.exitCode()).isEqualTo(1);
     assertThat(none.err()).contains("Java is not installed", "JAVA_HOME").hasLineCount(1);
     assertThat(none.exitCode()).isEqualTo(1);
+  }
+
+  @Test
+  void argumentsAreReadAsTheyWereGivenAlsoWithoutALocale() throws Exception {
+    assertThat(withoutLocale("gr\\303\\266\\303\\237e").err()).contains("'größe'");
+
+    Installation.Run latin = withoutLocale("gr\\366\\337e");
+
+    assertThat(latin.err()).contains("argument 1 was not understood: it is not in UTF-8");
+    assertThat(latin.exitCode()).isEqualTo(2);
+  }
+
+  /**
+   * Runs the program as cron does.
+   *
+   * @param argument as printf takes it: this JVM's own locale must not matter
+   */
+  private static Installation.Run withoutLocale(String argument) throws Exception {
+    return Installation.run(
+        Path.of("/"),
+        Map.of(),
+        "env",
+        "-i",
+        "PATH=/usr/bin:/bin",
+        "JAVA_HOME=" + System.getProperty("java.home"),
+        "sh",
+        "-c",
+        "\"$0\" \"$(printf '" + argument + "')\"",
+        installation.program().toString());
   }
 
   /** A home of a Java that only tells this version. */

@@ -1,9 +1,12 @@
 package dev.lockstep.embedded;
 
-import dev.lockstep.server.database.PrivateFiles;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.server.node.NodeSecurity;
+import dev.lockstep.server.node.Secret;
+import dev.lockstep.server.state.PrivateFiles;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.Reader;
 import java.io.Writer;
 import java.net.BindException;
@@ -11,10 +14,13 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -22,21 +28,33 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Where an embedded node lives: its directory, and in there its data, {@code node}, and {@code
  * embedded.properties} with the name of its cluster and its ports. These are chosen once, because
  * the log knows its member by the port. Its cluster has a name of its own, so that two never take
- * each other for one.
+ * each other for one. {@code embedded.secret}, which only the directory's owner can read, is asked
+ * for at both ports, unless the properties say that everybody on the machine may use the node.
  */
 final class Home {
+  private static final Logger LOG = LoggerFactory.getLogger(Home.class);
   private static final String FILE = "embedded.properties";
   private static final String NEW_FILE = "embedded.properties.new";
   private static final String LOCK_FILE = "embedded.lock";
+  private static final String SECRET_FILE = "embedded.secret";
   private static final String DATA = "node";
 
   /** What a first start that was cut off leaves, or another process is just making. */
-  private static final Set<String> OURS = Set.of(FILE, NEW_FILE, LOCK_FILE);
+  private static final Set<String> OURS = Set.of(FILE, NEW_FILE, LOCK_FILE, SECRET_FILE);
+
+  /** Who may use the node while it has no users. */
+  private static final String ACCESS = "access";
+
+  private static final String BY_SECRET = "secret";
+  private static final String OPEN = "open";
+  private static final int SECRET_BYTES = 32;
 
   private static final String HOST = "127.0.0.1";
   private static final String NODE = "n1";
@@ -57,12 +75,14 @@ final class Home {
     Path file = directory.resolve(FILE);
     if (!Files.exists(file)) {
       PrivateFiles.createDirectories(directory);
-      choose(directory, file);
+      checkEmpty(directory);
+      makeOnce(directory, file, () -> write(directory));
     }
     Properties properties = new Properties();
     try (Reader reader = Files.newBufferedReader(file)) {
       properties.load(reader);
     }
+    NodeSecurity security = security(directory, properties.getProperty(ACCESS));
     try {
       Member member =
           new Member(
@@ -71,23 +91,81 @@ final class Home {
               Integer.parseInt(properties.getProperty("raft.port")),
               Integer.parseInt(properties.getProperty("client.port")));
       return new NodeConfig(
-          properties.getProperty("cluster"), NODE, List.of(member), directory.resolve(DATA));
+              properties.getProperty("cluster"), NODE, List.of(member), directory.resolve(DATA))
+          .withSecurity(security);
     } catch (RuntimeException e) {
-      throw new IOException(file + " does not say cluster, raft.port and client.port", e);
+      throw new IOException(file + " lacks cluster, raft.port or client.port", e);
     }
   }
 
+  /**
+   * @param access what the properties say; null if the directory is older than this property
+   */
+  private static NodeSecurity security(Path directory, String access) throws IOException {
+    if (access == null) {
+      LOG.warn(
+          "every account of this machine can use the embedded node of {} until it has users: write"
+              + " '{}={}' into its {} to allow only this process, or '{}={}' to keep it open",
+          directory,
+          ACCESS,
+          BY_SECRET,
+          FILE,
+          ACCESS,
+          OPEN);
+      return NodeSecurity.NONE;
+    }
+    return switch (access.strip()) {
+      case OPEN -> NodeSecurity.NONE;
+      case BY_SECRET -> NodeSecurity.ofProcess(secret(directory));
+      default ->
+          throw new IOException(
+              directory.resolve(FILE)
+                  + ": access is "
+                  + BY_SECRET
+                  + " or "
+                  + OPEN
+                  + ", not '"
+                  + access
+                  + "'");
+    };
+  }
+
+  /** The directory's secret; drawn if there is none. Nothing that is stored depends on it. */
+  private static Secret secret(Path directory) throws IOException {
+    Path file = directory.resolve(SECRET_FILE);
+    if (isMissing(file)) {
+      makeOnce(directory, file, () -> draw(file));
+    }
+    return Secret.read(file);
+  }
+
+  private static void draw(Path file) throws IOException {
+    byte[] secret = new byte[SECRET_BYTES];
+    new SecureRandom().nextBytes(secret);
+    try (OutputStream out = PrivateFiles.newOutputStream(file)) {
+      out.write((HexFormat.of().formatHex(secret) + "\n").getBytes(StandardCharsets.US_ASCII));
+    }
+  }
+
+  /** Makes a file. */
+  private interface Maker {
+    void make() throws IOException;
+  }
+
   /** Of processes that come at the same time the first one chooses for all. */
-  private static void choose(Path directory, Path file) throws IOException {
-    checkEmpty(directory);
+  private static void makeOnce(Path directory, Path file, Maker maker) throws IOException {
     try (FileChannel lock =
             FileChannel.open(
                 directory.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock held = lock.lock()) {
-      if (held.isValid() && !Files.exists(file)) {
-        write(directory);
+      if (held.isValid() && isMissing(file)) {
+        maker.make();
       }
     }
+  }
+
+  private static boolean isMissing(Path file) throws IOException {
+    return !Files.exists(file) || Files.size(file) == 0;
   }
 
   /** What else is in there is not ours. */
@@ -101,7 +179,7 @@ final class Home {
           files.filter(file -> !OURS.contains(file.getFileName().toString())).findFirst();
       if (other.isPresent()) {
         throw new IOException(
-            directory + " is not an embedded node's, and is not empty: " + other.get());
+            directory + " is not empty, and not the directory of an embedded node: " + other.get());
       }
     }
   }
@@ -116,6 +194,7 @@ final class Home {
     }
     properties.setProperty("raft.port", String.valueOf(raftPort));
     properties.setProperty("client.port", String.valueOf(clientPort));
+    properties.setProperty(ACCESS, BY_SECRET);
     Path unfinished = directory.resolve(NEW_FILE);
     try (Writer writer = Files.newBufferedWriter(unfinished)) {
       properties.store(writer, "The embedded node of this directory.");
@@ -133,7 +212,7 @@ final class Home {
     }
   }
 
-  private static int freePort() throws IOException {
+  static int freePort() throws IOException {
     while (true) {
       int port = ThreadLocalRandom.current().nextInt(PORT_MIN, PORT_END);
       try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName(HOST))) {

@@ -4,6 +4,7 @@ import dev.lockstep.jdbc.spi.EmbeddedNodes.Address;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.Secret;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -88,8 +89,12 @@ final class NodeRegistry {
       lookAfterThem();
     }
     running.usedNanos = System.nanoTime();
+    Secret secret = running.config.security().clusterSecret();
     return new Address(
-        running.config.self().host(), running.node.clientPort(), running.config.database());
+        running.config.self().host(),
+        running.node.clientPort(),
+        running.config.database(),
+        secret == null ? "" : secret.text());
   }
 
   /** One path for a directory, however it is written. */
@@ -124,9 +129,9 @@ final class NodeRegistry {
   private static String advice(NodeStartException.Reason reason) {
     return switch (reason) {
       case DATA_DIRECTORY_IN_USE ->
-          "; an embedded node belongs to one process: several share a node that 'lockstep start'"
-              + " runs";
-      case ADDRESS_NOT_AVAILABLE -> "; its ports stand in embedded.properties of the directory";
+          "; only one process can use an embedded node. For several processes, run a node with"
+              + " 'lockstep start'";
+      case ADDRESS_NOT_AVAILABLE -> "; its ports are in embedded.properties of the directory";
       default -> "";
     };
   }

@@ -9,6 +9,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.protocol.ClientMessage.GetMembers;
 import dev.lockstep.protocol.ServerMessage.Members;
 import dev.lockstep.server.log.LogStatus.Role;
+import dev.lockstep.server.log.jraft.PeerFilter;
 import dev.lockstep.server.node.KnownCluster;
 import dev.lockstep.server.node.LeaderCall;
 import dev.lockstep.server.node.LockstepNode;
@@ -16,11 +17,10 @@ import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.PeerLogin;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EmbeddedNodeIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private static final long A_WHILE_NANOS = TimeUnit.HOURS.toNanos(1);
 
@@ -84,7 +84,7 @@ class EmbeddedNodeIT {
     NodeRegistry.INSTANCE.stopAll();
 
     NodeConfig embedded = KnownCluster.stored(directory.resolve("data").resolve("node"));
-    Member first = new Member("n1", "localhost", freePort(), freePort());
+    Member first = member("n1");
     List<LockstepNode> nodes = new ArrayList<>();
     try {
       nodes.add(
@@ -95,7 +95,7 @@ class EmbeddedNodeIT {
       InetSocketAddress seed = new InetSocketAddress("localhost", first.clientPort());
       await().atMost(PATIENCE).until(() -> nodes.get(0).status().leads());
       for (String id : List.of("n2", "n3")) {
-        Member self = new Member(id, "localhost", freePort(), freePort());
+        Member self = member(id);
         nodes.add(
             LockstepNode.start(
                 KnownCluster.join(
@@ -125,10 +125,8 @@ class EmbeddedNodeIT {
     }
   }
 
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
+  private static Member member(String id) throws IOException {
+    return new Member(id, "localhost", Home.freePort(), Home.freePort());
   }
 
   @Test
@@ -136,13 +134,98 @@ class EmbeddedNodeIT {
     execute(url(), "CREATE TABLE t (a)", "INSERT INTO t VALUES (1)");
     NodeRegistry.INSTANCE.stopAll();
 
-    NodeConfig config = Home.in(directory.resolve("data"));
+    NodeConfig config = KnownCluster.stored(directory.resolve("data").resolve("node"));
     try (LockstepNode server = LockstepNode.start(config)) {
       String served =
           "jdbc:lockstep://127.0.0.1:" + server.clientPort() + "/" + NodeConfig.DEFAULT_DATABASE;
       execute(served, "INSERT INTO t VALUES (10)");
     }
     assertThat(sum(url())).isEqualTo(11);
+  }
+
+  /** As any other account of the machine would reach it. */
+  private static String byPort(Path data) throws IOException {
+    return "jdbc:lockstep://127.0.0.1:" + Home.in(data).self().clientPort() + "/shop";
+  }
+
+  @Test
+  void onlyThoseWhoKnowItsSecretUseANewNode() throws Exception {
+    Path data = directory.resolve("data");
+    execute(url() + "?user=whoever&password=whatever", "CREATE TABLE t (a)");
+    String stranger = byPort(data);
+    assertThatThrownBy(() -> execute(stranger, "INSERT INTO t VALUES (1)"))
+        .isInstanceOf(SQLException.class)
+        .hasMessageContaining("the password is the secret in its directory")
+        .satisfies(e -> assertThat(((SQLException) e).getSQLState()).isEqualTo("28P01"));
+    assertThatThrownBy(() -> execute(stranger + "?user=me&password=guess", "DROP TABLE t"))
+        .isInstanceOf(SQLException.class);
+
+    Path file = data.resolve("embedded.secret");
+    assertThat(Files.getPosixFilePermissions(file))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    String secret = Files.readAllLines(file).get(0);
+    execute(stranger + "?password=" + secret, "INSERT INTO t VALUES (2)");
+    execute(stranger + "?user=tool&password=" + secret, "INSERT INTO t VALUES (3)");
+    assertThat(sum(url())).isEqualTo(5);
+  }
+
+  @Test
+  void otherNodesDoNotReachANewNode() throws Exception {
+    execute(url(), "CREATE TABLE t (a)");
+    assertThat(Home.in(directory.resolve("data")).security().peerAccess(PeerFilter.ALL).secret())
+        .isNotNull();
+  }
+
+  @Test
+  void usersOfTheDatabaseLogInAsThemselves() throws Exception {
+    try (Connection early = DriverManager.getConnection(url() + "?user=boss&password=first");
+        Statement statement = early.createStatement()) {
+      statement.execute("CREATE TABLE t (a)");
+      statement.execute("CREATE USER boss SUPERUSER PASSWORD 'first'");
+      statement.execute("CREATE USER clerk PASSWORD 'second'");
+      // By now as the user whom it has named from the beginning.
+      statement.execute("INSERT INTO t VALUES (1)");
+    }
+    assertThat(sum(url() + "?user=boss&password=first")).isEqualTo(1);
+    assertThatThrownBy(() -> sum(url() + "?user=clerk&password=second"))
+        .hasMessageContaining("permission denied for table t");
+    assertThatThrownBy(() -> sum(url())).hasMessageContaining("a user and a password are needed");
+    NodeRegistry.INSTANCE.stopAll();
+    assertThat(sum(url() + "?user=boss&password=first")).isEqualTo(1);
+  }
+
+  @Test
+  void directoryThatWasOpenStaysSoUntilItIsToldOtherwise() throws Exception {
+    Path data = directory.resolve("data");
+    execute(url(), "CREATE TABLE t (a)");
+    NodeRegistry.INSTANCE.stopAll();
+    writeAccess(data, "");
+    execute(url(), "INSERT INTO t VALUES (1)");
+    execute(byPort(data), "INSERT INTO t VALUES (2)");
+    NodeRegistry.INSTANCE.stopAll();
+
+    writeAccess(data, "access=secret");
+    Files.delete(data.resolve("embedded.secret"));
+    assertThat(sum(url())).isEqualTo(3);
+    assertThatThrownBy(() -> sum(byPort(data)))
+        .hasMessageContaining("this node belongs to one process");
+    NodeRegistry.INSTANCE.stopAll();
+
+    writeAccess(data, "access=open");
+    assertThat(sum(url())).isEqualTo(3);
+    assertThat(sum(byPort(data))).isEqualTo(3);
+    NodeRegistry.INSTANCE.stopAll();
+
+    writeAccess(data, "access=all");
+    assertRefused(url(), "access is secret or open, not 'all'");
+  }
+
+  private static void writeAccess(Path data, String line) throws IOException {
+    Path file = data.resolve("embedded.properties");
+    List<String> lines = new ArrayList<>(Files.readAllLines(file));
+    lines.removeIf(each -> each.startsWith("access="));
+    lines.add(line);
+    Files.write(file, lines);
   }
 
   @Test
@@ -204,7 +287,7 @@ class EmbeddedNodeIT {
       assertThat(first).isEqualTo("open");
       assertThatThrownBy(() -> execute(url(), "SELECT 1"))
           .isInstanceOf(SQLException.class)
-          .hasMessageContaining("belongs to one process")
+          .hasMessageContaining("only one process can use an embedded node")
           .satisfies(e -> assertThat(((SQLException) e).getSQLState()).isEqualTo("08001"));
       assertThat(NodeRegistry.INSTANCE.count()).isZero();
     } finally {

@@ -1,14 +1,50 @@
 package dev.lockstep.hibernate;
 
+import jakarta.persistence.TemporalType;
+import java.time.temporal.TemporalAccessor;
+import java.util.Calendar;
+import java.util.Date;
+import java.util.Map;
+import java.util.TimeZone;
+import java.util.function.Consumer;
+import org.hibernate.boot.model.FunctionContributions;
+import org.hibernate.boot.model.TypeContributions;
 import org.hibernate.community.dialect.SQLiteDialect;
+import org.hibernate.dialect.function.CommonFunctionFactory;
 import org.hibernate.dialect.identity.IdentityColumnSupport;
+import org.hibernate.dialect.unique.UniqueDelegate;
+import org.hibernate.engine.config.spi.ConfigurationService;
 import org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.query.sqm.CastType;
+import org.hibernate.query.sqm.produce.function.StandardFunctionReturnTypeResolvers;
+import org.hibernate.service.ServiceRegistry;
+import org.hibernate.service.spi.ServiceRegistryImplementor;
+import org.hibernate.sql.ast.SqlAstTranslator;
+import org.hibernate.sql.ast.SqlAstTranslatorFactory;
+import org.hibernate.sql.ast.spi.SqlAppender;
+import org.hibernate.sql.ast.spi.StandardSqlAstTranslatorFactory;
+import org.hibernate.sql.ast.spi.StringBuilderSqlAppender;
+import org.hibernate.sql.ast.tree.Statement;
+import org.hibernate.sql.exec.spi.JdbcOperation;
+import org.hibernate.tool.schema.spi.SchemaManagementTool;
 
 /**
  * Hibernate's dialect of SQLite, with ids that the database gives whatever the entity's other
- * columns are. For Hibernate 6.6 and 7.
+ * columns are, date functions that read what the driver stores, and tables that {@code update} can
+ * add any column to. For Hibernate 6.6 and 7.
  */
 public class LockstepDialect extends SQLiteDialect {
+  /**
+   * How a {@link java.time.LocalDateTime} is stored: as it is, or with the value {@code instant} as
+   * Hibernate alone does, in the time zone of the connection. Version 0.1.0 knew only the latter.
+   */
+  public static final String LOCAL_DATE_TIME = "hibernate.dialect.lockstep.local_date_time";
+
+  private static final String INSTANT = "instant";
+
+  private final UniqueDelegate uniqueKeys = new UniqueIndexes(this);
+
   public LockstepDialect() {}
 
   /**
@@ -19,7 +55,84 @@ public class LockstepDialect extends SQLiteDialect {
   }
 
   @Override
+  public void contributeTypes(TypeContributions contributions, ServiceRegistry services) {
+    super.contributeTypes(contributions, services);
+    Map<String, Object> settings =
+        services.requireService(ConfigurationService.class).getSettings();
+    if (!INSTANT.equals(settings.get(LOCAL_DATE_TIME))) {
+      LocalDateTimes.contribute(contributions);
+    }
+  }
+
+  @Override
   public IdentityColumnSupport getIdentityColumnSupport() {
     return LockstepIdentity.INSTANCE;
+  }
+
+  @Override
+  public UniqueDelegate getUniqueDelegate() {
+    return uniqueKeys;
+  }
+
+  @Override
+  public SchemaManagementTool getFallbackSchemaManagementTool(
+      Map<String, Object> settings, ServiceRegistryImplementor services) {
+    return new SchemaTool(services);
+  }
+
+  @Override
+  public SqlAstTranslatorFactory getSqlAstTranslatorFactory() {
+    return new StandardSqlAstTranslatorFactory() {
+      @Override
+      protected <T extends JdbcOperation> SqlAstTranslator<T> buildTranslator(
+          SessionFactoryImplementor sessions, Statement statement) {
+        return new LockstepSqlAstTranslator<>(sessions, statement);
+      }
+    };
+  }
+
+  @Override
+  public void initializeFunctionRegistry(FunctionContributions contributions) {
+    super.initializeFunctionRegistry(contributions);
+    // Accepts a unit of time, too; LockstepSqlAstTranslator writes both kinds.
+    new CommonFunctionFactory(contributions).trunc_dateTrunc();
+    contributions
+        .getFunctionRegistry()
+        .patternDescriptorBuilder("date_trunc", "date_trunc(?1,?2)")
+        .setReturnTypeResolver(StandardFunctionReturnTypeResolvers.useArgType(2))
+        .setExactArgumentCount(2)
+        .setArgumentListSignature("(STRING field, TEMPORAL datetime)")
+        .register();
+  }
+
+  @Override
+  public String castPattern(CastType from, CastType to) {
+    String pattern = DateSql.cast(from, to);
+    return pattern != null ? pattern : super.castPattern(from, to);
+  }
+
+  @Override
+  public void appendDateTimeLiteral(
+      SqlAppender appender, TemporalAccessor value, TemporalType precision, TimeZone zone) {
+    appendQuoted(appender, sql -> super.appendDateTimeLiteral(sql, value, precision, zone));
+  }
+
+  @Override
+  public void appendDateTimeLiteral(
+      SqlAppender appender, Date value, TemporalType precision, TimeZone zone) {
+    appendQuoted(appender, sql -> super.appendDateTimeLiteral(sql, value, precision, zone));
+  }
+
+  @Override
+  public void appendDateTimeLiteral(
+      SqlAppender appender, Calendar value, TemporalType precision, TimeZone zone) {
+    appendQuoted(appender, sql -> super.appendDateTimeLiteral(sql, value, precision, zone));
+  }
+
+  /** SQLite's dialect writes {@code datetime(2026-07-31 …)}, without apostrophes. */
+  private static void appendQuoted(SqlAppender appender, Consumer<SqlAppender> literal) {
+    StringBuilderSqlAppender sql = new StringBuilderSqlAppender();
+    literal.accept(sql);
+    appender.appendSql(DateSql.literal(sql.toString()));
   }
 }

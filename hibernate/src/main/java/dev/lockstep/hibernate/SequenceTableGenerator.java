@@ -169,7 +169,10 @@ final class SequenceTableGenerator
       try {
         return firstOfBlock(connection, sql);
       } finally {
-        connection.setAutoCommit(false);
+        // A closed one would throw, and hide why it was closed.
+        if (!connection.isClosed()) {
+          connection.setAutoCommit(false);
+        }
       }
     }
 

@@ -3,7 +3,7 @@ package dev.lockstep.jdbc;
 import dev.lockstep.jdbc.client.Execution;
 import dev.lockstep.jdbc.client.NodeFailure;
 import dev.lockstep.jdbc.client.SqlState;
-import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
 import java.sql.BatchUpdateException;
@@ -14,21 +14,34 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One execution of a batch: as one request, or as several if it is larger than a request may be.
+ * One execution of a batch: as one request, or as several if it is larger than a request may be. In
+ * a transaction it takes effect as a whole even then; without one, each request does by itself.
  * Used once.
  */
 final class BatchRun {
+  private static final String SAVEPOINT = "\"lockstep batch\"";
+
+  /** SQLSTATE of a write that was applied, and whose result is lost. */
+  private static final String RESULT_LOST = "54L01";
+
   /** Sends calls as one request. */
   interface Sender {
     Execution send(List<StatementCall> calls) throws SQLException;
   }
 
+  private final LockstepConnection connection;
   private final Sender sender;
   private final List<Execution> executions = new ArrayList<>();
   private long[] counts;
+
+  /** Whether one request is enough. */
+  private boolean whole = true;
+
+  /** Entries that have had their effect, from the first on. */
   private int counted;
 
-  BatchRun(Sender sender) {
+  BatchRun(LockstepConnection connection, Sender sender) {
+    this.connection = connection;
     this.sender = sender;
   }
 
@@ -41,35 +54,52 @@ final class BatchRun {
    * Runs the calls.
    *
    * @return the rows changed, for each row of parameters
-   * @throws BatchUpdateException with {@link Statement#EXECUTE_FAILED} for everything that has had
-   *     no effect: all of it, unless the batch was too large for one request
+   * @throws BatchUpdateException with counts of the entries that have had their effect: none,
+   *     unless the batch was too large for one request. As many counts as entries would say that
+   *     the others were tried after the failure.
    */
-  long[] execute(List<StatementCall> calls) throws BatchUpdateException {
+  long[] execute(List<StatementCall> calls, GeneratedKeys keys) throws BatchUpdateException {
     counts = new long[calls.stream().mapToInt(call -> call.parameterRows().size()).sum()];
     try {
       if (!calls.isEmpty()) {
-        run(calls);
+        run(BatchParts.of(calls, keys));
       }
       return counts;
     } catch (SQLException e) {
+      String fate = fate(calls, e);
+      boolean all =
+          connection.settings().get(ConnectionProperty.BATCH_COUNTS)
+              && !SqlState.OUTCOME_UNKNOWN.code().equals(e.getSQLState());
       Arrays.fill(counts, counted, counts.length, Statement.EXECUTE_FAILED);
       BatchUpdateException failure =
           new BatchUpdateException(
-              "the batch was rolled back" + place(calls, e) + ": " + e.getMessage(),
+              fate + ": " + e.getMessage(),
               e.getSQLState(),
               e.getErrorCode(),
-              counts,
+              all ? counts : Arrays.copyOf(counts, counted),
               e);
       failure.setNextException(e);
       throw failure;
     }
   }
 
+  /** What became of the batch, in words that agree with the counts. */
+  private String fate(List<StatementCall> calls, SQLException failure) {
+    String stored = "the first " + counted + " of " + counts.length + " entries are stored";
+    if (SqlState.OUTCOME_UNKNOWN.code().equals(failure.getSQLState())) {
+      return counted == 0
+          ? "it is not known whether the batch is stored"
+          : stored + ", and perhaps more";
+    }
+    if (counted == 0) {
+      return "the batch was rolled back" + place(calls, failure);
+    }
+    return counted == counts.length ? "the batch is stored" : stored + ", the others are not";
+  }
+
   /** Which entry has failed, where that is known; of a batch in several requests it is not. */
   private String place(List<StatementCall> calls, SQLException failure) {
-    if (!executions.isEmpty()
-        || !(failure.getCause() instanceof NodeFailure answer)
-        || !answer.isOfAStatement()) {
+    if (!whole || !(failure.getCause() instanceof NodeFailure answer) || !answer.isOfAStatement()) {
       return "";
     }
     boolean oneEach =
@@ -84,39 +114,113 @@ final class BatchRun {
     return " because of its entry " + entry;
   }
 
-  private void run(List<StatementCall> calls) throws SQLException {
-    if (calls.size() > Limits.STATEMENTS_MAX
-        || calls.get(0).parameterRows().size() > Limits.BATCH_ROWS_MAX) {
-      runHalves(calls);
-      return;
+  private void run(BatchParts parts) throws SQLException {
+    whole = parts.all().size() == 1;
+    if (whole) {
+      run(parts.all().get(0), connection.isTransactional());
+    } else if (connection.isTransactional()) {
+      runInSavepoint(parts);
+    } else if (!parts.wouldFitOneMessage() || !runInTransaction(parts)) {
+      for (List<StatementCall> part : parts.all()) {
+        run(part, false);
+      }
     }
+  }
+
+  private void runInSavepoint(BatchParts parts) throws SQLException {
+    control("SAVEPOINT ");
+    try {
+      for (List<StatementCall> part : parts.all()) {
+        run(part, true);
+      }
+      control("RELEASE ");
+    } catch (SQLException e) {
+      undo(e);
+      throw e;
+    }
+  }
+
+  /**
+   * Makes one of several requests in autocommit mode.
+   *
+   * @return false if a limit for transactions forbids it, or a conflict; nothing was done then
+   */
+  private boolean runInTransaction(BatchParts parts) throws SQLException {
+    connection.control(TransactionControl.BEGIN);
+    try {
+      for (List<StatementCall> part : parts.all()) {
+        run(part, true);
+      }
+      connection.control(TransactionControl.COMMIT);
+      return true;
+    } catch (SQLException e) {
+      counted = 0;
+      executions.clear();
+      rollback(e);
+      if (e.getCause() instanceof NodeFailure answer && answer.isOfATransaction()) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  private void rollback(SQLException failure) throws SQLException {
+    try {
+      if (connection.isTransactional()) {
+        connection.control(TransactionControl.ROLLBACK);
+      }
+    } catch (SQLException e) {
+      // The connection is closed, and with it the transaction.
+      failure.addSuppressed(e);
+      throw failure;
+    }
+  }
+
+  private void run(List<StatementCall> part, boolean transactional) throws SQLException {
     Execution execution;
     try {
-      execution = sender.send(calls);
+      execution = sender.send(part);
     } catch (SQLException e) {
-      boolean divisible = calls.size() > 1 || calls.get(0).parameterRows().size() > 1;
-      if (divisible && SqlState.TOO_LARGE.code().equals(e.getSQLState())) {
-        runHalves(calls);
+      boolean tooLarge = e.getCause() instanceof NodeFailure answer && answer.isEntryTooLarge();
+      if (tooLarge && !transactional && BatchParts.isDivisible(part)) {
+        // The one answer of a node that says: nothing was done, and smaller writes may go.
+        whole = false;
+        for (List<StatementCall> half : BatchParts.halves(part)) {
+          run(half, false);
+        }
         return;
+      }
+      if (RESULT_LOST.equals(e.getSQLState())) {
+        count(part, List.of());
       }
       throw e;
     }
     executions.add(execution);
-    count(calls, execution.results());
+    count(part, execution.results());
   }
 
-  private void runHalves(List<StatementCall> calls) throws SQLException {
-    if (calls.size() > 1) {
-      int half = calls.size() / 2;
-      run(calls.subList(0, half));
-      run(calls.subList(half, calls.size()));
-      return;
+  private void control(String verb) throws SQLException {
+    sender.send(List.of(new StatementCall(verb + SAVEPOINT)));
+  }
+
+  /** Leaves nothing of the batch in the transaction, or else nothing of the transaction. */
+  private void undo(SQLException failure) {
+    counted = 0;
+    executions.clear();
+    try {
+      if (connection.client().isTransactionAlive()) {
+        control("ROLLBACK TO ");
+        control("RELEASE ");
+      }
+    } catch (SQLException e) {
+      failure.addSuppressed(e);
+      try {
+        connection.client().endTransaction(failure);
+      } catch (SQLException lost) {
+        // Its connection is closed, and it is rolled back.
+        failure.addSuppressed(lost);
+      }
     }
-    StatementCall call = calls.get(0);
-    List<Object[]> rows = call.parameterRows();
-    int half = rows.size() / 2;
-    run(List.of(new StatementCall(call.sql(), rows.subList(0, half))));
-    run(List.of(new StatementCall(call.sql(), rows.subList(half, rows.size()))));
   }
 
   private void count(List<StatementCall> calls, List<StatementResult> results) {

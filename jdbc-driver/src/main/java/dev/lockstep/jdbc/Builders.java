@@ -35,7 +35,8 @@ final class Builders {
 
     void check() throws SQLException {
       if (sharded) {
-        throw SqlState.NOT_SUPPORTED.exception("there are no shards, so there are no keys of them");
+        throw SqlState.NOT_SUPPORTED.exception(
+            "a database is on all its nodes; there are no shards");
       }
     }
   }

@@ -10,11 +10,19 @@ import dev.lockstep.protocol.Values;
  * column in question, so that reading a number makes no object.
  */
 final class Cell {
+  private final ColumnFacts facts;
   private RowReader row;
   private int index;
   private Column column;
   private DeclaredType type;
   private int storageClass;
+
+  /**
+   * @param facts tell the names of columns behind aliases
+   */
+  Cell(ColumnFacts facts) {
+    this.facts = facts;
+  }
 
   Cell at(RowReader newRow, int newIndex, Column newColumn, DeclaredType newType) {
     row = newRow;
@@ -37,6 +45,11 @@ final class Cell {
   /** What the column was declared as. */
   DeclaredType type() {
     return type;
+  }
+
+  /** The value as it is stored. */
+  Object value() {
+    return row.value(index);
   }
 
   /** Only for {@link Values#INTEGER}. */
@@ -62,6 +75,16 @@ final class Cell {
   /** For messages. */
   String name() {
     return column.label();
+  }
+
+  /** The table of the column, or the empty text. */
+  String table() {
+    return column.table();
+  }
+
+  /** The column's name in its table. */
+  String nameInTable() {
+    return facts.nameInTable(index);
   }
 
   /** For messages: the value, or the beginning of it. */

@@ -12,9 +12,6 @@ import java.util.List;
  * when an application first wants to know.
  */
 final class ColumnFacts {
-  /** Knows nothing. */
-  static final ColumnFacts NONE = new ColumnFacts(null, null, 0, List.of());
-
   private final LockstepConnection connection;
   private final String sql;
   private final int statement;
@@ -22,6 +19,9 @@ final class ColumnFacts {
 
   /** One for each column, or none if nothing is known; null until it was asked for. */
   private List<DescribedColumn> described;
+
+  /** Names behind aliases; null until one was asked for. */
+  private String[] names;
 
   /**
    * @param sql the text that was executed; null if it is not known
@@ -36,10 +36,33 @@ final class ColumnFacts {
     this.described = sql == null ? List.of() : null;
   }
 
-  /** Of a statement that was described already. */
-  ColumnFacts(List<DescribedColumn> described) {
-    this(null, null, 0, List.of());
+  /** Of a statement with one text that was described already. */
+  ColumnFacts(LockstepConnection connection, String sql, List<DescribedColumn> described) {
+    this(connection, sql, 0, described.stream().map(DescribedColumn::column).toList());
     this.described = described;
+  }
+
+  /**
+   * The name that a column has in its table, whatever the query calls it; else its label.
+   *
+   * @param index from 0
+   */
+  String nameInTable(int index) {
+    Column column = columns.get(index);
+    if (sql == null || column.table().isEmpty()) {
+      return column.label();
+    }
+    if (names == null) {
+      names = ColumnNames.of(sql, statement, columns.size());
+    }
+    return names[index] == null ? column.label() : names[index];
+  }
+
+  /** What {@code getColumnName} gives for a column. */
+  String name(int index) {
+    boolean alias =
+        connection == null || connection.settings().get(ConnectionProperty.COLUMN_NAMES);
+    return alias ? columns.get(index).label() : nameInTable(index);
   }
 
   /**

@@ -37,6 +37,11 @@ final class ConnectionFacts implements MetaDataSource {
   }
 
   @Override
+  public boolean namesLengths() {
+    return connection.settings().get(ConnectionProperty.TYPE_NAMES);
+  }
+
+  @Override
   public String sqliteVersion() {
     return connection.client().welcome().sqliteVersion();
   }

@@ -27,15 +27,11 @@ import java.util.regex.Pattern;
 final class ConnectionProperty<T> {
   private static final Pattern SIZE = Pattern.compile("([0-9]{1,9})([kKmM]?)");
 
-  /** What is kept of a transaction must fit one message of the protocol. */
-  private static final int SCRIPT_SIZE_MAX = 12 << 20;
-
   /** What every node refuses a statement's rows beyond. */
   private static final int RESULT_SIZE_MAX = 15 << 20;
 
   static final ConnectionProperty<String> USER =
-      new ConnectionProperty<>(
-          "user", "", text("a name"), "Name of the user; needed if the cluster has users.");
+      new ConnectionProperty<>("user", "", text("a name"), "User name, if the cluster has users.");
 
   static final ConnectionProperty<String> PASSWORD =
       new ConnectionProperty<>(
@@ -56,17 +52,16 @@ final class ConnectionProperty<T> {
               Map.entry("require", SslMode.REQUIRE),
               Map.entry("verify-ca", SslMode.VERIFY_CA),
               Map.entry("verify-full", SslMode.VERIFY_FULL)),
-          "Whether the connection is encrypted: never, if the nodes want it, always; the last two"
-              + " also find out whether an authority vouches for the node, and for its name. With"
-              + " sslrootcert the default is verify-full.");
+          "disable: never encrypted. prefer: if the node has a certificate. require: always."
+              + " verify-ca: also checks the authority of the certificate. verify-full: also checks"
+              + " the node's name; the default with sslrootcert.");
 
   static final ConnectionProperty<String> SSL_ROOT_CERT =
       new ConnectionProperty<>(
           "sslrootcert",
           "",
           text("a file"),
-          "PEM file with the authorities that may vouch for nodes; empty for those that the JVM"
-              + " trusts.");
+          "PEM file with the trusted authorities. Empty: those of the JVM.");
 
   static final ConnectionProperty<Integer> CONNECT_TIMEOUT =
       new ConnectionProperty<>(
@@ -77,30 +72,27 @@ final class ConnectionProperty<T> {
           "loginTimeout",
           "30s",
           duration(1),
-          "Time to establish a connection, whatever nodes it takes." + unit());
+          "Time to open a connection, all nodes together." + unit());
 
   static final ConnectionProperty<Integer> SOCKET_TIMEOUT =
       new ConnectionProperty<>(
           "socketTimeout",
           "0",
           duration(0),
-          "Time to wait for an answer before the connection is closed; 0 for no limit. A node that"
-              + " was cut off is noticed without it."
+          "How long to wait for an answer before the connection is closed. 0: no limit. A dead node"
+              + " is noticed without it."
               + unit());
 
   static final ConnectionProperty<Boolean> TCP_KEEP_ALIVE =
       new ConnectionProperty<>(
-          "tcpKeepAlive",
-          "true",
-          flag(),
-          "Whether the operating system looks after connections that are idle.");
+          "tcpKeepAlive", "true", flag(), "Whether to use TCP keep-alive for idle connections.");
 
   static final ConnectionProperty<Integer> FAILOVER_TIMEOUT =
       new ConnectionProperty<>(
           "failoverTimeout",
           "30s",
           duration(0),
-          "Time that a statement is repeated while there is no leader, before it fails." + unit());
+          "How long a statement is retried while there is no leader." + unit());
 
   static final ConnectionProperty<ReadConsistency> READ_CONSISTENCY =
       new ConnectionProperty<>(
@@ -131,16 +123,15 @@ final class ConnectionProperty<T> {
               Map.entry("primary", ReadTarget.PRIMARY),
               Map.entry("any", ReadTarget.ANY),
               Map.entry("preferFollower", ReadTarget.PREFER_FOLLOWER)),
-          "Which node serves a read-only connection: its reads in autocommit mode, and its"
-              + " transactions. Everything else is the leader's.");
+          "Which node serves a read-only connection: primary (the leader), any, or"
+              + " preferFollower.");
 
   static final ConnectionProperty<Boolean> LOAD_BALANCE_HOSTS =
       new ConnectionProperty<>(
           "loadBalanceHosts",
           "true",
           flag(),
-          "Whether connections with targetServerType=preferFollower take a follower at random, or"
-              + " the first in the cluster's order that can be reached.");
+          "Whether preferFollower takes a random follower, or the first one that can be reached.");
 
   static final ConnectionProperty<TransactionMode> TRANSACTION_MODE =
       new ConnectionProperty<>(
@@ -149,15 +140,16 @@ final class ConnectionProperty<T> {
           choice(
               Map.entry("queued", TransactionMode.QUEUED),
               Map.entry("optimistic", TransactionMode.OPTIMISTIC)),
-          "Whether transactions that may write take turns: queued, first come first served, or"
-              + " optimistic, for applications that run a transaction again after 40001.");
+          "queued: transactions wait for the rows of others. optimistic: they never wait,"
+              + " and fail with 40001 if they touch the same rows.");
 
   static final ConnectionProperty<Integer> TRANSACTION_TIMEOUT =
       new ConnectionProperty<>(
           "transactionTimeout",
           "10m",
           duration(1),
-          "Time of a transaction from its first statement to its commit; 25P04 when it is over."
+          "Time of a transaction, from its first statement to its commit. After that it fails with"
+              + " 25P04."
               + unit());
 
   static final ConnectionProperty<Integer> TRANSACTION_IDLE_TIMEOUT =
@@ -165,14 +157,14 @@ final class ConnectionProperty<T> {
           "transactionIdleTimeout",
           "5m",
           duration(1),
-          "Time between two requests of a transaction; 25P03 when it is over." + unit());
+          "Time between two statements of a transaction. After that it fails with 25P03." + unit());
 
   static final ConnectionProperty<Integer> TRANSACTION_TURN_TIMEOUT =
       new ConnectionProperty<>(
           "transactionTurnTimeout",
           "1m",
           duration(1),
-          "Time that a statement waits for its transaction's turn; 55P03 when it is over."
+          "How long a statement waits for its transaction's turn. After that it fails with 55P03."
               + unit());
 
   static final ConnectionProperty<Integer> TRANSACTION_STEPS_MAX =
@@ -180,15 +172,14 @@ final class ConnectionProperty<T> {
           "transactionStepsMax",
           String.valueOf(Limits.STEPS_MAX),
           integer(1, Limits.STEPS_MAX),
-          "Requests of a transaction; one more is refused with 54000.");
+          "Statements of a transaction. One more is refused with 54000.");
 
   static final ConnectionProperty<Integer> TRANSACTION_SCRIPT_SIZE_MAX =
       new ConnectionProperty<>(
           "transactionScriptSizeMax",
-          "8m",
-          size(1, SCRIPT_SIZE_MAX),
-          "Size of all statements of a transaction with their parameters; one that goes beyond it"
-              + " is refused with 54000."
+          "33m",
+          size(1, Limits.SCRIPT_BYTES_MAX),
+          "Size of a transaction's SQL and parameters. A statement beyond it is refused with 54000."
               + sizeUnit());
 
   static final ConnectionProperty<Integer> TRANSACTION_RESULT_SIZE_MAX =
@@ -196,18 +187,17 @@ final class ConnectionProperty<T> {
           "transactionResultSizeMax",
           "15m",
           size(1, RESULT_SIZE_MAX),
-          "Size of the rows that one statement of a transaction returns, which stay in memory; a"
-              + " statement that returns more is refused with 54000, and undone."
+          "Size of the rows that one statement of a transaction returns. A statement that returns"
+              + " more is undone and fails with 54000."
               + sizeUnit());
 
   static final ConnectionProperty<Integer> FAILOVER_SCRIPT_SIZE_MAX =
       new ConnectionProperty<>(
           "failoverScriptSizeMax",
-          "8m",
-          size(0, SCRIPT_SIZE_MAX),
-          "Size of the statements of a transaction with their parameters that the driver keeps, to"
-              + " carry the transaction over to another leader. One that is larger fails with 40001"
-              + " when its leader is lost."
+          "33m",
+          size(0, Limits.SCRIPT_BYTES_MAX),
+          "How much SQL of a transaction the driver keeps, to continue it at another leader. A"
+              + " larger transaction fails with 40001 when its leader is lost."
               + sizeUnit());
 
   static final ConnectionProperty<Integer> DEFAULT_ROW_FETCH_SIZE =
@@ -215,31 +205,40 @@ final class ConnectionProperty<T> {
           "defaultRowFetchSize",
           "0",
           integer(0, Integer.MAX_VALUE),
-          "Rows that are fetched at once; 0 lets the node choose.");
+          "Rows fetched at once. 0: the node decides.");
 
   static final ConnectionProperty<Boolean> READ_ONLY =
-      new ConnectionProperty<>(
-          "readOnly", "false", flag(), "Whether connections begin as read-only ones.");
+      new ConnectionProperty<>("readOnly", "false", flag(), "Whether connections start read-only.");
 
   static final ConnectionProperty<String> APPLICATION_NAME =
       new ConnectionProperty<>(
-          "ApplicationName", "", text("a name"), "Name of the application, for the nodes' status.");
+          "ApplicationName",
+          "",
+          text("a name"),
+          "Name of the application, shown in lockstep.connections.");
 
   static final ConnectionProperty<String> DATABASE_PRODUCT_NAME =
       new ConnectionProperty<>(
           "databaseProductName",
           "SQLite",
           text("a name"),
-          "What getDatabaseProductName() answers: tools choose their dialect by it.");
+          "What getDatabaseProductName() returns. Tools choose their dialect by it.");
 
   static final ConnectionProperty<ZoneId> TIME_ZONE =
       new ConnectionProperty<>(
           "timeZone",
           "UTC",
           zone(),
-          "Zone in which instants (Timestamp, Instant, OffsetDateTime) are written and read where"
-              + " the text names none; UTC is that of SQLite's CURRENT_TIMESTAMP. 'system' is the"
-              + " JVM's.");
+          "Time zone in which Timestamp, Instant and OffsetDateTime are stored. 'system': that of"
+              + " the JVM. CURRENT_TIMESTAMP is always UTC.");
+
+  static final ConnectionProperty<Boolean> LOCAL_TIME =
+      new ConnectionProperty<>(
+          "localtime",
+          "timeZone",
+          choice(Map.entry("timeZone", true), Map.entry("UTC", false)),
+          "Zone that the words localtime and utc of SQLite's date functions mean: timeZone, or"
+              + " always UTC.");
 
   static final ConnectionProperty<DateTimeForm> DATE_TIME_FORMAT =
       new ConnectionProperty<>(
@@ -247,20 +246,61 @@ final class ConnectionProperty<T> {
           "text",
           choice(
               Map.entry("text", DateTimeForm.TEXT),
+              Map.entry("textMillis", DateTimeForm.TEXT_MILLIS),
               Map.entry("epochMillis", DateTimeForm.EPOCH_MILLIS),
               Map.entry("epochSeconds", DateTimeForm.EPOCH_SECONDS),
               Map.entry("julianDay", DateTimeForm.JULIAN_DAY)),
-          "What dates and times are stored as, and what numbers are read as that stand for them:"
-              + " the last three are sqlite-jdbc's date_class=INTEGER, the same with"
-              + " date_precision=SECONDS, and date_class=REAL.");
+          "How dates and times are stored. textMillis always writes milliseconds, as SQLite's"
+              + " strftime('%f') does. The last three are date_class=INTEGER of sqlite-jdbc, the"
+              + " same with date_precision=SECONDS, and date_class=REAL.");
 
   static final ConnectionProperty<Optional<DateTimeFormatter>> DATE_TIME_PATTERN =
       new ConnectionProperty<>(
           "dateTimePattern",
           "",
           pattern(),
-          "With dateTimeFormat=text: pattern of all dates and times, like yyyy-MM-dd HH:mm:ss.SSS;"
-              + " sqlite-jdbc's date_string_format. Empty for SQLite's own forms.");
+          "Pattern for dateTimeFormat=text, such as yyyy-MM-dd HH:mm:ss.SSS, as in"
+              + " date_string_format of sqlite-jdbc. Empty: SQLite's own forms.");
+
+  static final ConnectionProperty<Boolean> DATE_TIME_OBJECTS =
+      new ConnectionProperty<>(
+          "dateTimeObjects",
+          "jdbc",
+          choice(Map.entry("jdbc", false), Map.entry("text", true)),
+          "What getObject() returns for dates and times: objects of java.sql, or the stored text,"
+              + " for tools that would write the objects back in another form.");
+
+  static final ConnectionProperty<Boolean> TYPE_NAMES =
+      new ConnectionProperty<>(
+          "typeNames",
+          "short",
+          choice(Map.entry("short", false), Map.entry("full", true)),
+          "What getColumns() calls the type of a text: VARCHAR, or VARCHAR(200) for tools that read"
+              + " the length there.");
+
+  static final ConnectionProperty<Boolean> DECIMALS =
+      new ConnectionProperty<>(
+          "decimals",
+          "exact",
+          choice(Map.entry("exact", false), Map.entry("rounded", true)),
+          "Whether a BigDecimal that its column cannot hold is refused with 22003, or rounded to"
+              + " about 15 digits.");
+
+  static final ConnectionProperty<Boolean> COLUMN_NAMES =
+      new ConnectionProperty<>(
+          "columnNames",
+          "column",
+          choice(Map.entry("column", false), Map.entry("alias", true)),
+          "What ResultSetMetaData.getColumnName() gives for a column with an alias: its name in the"
+              + " table, or the alias, which is always its label.");
+
+  static final ConnectionProperty<Boolean> BATCH_COUNTS =
+      new ConnectionProperty<>(
+          "batchCounts",
+          "applied",
+          choice(Map.entry("applied", false), Map.entry("all", true)),
+          "What a BatchUpdateException counts: the entries that took effect, or all, with"
+              + " EXECUTE_FAILED for the others.");
 
   /** All of them, in the order of documentation. */
   static final List<ConnectionProperty<?>> ALL =
@@ -291,8 +331,14 @@ final class ConnectionProperty<T> {
           APPLICATION_NAME,
           DATABASE_PRODUCT_NAME,
           TIME_ZONE,
+          LOCAL_TIME,
           DATE_TIME_FORMAT,
-          DATE_TIME_PATTERN);
+          DATE_TIME_PATTERN,
+          DATE_TIME_OBJECTS,
+          TYPE_NAMES,
+          DECIMALS,
+          COLUMN_NAMES,
+          BATCH_COUNTS);
 
   private final String name;
   private final String defaultText;
@@ -335,13 +381,18 @@ final class ConnectionProperty<T> {
   /**
    * Reads a value.
    *
-   * @throws IllegalArgumentException if the text is not allowed; the message says what is
+   * @throws IllegalArgumentException if the text is not allowed; the message says what is, and not
+   *     the text, which may be a password that was given to the wrong property
    */
   T parse(String text) {
     T value = syntax.parser().parse(text);
     if (value == null) {
       throw new IllegalArgumentException(
-          "property " + name + " is '" + text + "'; " + syntax.allowed() + " is expected");
+          "property "
+              + name
+              + " has a value that is not allowed; "
+              + syntax.allowed()
+              + " is expected");
     }
     return value;
   }
@@ -480,6 +531,11 @@ final class ConnectionProperty<T> {
         .map(ConnectionProperty::name)
         .min((a, b) -> Integer.compare(distance(name, a), distance(name, b)))
         .orElseThrow();
+  }
+
+  /** Whether a name is a misspelt property, and no part of some value. */
+  static boolean resemblesOne(String name) {
+    return distance(name, nearestName(name)) <= name.length() / 4;
   }
 
   /** Levenshtein's distance, letters of both cases being alike. */

@@ -10,6 +10,7 @@ import dev.lockstep.jdbc.spi.EmbeddedNodes;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ScramPassword;
 import dev.lockstep.protocol.TransactionOptions;
+import dev.lockstep.protocol.ZoneOffsets;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -19,6 +20,8 @@ import java.util.Set;
 
 /** What a connection is to be like: where, and with which properties. */
 final class ConnectionSettings {
+  private static final String MILLIS = "Millis";
+
   private final String url;
   private final List<NodeAddress> nodes;
   private final String database;
@@ -45,6 +48,17 @@ final class ConnectionSettings {
     this.place = place;
   }
 
+  /** Whether a property of this name can be set; of another driver, too. */
+  static boolean isProperty(String name) {
+    return ConnectionProperty.named(name) != null
+        || ConnectionProperty.named(withoutMillis(name)) != null
+        || ForeignProperties.isKnown(name);
+  }
+
+  private static String withoutMillis(String name) {
+    return name.endsWith(MILLIS) ? name.substring(0, name.length() - MILLIS.length()) : name;
+  }
+
   /**
    * Sets a property.
    *
@@ -53,9 +67,9 @@ final class ConnectionSettings {
   void set(String name, String text) throws SQLException {
     ConnectionProperty<?> property = ConnectionProperty.named(name);
     String value = text;
-    if (property == null && name.endsWith("Millis")) {
+    if (property == null && name.endsWith(MILLIS)) {
       // Each time can also be given in milliseconds, by a name that says so.
-      property = ConnectionProperty.named(name.substring(0, name.length() - "Millis".length()));
+      property = ConnectionProperty.named(withoutMillis(name));
       value = text + "ms";
     }
     if (property == null && ForeignProperties.take(this, name, text)) {
@@ -102,7 +116,8 @@ final class ConnectionSettings {
     return new MomentFormat(
         get(ConnectionProperty.TIME_ZONE),
         get(ConnectionProperty.DATE_TIME_FORMAT),
-        get(ConnectionProperty.DATE_TIME_PATTERN).orElse(null));
+        get(ConnectionProperty.DATE_TIME_PATTERN).orElse(null),
+        get(ConnectionProperty.DATE_TIME_OBJECTS));
   }
 
   /** The URL, without the properties in it: they may hold a password. */
@@ -139,18 +154,27 @@ final class ConnectionSettings {
     if (!application.isEmpty()) {
       properties.put(ConnectionProperty.APPLICATION_NAME.name(), application);
     }
+    ZoneOffsets zone =
+        get(ConnectionProperty.LOCAL_TIME)
+            ? ZoneOffsets.of(get(ConnectionProperty.TIME_ZONE))
+            : null;
+    if (zone != null) {
+      properties.put(ZoneOffsets.PROPERTY, zone.toText());
+    }
     List<NodeAddress> seeds = nodes;
     String name = database;
+    ScramPassword nodeSecret = null;
     if (place != null) {
       EmbeddedNodes.Address address = Embedded.open(place);
       seeds = List.of(new NodeAddress(address.host(), address.port()));
       name = address.database();
+      nodeSecret = Embedded.password(address);
     }
     return new ClientOptions(
         seeds,
         checkLength("database", name),
         checkLength("user", get(ConnectionProperty.USER)),
-        credentials(),
+        credentials(nodeSecret),
         properties,
         get(ConnectionProperty.CONNECT_TIMEOUT),
         login,
@@ -172,14 +196,16 @@ final class ConnectionSettings {
         get(ConnectionProperty.FAILOVER_SCRIPT_SIZE_MAX));
   }
 
-  private Credentials credentials() throws SQLException {
+  private Credentials credentials(ScramPassword nodeSecret) throws SQLException {
     String rootCertificate = get(ConnectionProperty.SSL_ROOT_CERT);
     SslMode mode =
         rootCertificate.isEmpty() || texts.containsKey(ConnectionProperty.SSL_MODE.name())
             ? get(ConnectionProperty.SSL_MODE)
             : SslMode.VERIFY_FULL;
     return new Credentials(
-        new ScramPassword(get(ConnectionProperty.PASSWORD)), TlsClient.of(mode, rootCertificate));
+        new ScramPassword(get(ConnectionProperty.PASSWORD)),
+        nodeSecret,
+        TlsClient.of(mode, rootCertificate));
   }
 
   private static String checkLength(String what, String name) throws SQLException {

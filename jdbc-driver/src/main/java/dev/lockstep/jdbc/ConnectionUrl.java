@@ -7,6 +7,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -15,6 +16,9 @@ import java.util.Properties;
  * Reads {@code jdbc:lockstep://host[:port],[host[:port]…]/database[?name=value&…]}, and {@code
  * jdbc:lockstep:embedded:place[?name=value&…]}. Host, database, place, names and values may be
  * percent-encoded; an IPv6 address stands in brackets.
+ *
+ * <p>What is wrong is told by its place, never by its text: pools and frameworks log the message,
+ * and a password may have come to any part of the URL by a character that is not encoded.
  */
 final class ConnectionUrl {
   static final String PREFIX = "jdbc:lockstep:";
@@ -51,7 +55,8 @@ final class ConnectionUrl {
     int query = rest.indexOf('?');
     String shown = query < 0 ? url : url.substring(0, url.indexOf('?'));
     if (rest.startsWith(EMBEDDED)) {
-      String place = decode(rest.substring(EMBEDDED.length(), query < 0 ? rest.length() : query));
+      String place =
+          decode(rest.substring(EMBEDDED.length(), query < 0 ? rest.length() : query), "the place");
       if (place.isBlank() || place.equals("memory:")) {
         throw malformed("a directory, or memory: and a name, is expected after 'embedded:'");
       }
@@ -64,16 +69,19 @@ final class ConnectionUrl {
       throw malformed("'//' and the nodes are expected after 'jdbc:lockstep:'");
     }
     String path = rest.substring(2, query < 0 ? rest.length() : query);
+    if (path.indexOf('@') >= 0 && path.indexOf('@') < path.indexOf('/')) {
+      throw malformed("give the user after the database, as ?user=…&password=…, not before '@'");
+    }
     int slash = path.indexOf('/');
     if (slash < 0) {
       throw malformed("'/' and the name of the database are expected after the nodes");
     }
-    String database = decode(path.substring(slash + 1));
+    String database = decode(path.substring(slash + 1), "the name of the database");
     if (database.isEmpty()) {
       throw malformed("the name of the database is missing");
     }
     if (database.indexOf('/') >= 0) {
-      throw malformed("the name of the database, '" + database + "', has a '/' in it");
+      throw malformed("the name of the database contains '/'");
     }
     return withProperties(
         new ConnectionSettings(shown, nodes(path.substring(0, slash)), database),
@@ -106,7 +114,7 @@ final class ConnectionUrl {
     }
     List<NodeAddress> nodes = new ArrayList<>();
     for (String node : text.split(",", -1)) {
-      nodes.add(node(node));
+      nodes.add(node(node, "node " + (nodes.size() + 1)));
       if (nodes.size() > HOSTS_MAX) {
         throw malformed("there are more than " + HOSTS_MAX + " nodes");
       }
@@ -114,63 +122,87 @@ final class ConnectionUrl {
     return nodes;
   }
 
-  private static NodeAddress node(String text) throws SQLException {
+  /**
+   * Reads one node.
+   *
+   * @param which how it is called in messages
+   */
+  private static NodeAddress node(String text, String which) throws SQLException {
     if (text.isEmpty()) {
-      throw malformed("there is nothing between two commas of the list of nodes");
+      throw malformed("the list of nodes has an empty entry");
     }
     String host;
     String port;
     if (text.startsWith("[")) {
       int end = text.indexOf(']');
       if (end < 0) {
-        throw malformed("']' is missing after the address '" + text.substring(1) + "'");
+        throw malformed("']' is missing after the address of " + which);
       }
       host = text.substring(1, end);
       port = text.substring(end + 1);
       if (!port.isEmpty() && !port.startsWith(":")) {
-        throw malformed("':' and a port are expected after ']', not '" + port + "'");
+        throw malformed("':' and a port are expected after ']' of " + which);
       }
     } else {
       int colon = text.indexOf(':');
       host = colon < 0 ? text : text.substring(0, colon);
       port = colon < 0 ? "" : text.substring(colon);
       if (port.indexOf(':', 1) > 0) {
-        throw malformed("an IPv6 address stands in brackets: [" + text + "]");
+        throw malformed("write an IPv6 address in brackets, as [::1]; " + which + " has two ':'");
       }
     }
-    host = decode(host);
+    host = decode(host, which);
     if (host.isBlank()) {
-      throw malformed("a host is missing before the port in '" + text + "'");
+      throw malformed("a host is missing before the port of " + which);
     }
     return new NodeAddress(
-        host, port.isEmpty() ? NodeAddress.DEFAULT_PORT : port(port.substring(1)));
+        host, port.isEmpty() ? NodeAddress.DEFAULT_PORT : port(port.substring(1), which));
   }
 
-  private static int port(String text) throws SQLException {
+  private static int port(String text, String which) throws SQLException {
     if (text.matches("[0-9]{1,5}")) {
       int port = Integer.parseInt(text);
       if (port >= 1 && port <= 65_535) {
         return port;
       }
     }
-    throw malformed("a port is a number from 1 to 65535, not '" + text + "'");
+    throw malformed("a port is a number from 1 to 65535, and that of " + which + " is not");
   }
 
   private static void setAll(ConnectionSettings settings, String query) throws SQLException {
+    String before = "'?'";
     for (String property : query.split("&", -1)) {
       if (property.isEmpty()) {
         continue;
       }
       int equals = property.indexOf('=');
       if (equals <= 0) {
-        throw malformed("name=value is expected in '" + property + "'");
+        throw malformed("name=value is expected after " + before + "; write '&' in a value as %26");
       }
-      settings.set(decode(property.substring(0, equals)), decode(property.substring(equals + 1)));
+      String name = decode(property.substring(0, equals), "a property's name after " + before);
+      if (!ConnectionSettings.isProperty(name)) {
+        String unknown =
+            ConnectionProperty.resemblesOne(name)
+                ? "property '" + name + "'"
+                : "such property as the one after " + before;
+        throw SqlState.INVALID_ARGUMENT.exception(
+            "there is no "
+                + unknown
+                + "; was "
+                + ConnectionProperty.nearestName(name)
+                + " meant? Write '&' in a value as %26");
+      }
+      settings.set(name, decode(property.substring(equals + 1), "property " + name));
+      before = "property " + name;
     }
   }
 
-  /** Percent-decoding; unlike in forms, a plus sign means itself. */
-  private static String decode(String text) throws SQLException {
+  /**
+   * Percent-decoding; unlike in forms, a plus sign means itself.
+   *
+   * @param what how the text is called in messages
+   */
+  private static String decode(String text, String what) throws SQLException {
     if (text.indexOf('%') < 0) {
       return text;
     }
@@ -178,10 +210,13 @@ final class ConnectionUrl {
     for (int i = 0; i < text.length(); ) {
       int c = text.codePointAt(i);
       if (c == '%') {
-        if (!text.substring(i).matches("(?s)%[0-9a-fA-F]{2}.*")) {
-          throw malformed("two hexadecimal digits are expected after '%' in '" + text + "'");
+        if (i + 2 >= text.length()
+            || !HexFormat.isHexDigit(text.charAt(i + 1))
+            || !HexFormat.isHexDigit(text.charAt(i + 2))) {
+          throw malformed(
+              "two hexadecimal digits are expected after '%' in " + what + "; '%' itself is %25");
         }
-        bytes.put((byte) Integer.parseInt(text.substring(i + 1, i + 3), 16));
+        bytes.put((byte) HexFormat.fromHexDigits(text, i + 1, i + 3));
         i += 3;
       } else {
         bytes.put(Character.toString(c).getBytes(StandardCharsets.UTF_8));
@@ -191,7 +226,7 @@ final class ConnectionUrl {
     try {
       return StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString();
     } catch (CharacterCodingException e) {
-      throw malformed("'" + text + "' is not UTF-8 after percent-decoding");
+      throw malformed(what + " is not UTF-8 after percent-decoding");
     }
   }
 

@@ -159,7 +159,7 @@ final class Conversions {
         && type.precision() > 0
         && type.scale() <= SCALE_MAX
         && value.scale() >= -NUMBER_CHARACTERS_MAX
-        && value.stripTrailingZeros().scale() <= type.scale()) {
+        && ManyDigits.withoutZeros(value).scale() <= type.scale()) {
       return value.setScale(type.scale(), RoundingMode.UNNECESSARY);
     }
     return value;
@@ -223,7 +223,9 @@ final class Conversions {
   }
 
   static Date toDate(Cell cell, MomentFormat moments) throws SQLException {
-    return cell.isNull() ? null : Date.valueOf(local(cell, moments).toLocalDate());
+    return cell.isNull()
+        ? null
+        : moments.remembered(Date.valueOf(local(cell, moments).toLocalDate()), cell);
   }
 
   /** The date's midnight in the zone of the calendar. */
@@ -233,11 +235,14 @@ final class Conversions {
     }
     MomentFormat there = moments.in(calendar);
     LocalDateTime midnight = local(cell, there).toLocalDate().atStartOfDay();
-    return new Date(midnight.atZone(there.zone()).toInstant().toEpochMilli());
+    return new Date(new Moment(midnight, null).timestamp(there.zone()).getTime());
   }
 
   static Time toTime(Cell cell, MomentFormat moments) throws SQLException {
-    return cell.isNull() ? null : time(local(cell, moments).toLocalTime(), ZoneId.systemDefault());
+    return cell.isNull()
+        ? null
+        : moments.remembered(
+            time(local(cell, moments).toLocalTime(), ZoneId.systemDefault()), cell);
   }
 
   /** The time of day in the zone of the calendar. */
@@ -255,7 +260,9 @@ final class Conversions {
   }
 
   static Timestamp toTimestamp(Cell cell, MomentFormat moments) throws SQLException {
-    return cell.isNull() ? null : toMoment(cell, moments).timestamp(moments.zone());
+    return cell.isNull()
+        ? null
+        : moments.remembered(toMoment(cell, moments).timestamp(moments.zone()), cell);
   }
 
   private static LocalDateTime local(Cell cell, MomentFormat moments) throws SQLException {
@@ -266,7 +273,7 @@ final class Conversions {
     Moment moment = moments.read(cell);
     if (moment == null) {
       throw SqlState.INVALID_DATE.exception(
-          "column " + cell.name() + " holds " + cell.shown() + ", which is no date or time");
+          "column " + cell.name() + " holds " + cell.shown() + ", which is not a date or time");
     }
     return moment;
   }
@@ -287,6 +294,14 @@ final class Conversions {
     }
   }
 
+  static Object uuidOrText(String text) {
+    try {
+      return UUID.fromString(text);
+    } catch (IllegalArgumentException e) {
+      return text;
+    }
+  }
+
   /**
    * The value as the column's declared type has it. One that is not of that type, which SQLite
    * allows, comes as it is stored, and so does one of an expression.
@@ -296,6 +311,9 @@ final class Conversions {
     boolean number = stored == Values.INTEGER || stored == Values.REAL;
     if (stored == Values.NULL) {
       return null;
+    }
+    if (moments.asText() && cell.type().isMoment()) {
+      return asStored(cell);
     }
     return switch (cell.type().jdbcType()) {
       case Types.BOOLEAN ->

@@ -4,6 +4,8 @@ package dev.lockstep.jdbc;
 enum DateTimeForm {
   /** Text that SQLite's date functions understand, or one by a pattern. */
   TEXT,
+  /** The same with milliseconds always, as SQLite writes them by {@code strftime('%f')}. */
+  TEXT_MILLIS,
   /** INTEGER: milliseconds since 1970. */
   EPOCH_MILLIS,
   /** INTEGER: seconds since 1970. */

@@ -201,7 +201,9 @@ final class EscapeFunctions {
       String reason = REFUSED.get(upper);
       throw reason == null
           ? SqlState.UNKNOWN_FUNCTION.exception(
-              "{fn " + name + "} is none of JDBC's functions; without the braces it is SQLite's")
+              "{fn "
+                  + name
+                  + "} is not a JDBC function; leave out the braces to call a function of SQLite")
           : SqlState.NOT_SUPPORTED.exception("{fn " + name + "} is not supported: " + reason);
     }
     List<String> arguments =
@@ -346,10 +348,12 @@ final class EscapeFunctions {
     };
   }
 
-  private static String timestampAdd(List<String> arguments) throws SQLException {
+  private static String timestampAdd(List<String> arguments) {
     checkCount("TIMESTAMPADD", arguments, 3);
     String modifier =
         switch (interval(arguments.get(0))) {
+          // ODBC's fractions are billionths of a second.
+          case "FRAC_SECOND" -> "(($1) / 1000000000.0) || ' seconds'";
           case "SECOND" -> "($1) || ' seconds'";
           case "MINUTE" -> "($1) || ' minutes'";
           case "HOUR" -> "($1) || ' hours'";
@@ -365,10 +369,11 @@ final class EscapeFunctions {
         arguments.subList(1, 3));
   }
 
-  private static String timestampDiff(List<String> arguments) throws SQLException {
+  private static String timestampDiff(List<String> arguments) {
     checkCount("TIMESTAMPDIFF", arguments, 3);
     String template =
         switch (interval(arguments.get(0))) {
+          case "FRAC_SECOND" -> "(" + inMillis(1) + " * 1000000)";
           case "SECOND" -> inMillis(1_000);
           case "MINUTE" -> inMillis(60_000);
           case "HOUR" -> inMillis(3_600_000);
@@ -411,8 +416,7 @@ final class EscapeFunctions {
     return upper.substring("SQL_TSI_".length());
   }
 
-  private static SQLException noInterval(String text) {
-    return SqlState.NOT_SUPPORTED.exception(
-        "the interval " + text + " is not supported: SQLite counts milliseconds");
+  private static IllegalArgumentException noInterval(String text) {
+    return new IllegalArgumentException("needs an interval of JDBC, not " + text);
   }
 }

@@ -101,7 +101,7 @@ final class Escapes {
         if (keyword.isEmpty() && content.startsWith("?")) {
           throw call();
         }
-        throw malformed(start, "is none of {d {t {ts {fn {oj {escape {limit");
+        throw malformed(start, "is not one of {d {t {ts {fn {oj {escape {limit");
       }
     };
   }

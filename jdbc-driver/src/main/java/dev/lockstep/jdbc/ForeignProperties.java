@@ -89,6 +89,23 @@ final class ForeignProperties {
 
   private ForeignProperties() {}
 
+  /** Whether another driver that is known here has a property of this name. */
+  static boolean isKnown(String name) {
+    return isOfTls(name)
+        || name.equals("hexkey_mode")
+        || name.equals("cipher")
+        || name.equals(OPEN_MODE)
+        || SQLITE_MEANING.containsKey(name)
+        || SQLITE_TUNING.contains(name)
+        || name.startsWith("limit_")
+        || CLIENT_TUNING.contains(name);
+  }
+
+  private static boolean isOfTls(String name) {
+    String lower = name.toLowerCase(Locale.ROOT);
+    return lower.startsWith("ssl") || lower.equals("usessl") || lower.equals("requiressl");
+  }
+
   /**
    * Takes a property of another driver.
    *
@@ -96,9 +113,8 @@ final class ForeignProperties {
    * @throws SQLException if what it asks for is not given here
    */
   static boolean take(ConnectionSettings settings, String name, String value) throws SQLException {
-    String lower = name.toLowerCase(Locale.ROOT);
     String asked = value.strip().toLowerCase(Locale.ROOT);
-    if (lower.startsWith("ssl") || lower.equals("usessl") || lower.equals("requiressl")) {
+    if (isOfTls(name)) {
       takeTls(settings, name, asked);
     } else if (name.equals("hexkey_mode") || name.equals("cipher")) {
       throw SqlState.NOT_SUPPORTED.exception(
@@ -112,15 +128,14 @@ final class ForeignProperties {
         throw SqlState.INVALID_ARGUMENT.exception(
             "property "
                 + name
-                + " of SQLite is '"
-                + value
-                + "', which would change what statements mean: the same for all clients here is "
+                + " has a value that this database does not have: all clients share its settings;"
+                + " allowed is "
                 + SQLITE_MEANING.get(name).stream().sorted().findFirst().orElseThrow());
       }
     } else if (SQLITE_TUNING.contains(name)
         || name.startsWith("limit_")
         || CLIENT_TUNING.contains(name)) {
-      settings.warn("the property '" + name + "' has no meaning here");
+      settings.warn("the property '" + name + "' is ignored");
     } else {
       return false;
     }
@@ -135,7 +150,7 @@ final class ForeignProperties {
       settings.set(ConnectionProperty.SSL_MODE.name(), "verify-full");
     } else if (!NO_TLS.contains(asked)) {
       throw SqlState.NOT_SUPPORTED.exception(
-          "property " + name + ": TLS is asked for by sslmode and sslrootcert");
+          "property " + name + ": use sslmode and sslrootcert for TLS");
     }
   }
 
@@ -144,7 +159,7 @@ final class ForeignProperties {
       return (Integer.decode(flags.strip()) & 1) != 0;
     } catch (NumberFormatException e) {
       throw SqlState.INVALID_ARGUMENT.exception(
-          "property " + OPEN_MODE + " is '" + flags + "'; a number is expected", e);
+          "property " + OPEN_MODE + " has a value that is not allowed; a number is expected");
     }
   }
 }

@@ -83,6 +83,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     typed.forget();
     transaction++;
     client.rollback();
+    client.setForeignKeys(true);
     autoCommit = true;
     readOnly = settings.get(ConnectionProperty.READ_ONLY);
     client.setSocketTimeoutMillis(settings.get(ConnectionProperty.SOCKET_TIMEOUT));
@@ -105,6 +106,11 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     return moments;
   }
 
+  /** Whether decimals may lose digits in their columns. */
+  boolean roundsDecimals() {
+    return settings.get(ConnectionProperty.DECIMALS);
+  }
+
   int defaultFetchSize() {
     return settings.get(ConnectionProperty.DEFAULT_ROW_FETCH_SIZE);
   }
@@ -124,12 +130,49 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
       return control(control, request);
     }
     typed.checkNotLost();
+    return request.calls().size() == 1
+        ? executeText(statement, request)
+        : executeNow(statement, request);
+  }
+
+  /** Where a text has to do with foreign keys, the connection's setting is looked after here. */
+  private Execution executeText(LockstepStatement statement, Request request) throws SQLException {
+    String sql = request.calls().get(0).sql();
+    if (!ForeignKeysText.mayBe(sql)) {
+      return executeNow(statement, request);
+    }
+    if (!client.foreignKeys() && ForeignKeysText.isQuestion(sql)) {
+      return executeNow(statement, request.with("SELECT 0 AS foreign_keys"));
+    }
+    ForeignKeysText text = ForeignKeysText.of(sql);
+    if (text == null || client.foreignKeys() && !text.switchesOff()) {
+      return executeNow(statement, request);
+    }
+    boolean alone = text.statements().isEmpty();
+    if (alone && request.expectation() == Expectation.ROWS) {
+      throw SqlState.WRONG_KIND_OF_RESULT.exception("No results were returned by the query.");
+    }
+    for (boolean enforced : text.before()) {
+      client.setForeignKeys(enforced);
+    }
+    Execution execution =
+        alone
+            ? Execution.ofNothing(request)
+            : executeNow(statement, request.with(text.statements()))
+                .between(text.before().size(), text.after().size());
+    for (boolean enforced : text.after()) {
+      client.setForeignKeys(enforced);
+    }
+    return execution;
+  }
+
+  private Execution executeNow(LockstepStatement statement, Request request) throws SQLException {
     active = statement;
     boolean follower = readOnly && readsFollowers;
     try {
-      return autoCommit && !typed.isOpen()
-          ? client.execute(request, follower)
-          : client.executeStep(request, follower);
+      return isTransactional()
+          ? client.executeStep(request, follower)
+          : client.execute(request, follower);
     } finally {
       active = null;
       typed.executed();
@@ -140,11 +183,31 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     if (request.expectation() == Expectation.ROWS) {
       throw SqlState.WRONG_KIND_OF_RESULT.exception("No results were returned by the query.");
     }
+    if (control == TransactionControl.COMMIT && !isTransactional()) {
+      // Scripts for other databases end so, and all that they did is committed.
+      warn(new SQLWarning("there is no transaction to commit", SqlState.NO_TRANSACTION.code()));
+    } else {
+      control(control);
+    }
+    return Execution.ofNothing(request);
+  }
+
+  /** Whether programs are told another name of the database than SQLite. */
+  boolean passesForAnother() {
+    return !settings.get(ConnectionProperty.DATABASE_PRODUCT_NAME).equals("SQLite");
+  }
+
+  /** Whether what is executed belongs to a transaction, which begins with it if need be. */
+  boolean isTransactional() {
+    return !autoCommit || typed.isOpen();
+  }
+
+  /** Begins or ends a transaction as a statement does. */
+  void control(TransactionControl control) throws SQLException {
     if (!autoCommit && control != TransactionControl.BEGIN) {
       transaction++;
     }
     typed.control(control, !autoCommit);
-    return Execution.ofNothing(request);
   }
 
   /** Stops what the statement is doing, unless another statement is at work. */
@@ -229,7 +292,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     if (type == ResultSet.TYPE_SCROLL_SENSITIVE) {
       SQLWarning warning =
           new SQLWarning(
-              "results do not show later changes of others: the kind asked for was replaced",
+              "results do not show later changes: TYPE_SCROLL_INSENSITIVE is used instead",
               SqlState.WARNING_DOWNGRADED.code());
       statement.warn(warning);
       warn(warning);
@@ -340,7 +403,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     checkOpen();
     if (client.isInTransaction()) {
       throw SqlState.WRONG_TRANSACTION_STATE.exception(
-          what + " cannot be changed in a transaction");
+          what + " cannot be changed inside a transaction; commit or roll back first");
     }
   }
 
@@ -479,7 +542,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   public void setTypeMap(Map<String, Class<?>> map) throws SQLException {
     checkOpen();
     if (map != null && !map.isEmpty()) {
-      throw SqlState.NOT_SUPPORTED.exception("SQLite has no types of the user's");
+      throw SqlState.NOT_SUPPORTED.exception("SQLite has no user-defined types");
     }
   }
 
@@ -508,10 +571,13 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     return copy;
   }
 
+  /** Also the zone in which timestamps are stored: mappers have to know it. */
   @Override
   public String getClientInfo(String name) throws SQLException {
     checkOpen();
-    return clientInfo.getProperty(name);
+    return ConnectionProperty.TIME_ZONE.name().equals(name)
+        ? moments.zone().getId()
+        : clientInfo.getProperty(name);
   }
 
   /** Only the application's name means anything; another property is kept, with a warning. */
@@ -524,8 +590,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     if (!ConnectionProperty.APPLICATION_NAME.name().equals(name)) {
       warn(
           new SQLWarning(
-              "the client property '" + name + "' has no meaning here",
-              SqlState.WARNING_IGNORED.code()));
+              "the client property '" + name + "' is ignored", SqlState.WARNING_IGNORED.code()));
       return;
     }
     clientInfo.setProperty(name, value == null ? "" : value);

@@ -7,10 +7,12 @@ import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ServerMessage.Described;
 import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.ValueInfo;
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
 import java.net.URL;
+import java.sql.BatchUpdateException;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.Date;
@@ -18,12 +20,11 @@ import java.sql.NClob;
 import java.sql.ParameterMetaData;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLType;
 import java.sql.Time;
 import java.sql.Timestamp;
-import java.time.Instant;
-import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Calendar;
@@ -42,6 +43,12 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   private final Object[] values;
   private final List<Object[]> batch = new ArrayList<>();
   private Described description;
+
+  /** Read from the text when a value asks for it. */
+  private ComparedColumns comparedColumns;
+
+  /** Whether a parameter was ever set to a {@link DependentValue}. */
+  private boolean dependent;
 
   LockstepPreparedStatement(LockstepConnection connection, String sql, GeneratedKeys keys)
       throws SQLException {
@@ -82,7 +89,7 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void addBatch() throws SQLException {
-    batch.add(row());
+    batch.add(given());
   }
 
   @Override
@@ -102,7 +109,37 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     if (values.length == 0) {
       return executeBatch(rows.stream().map(row -> new StatementCall(sql)).toList(), keys);
     }
-    return executeBatch(List.of(new StatementCall(sql, rows)), keys);
+    return executeBatch(List.of(new StatementCall(sql, sent(rows))), keys);
+  }
+
+  private List<Object[]> sent(List<Object[]> rows) throws SQLException {
+    if (!dependent) {
+      return rows;
+    }
+    // The schema may be another one than when it was asked for.
+    description = null;
+    List<Object[]> sent = new ArrayList<>(rows.size());
+    for (Object[] row : rows) {
+      try {
+        sent.add(sent(row));
+      } catch (SQLException e) {
+        // Other failures are those of the statement, such as a missing table.
+        boolean ofEntry = e instanceof SQLDataException;
+        BatchUpdateException failure =
+            new BatchUpdateException(
+                "nothing of the batch was executed"
+                    + (ofEntry ? " because of its entry " + (sent.size() + 1) : "")
+                    + ": "
+                    + e.getMessage(),
+                e.getSQLState(),
+                e.getErrorCode(),
+                new int[0],
+                e);
+        failure.setNextException(e);
+        throw failure;
+      }
+    }
+    return sent;
   }
 
   private StatementCall call() throws SQLException {
@@ -116,6 +153,51 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   /** What the parameters are set to, as they are sent. */
   Object[] row() throws SQLException {
+    return sent(given());
+  }
+
+  private Object[] sent(Object[] row) throws SQLException {
+    for (int i = 0; i < row.length && dependent; i++) {
+      if (row[i] instanceof DependentValue value) {
+        row[i] = value.at(new Parameter(i + 1));
+      }
+    }
+    return row;
+  }
+
+  /** A parameter of this statement. */
+  private final class Parameter implements DependentValue.Place {
+    private final int number;
+
+    Parameter(int number) {
+      this.number = number;
+    }
+
+    @Override
+    public ValueInfo info() throws SQLException {
+      List<ValueInfo> known = description().parameters();
+      return number <= known.size() ? known.get(number - 1) : ValueInfo.UNKNOWN;
+    }
+
+    @Override
+    public boolean mayStore() {
+      return comparedColumns().mayStore();
+    }
+
+    @Override
+    public boolean isComparedWith(String table, String column) {
+      return comparedColumns().isCompared(number, table, column);
+    }
+  }
+
+  private ComparedColumns comparedColumns() {
+    if (comparedColumns == null) {
+      comparedColumns = ComparedColumns.of(sql);
+    }
+    return comparedColumns;
+  }
+
+  private Object[] given() throws SQLException {
     checkOpen();
     for (int i = 0; i < values.length; i++) {
       if (values[i] == UNSET) {
@@ -139,7 +221,8 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     return described.isEmpty()
         ? null
         : new LockstepResultSetMetaData(
-            described.stream().map(DescribedColumn::column).toList(), new ColumnFacts(described));
+            described.stream().map(DescribedColumn::column).toList(),
+            new ColumnFacts(lockstepConnection(), sql, described));
   }
 
   /** Asks a node when it is asked for more than their number. */
@@ -153,7 +236,8 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   private Described description() throws SQLException {
     checkOpen();
     if (description == null) {
-      description = lockstepConnection().client().describe(sql, 0);
+      description =
+          lockstepConnection().client().describe(sql, 0, lockstepConnection().isReadOnlyMode());
     }
     return description;
   }
@@ -165,12 +249,20 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   // ---- parameters
 
-  private void set(int index, Object value) throws SQLException {
+  private void set(int index, Object given) throws SQLException {
     checkOpen();
     if (index < 1 || index > values.length) {
       throw SqlState.INDEX_OUT_OF_RANGE.exception(
           "parameter " + index + " of " + values.length + ", counted from 1");
     }
+    Object value =
+        given instanceof String text
+            ? LongDecimal.of(Parameters.checked(text, "the parameter"))
+            : given;
+    if (value instanceof LongDecimal decimal && lockstepConnection().roundsDecimals()) {
+      value = decimal.anywhere();
+    }
+    dependent |= value instanceof DependentValue;
     values[index - 1] = value;
   }
 
@@ -254,7 +346,8 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
       setDate(index, value);
       return;
     }
-    set(index, moments().in(calendar).stored(local(value, calendar).toLocalDate()));
+    MomentFormat there = moments().in(calendar);
+    set(index, there.stored(Moment.local(value, there.zone()).toLocalDate()));
   }
 
   @Override
@@ -268,12 +361,8 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
       setTime(index, value);
       return;
     }
-    set(index, moments().in(calendar).stored(local(value, calendar).toLocalTime()));
-  }
-
-  private static LocalDateTime local(java.util.Date value, Calendar calendar) {
-    return LocalDateTime.ofInstant(
-        Instant.ofEpochMilli(value.getTime()), calendar.getTimeZone().toZoneId());
+    MomentFormat there = moments().in(calendar);
+    set(index, there.stored(Moment.local(value, there.zone()).toLocalTime()));
   }
 
   @Override
@@ -477,6 +566,6 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   private static SQLException hasText() {
     return SqlState.WRONG_KIND_OF_RESULT.exception(
-        "a prepared statement has its text already: call the method without one");
+        "a prepared statement already has its SQL: call this method without an argument");
   }
 }

@@ -33,11 +33,14 @@ import java.util.Map;
  * Conversions} does the rest. Used by one thread at a time, but {@link #close} by any.
  */
 final class LockstepResultSet extends UpdatableResultSet implements Self {
+  private static final int UUID_LENGTH = 36;
+
   private final LockstepStatement statement;
   private final MomentFormat moments;
   private final DeclaredType[] types;
-  private final Cell cell = new Cell();
+  private final Cell cell;
   private final ColumnFacts facts;
+  private final FieldSize fieldSize;
   private LockstepResultSetMetaData metaData;
   private Map<String, Integer> indexByLabel;
   private boolean wasNull;
@@ -45,7 +48,14 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
 
   LockstepResultSet(
       LockstepStatement statement, RowStream rows, int fetchSize, MomentFormat moments) {
-    this(statement, rows, fetchSize, moments, ColumnFacts.NONE, false, null);
+    this(
+        statement,
+        rows,
+        fetchSize,
+        moments,
+        new ColumnFacts(null, null, 0, rows.columns()),
+        false,
+        null);
   }
 
   /**
@@ -65,6 +75,8 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
     this.statement = statement;
     this.moments = moments;
     this.facts = facts;
+    this.cell = new Cell(facts);
+    this.fieldSize = statement == null ? FieldSize.UNLIMITED : statement.fieldSize();
     this.types = new DeclaredType[rows.columns().size()];
     for (int i = 0; i < types.length; i++) {
       types[i] = DeclaredType.of(rows.columns().get(i).declaredType());
@@ -114,7 +126,7 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
 
   @Override
   public String getString(int column) throws SQLException {
-    return Conversions.toText(cell(column));
+    return fieldSize.cut(Conversions.toText(cell(column)), cell.type());
   }
 
   @Override
@@ -165,7 +177,7 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
 
   @Override
   public byte[] getBytes(int column) throws SQLException {
-    return Conversions.toBytes(cell(column));
+    return fieldSize.cut(Conversions.toBytes(cell(column)), cell.type());
   }
 
   @Override
@@ -200,15 +212,25 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
 
   @Override
   public Object getObject(int column) throws SQLException {
-    return Conversions.toObject(cell(column), moments);
+    Object value = Conversions.toObject(cell(column), moments);
+    return value instanceof String text && text.length() == UUID_LENGTH && isUuid(cell.type())
+        ? Conversions.uuidOrText(text)
+        : fieldSize.cut(value, cell.type());
+  }
+
+  /** Who takes the database for another one expects of it what that has for such a column. */
+  private boolean isUuid(DeclaredType type) {
+    return type.name().equalsIgnoreCase("UUID")
+        && statement != null
+        && statement.lockstepConnection().passesForAnother();
   }
 
   @Override
   public <T> T getObject(int column, Class<T> type) throws SQLException {
-    return Conversions.toClass(cell(column), type, moments);
+    return fieldSize.cut(Conversions.toClass(cell(column), type, moments), cell.type());
   }
 
-  /** The map is not used: SQLite has no types of the user's. */
+  /** The map is not used: SQLite has no user-defined types. */
   @Override
   public Object getObject(int column, Map<String, Class<?>> map) throws SQLException {
     return getObject(column);
@@ -493,5 +515,10 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
   @Override
   MomentFormat moments() {
     return moments;
+  }
+
+  @Override
+  boolean roundsDecimals() {
+    return statement != null && statement.lockstepConnection().roundsDecimals();
   }
 }

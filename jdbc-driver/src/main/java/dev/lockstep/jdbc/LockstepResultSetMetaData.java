@@ -37,7 +37,7 @@ final class LockstepResultSetMetaData implements ResultSetMetaData, Self {
 
   @Override
   public String getColumnName(int column) throws SQLException {
-    return getColumnLabel(column);
+    return facts.name(index(column));
   }
 
   @Override

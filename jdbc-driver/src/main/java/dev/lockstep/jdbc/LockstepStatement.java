@@ -34,6 +34,7 @@ class LockstepStatement implements Statement, Self {
   private int fetchSize;
   private long maxRows;
   private int queryTimeoutSeconds;
+  private FieldSize fieldSize = FieldSize.UNLIMITED;
   private boolean escapeProcessing = true;
   private boolean scrolls;
   private boolean updatable;
@@ -136,6 +137,10 @@ class LockstepStatement implements Statement, Self {
     closeResults();
     Execution execution = executeNow(List.of(call), expectation, keys);
     executed = call.sql();
+    String unnumbered = UnnumberedColumn.warning(executed);
+    if (unnumbered != null) {
+      warn(new SQLWarning(unnumbered, SqlState.WARNING_IGNORED.code()));
+    }
     results = new Results(this, execution);
     return results.first(fetchSize);
   }
@@ -177,7 +182,10 @@ class LockstepStatement implements Statement, Self {
     if (sql == null) {
       throw SqlState.INVALID_ARGUMENT.exception("the statement's text is null");
     }
-    String text = escapeProcessing ? Escapes.replacedIn(sql, connection.escapes()) : sql;
+    String text =
+        Parameters.checked(
+            escapeProcessing ? Escapes.replacedIn(sql, connection.escapes()) : sql,
+            "the statement's text");
     // No character takes more than three bytes in UTF-8.
     if (text.length() > Limits.SQL_BYTES_MAX / 3
         && text.getBytes(StandardCharsets.UTF_8).length > Limits.SQL_BYTES_MAX) {
@@ -219,7 +227,8 @@ class LockstepStatement implements Statement, Self {
 
   /**
    * Runs the batch as one command: it takes effect as a whole or not at all. Only one that is
-   * larger than a message of the protocol (16 MiB) becomes several commands.
+   * larger than 16 MiB or 65,536 statements becomes several commands; in a transaction it is a
+   * whole even then.
    */
   @Override
   public long[] executeLargeBatch() throws SQLException {
@@ -232,9 +241,9 @@ class LockstepStatement implements Statement, Self {
     checkOpen();
     closeResults();
     executed = null;
-    BatchRun run = new BatchRun(part -> executeNow(part, Expectation.COUNT, keys));
+    BatchRun run = new BatchRun(connection, part -> executeNow(part, Expectation.COUNT, keys));
     try {
-      return run.execute(calls);
+      return run.execute(calls, keys);
     } finally {
       results = new Results(this, run.executions());
     }
@@ -415,18 +424,36 @@ class LockstepStatement implements Statement, Self {
     escapeProcessing = enable;
   }
 
+  /** JDBC's own refuses names with a quote in them, which SQLite allows. */
   @Override
-  public int getMaxFieldSize() throws SQLException {
-    checkOpen();
-    return 0;
+  public String enquoteIdentifier(String identifier, boolean alwaysQuote) throws SQLException {
+    if (identifier.indexOf('"') < 0 || identifier.indexOf('\0') >= 0) {
+      return Statement.super.enquoteIdentifier(identifier, alwaysQuote);
+    }
+    int last = identifier.length() - 1;
+    boolean quoted =
+        last > 1
+            && identifier.charAt(0) == '"'
+            && identifier.charAt(last) == '"'
+            && identifier.substring(1, last).replace("\"\"", "").indexOf('"') < 0;
+    return quoted ? identifier : '"' + identifier.replace("\"", "\"\"") + '"';
   }
 
   @Override
+  public int getMaxFieldSize() throws SQLException {
+    checkOpen();
+    return fieldSize.bytesMax();
+  }
+
+  /** For results that are made from now on. */
+  @Override
   public void setMaxFieldSize(int max) throws SQLException {
     checkOpen();
-    if (nonNegative(max, "field size") > 0) {
-      throw SqlState.NOT_SUPPORTED.exception("values are not cut: the field size has no limit");
-    }
+    fieldSize = new FieldSize(nonNegative(max, "field size"));
+  }
+
+  final FieldSize fieldSize() {
+    return fieldSize;
   }
 
   @Override

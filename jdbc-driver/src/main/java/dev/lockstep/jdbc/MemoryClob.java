@@ -158,7 +158,7 @@ final class MemoryClob implements NClob {
 
   static void checkGiven(Object argument) throws SQLException {
     if (argument == null) {
-      throw SqlState.INVALID_ARGUMENT.exception("nothing is given: the argument is null");
+      throw SqlState.INVALID_ARGUMENT.exception("the argument is null");
     }
   }
 

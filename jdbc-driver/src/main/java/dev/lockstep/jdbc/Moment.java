@@ -1,6 +1,8 @@
 package dev.lockstep.jdbc;
 
+import dev.lockstep.jdbc.client.SqlState;
 import java.sql.Date;
+import java.sql.SQLException;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.DateTimeException;
@@ -30,11 +32,12 @@ import java.util.regex.Pattern;
  * @param offset what the text says of its zone, or null if it says nothing
  */
 record Moment(LocalDateTime local, ZoneOffset offset) {
+  /** Possessive throughout, so that a long text of blanks is read once, and not again and again. */
   private static final Pattern TEXT =
       Pattern.compile(
-          "\\s*(?:(\\d{4})-(\\d{2})-(\\d{2}))?"
-              + "(?:[ T]?\\s*(\\d{2}):(\\d{2})(?::(\\d{2})(?:\\.(\\d+))?)?)?"
-              + "\\s*(?:([Zz])|([+-])(\\d{2}):?(\\d{2})?)?\\s*");
+          "\\s*+(?:(\\d{4})-(\\d{2})-(\\d{2}))?+"
+              + "(?:[ T]?+\\s*+(\\d{2}):(\\d{2})(?::(\\d{2})(?:\\.(\\d++))?+)?+)?+"
+              + "\\s*+(?:([Zz])|([+-])(\\d{2}):?+(\\d{2})?+)?+\\s*+");
 
   private static final LocalDate DATE_OF_A_TIME = LocalDate.of(2000, 1, 1);
 
@@ -53,6 +56,11 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
   private static final LocalDate GREGORIAN_DATES = LocalDate.of(1582, 10, 15);
 
   private static final long MILLIS_OF_SECOND = 1_000;
+
+  /** Characters of {@code 2026-01-31} and of {@code 23:59:59}. */
+  private static final int DATE_CHARACTERS = 10;
+
+  private static final int TIME_CHARACTERS = 8;
 
   /** A timestamp counts its whole seconds in milliseconds, which must be a long. */
   private static final long MILLIS_MAX = Long.MAX_VALUE - MILLIS_OF_SECOND;
@@ -154,6 +162,42 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
         : null;
   }
 
+  /**
+   * The date and time that an object shows in a zone of its own, or in the JVM's for those of
+   * {@code java.util}; null if it has none.
+   */
+  static LocalDateTime shownBy(Object value) {
+    if (value instanceof Date || value instanceof Time) {
+      return null;
+    }
+    if (value instanceof java.util.Date date) {
+      return local(date, ZoneId.systemDefault());
+    }
+    if (value instanceof Calendar calendar) {
+      return local(calendar.getTime(), calendar.getTimeZone().toZoneId());
+    }
+    if (value instanceof OffsetDateTime moment) {
+      return moment.toLocalDateTime();
+    }
+    return value instanceof ZonedDateTime moment ? moment.toLocalDateTime() : null;
+  }
+
+  /**
+   * The date as it is shown. {@link Date#toLocalDate} knows nothing of years before our era, nor of
+   * leap days that only the Julian calendar has.
+   */
+  static LocalDate dateOf(Date date) throws SQLException {
+    if (!isJulian(date)) {
+      return date.toLocalDate();
+    }
+    LocalDate local = local(date, ZoneId.systemDefault()).toLocalDate();
+    String shown = date.toString();
+    if (!local.toString().endsWith(shown.substring(shown.length() - 2))) {
+      throw SqlState.INVALID_DATE.exception(shown + " is a date of the Julian calendar only");
+    }
+    return local;
+  }
+
   /** With its milliseconds, which {@link Time#toLocalTime} leaves out. */
   static LocalTime timeOf(Time time) {
     int millis = (int) Math.floorMod(time.getTime(), MILLIS_OF_SECOND);
@@ -223,7 +267,10 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
   /** What {@link #timestamp} takes back: date and time as a timestamp shows them in the zone. */
   static LocalDateTime local(java.util.Date date, ZoneId zone) {
     if (date.getTime() >= GREGORIAN_MILLIS) {
-      return LocalDateTime.ofInstant(date.toInstant(), zone);
+      // Dates and times of java.sql refuse to tell their instant.
+      boolean whole = date instanceof Timestamp;
+      return LocalDateTime.ofInstant(
+          whole ? date.toInstant() : Instant.ofEpochMilli(date.getTime()), zone);
     }
     GregorianCalendar calendar = new GregorianCalendar(TimeZone.getTimeZone(zone));
     calendar.setTimeInMillis(date.getTime());
@@ -263,6 +310,26 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
   /** A time in this zone is written with the offset that the zone has on the time's date. */
   OffsetTime offsetTimeIn(ZoneId zone) {
     return offsetIn(zone).toOffsetTime();
+  }
+
+  /** Whether an object was read from a text that the driver writes for it, and no other. */
+  static boolean isWritten(String text, java.util.Date object) {
+    if (object instanceof Date) {
+      return text.length() == DATE_CHARACTERS;
+    }
+    boolean dated = !(object instanceof Time);
+    int end = dated ? DATE_CHARACTERS + 1 + TIME_CHARACTERS : TIME_CHARACTERS;
+    if (text.length() < end || dated && text.charAt(DATE_CHARACTERS) != ' ') {
+      return false;
+    }
+    int digits = text.length() - end - 1;
+    for (int i = end + 1; i < text.length(); i++) {
+      if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+        return false;
+      }
+    }
+    // Java writes as many groups of three digits as are needed.
+    return digits < 0 || digits > 0 && digits % 3 == 0 && !text.endsWith("000");
   }
 
   /** The text that is stored for a date; null if it has no text that sorts by time. */

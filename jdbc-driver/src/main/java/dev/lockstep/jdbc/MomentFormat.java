@@ -25,10 +25,15 @@ import java.util.Calendar;
  * @param zone in which instants are written, and texts are meant that name no zone
  * @param form what is written; of numbers it also says how they are read
  * @param pattern of the texts that are written, and read besides those of SQLite; null for SQLite's
+ * @param asText whether {@code getObject} gives the text that is stored
  */
-record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern) {
+record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, boolean asText) {
   /** The date of a time of day in the forms that have no time without a date. */
   private static final LocalDate FIRST_DAY = LocalDate.EPOCH;
+
+  MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern) {
+    this(zone, form, pattern, false);
+  }
 
   /** What connections begin with. */
   static MomentFormat text(ZoneId zone) {
@@ -36,7 +41,7 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern) {
   }
 
   MomentFormat in(ZoneId other) {
-    return new MomentFormat(other, form, pattern);
+    return new MomentFormat(other, form, pattern, asText);
   }
 
   /** In the calendar's zone, if there is a calendar. */
@@ -47,7 +52,12 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern) {
   // ---- writing
 
   private boolean isPlainText() {
-    return form == DateTimeForm.TEXT && pattern == null;
+    return pattern == null && (form == DateTimeForm.TEXT || form == DateTimeForm.TEXT_MILLIS);
+  }
+
+  /** A text that ends in a time, with the fraction that this form has always. */
+  private String withFraction(String text) {
+    return form == DateTimeForm.TEXT_MILLIS && text.indexOf('.') < 0 ? text + ".000" : text;
   }
 
   /** The value that is stored for a point in time. */
@@ -57,7 +67,7 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern) {
     }
     try {
       LocalDateTime local = LocalDateTime.ofInstant(instant, zone);
-      String text = checked(Moment.text(local), instant);
+      String text = withFraction(checked(Moment.text(local), instant));
       // Where clocks are put back, the later one of two instants with the same text says which.
       return local.atZone(zone).toInstant().equals(instant)
           ? text
@@ -70,7 +80,7 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern) {
   /** The value that is stored for a point in time as the classes of java.sql count it. */
   Object stored(java.util.Date date) throws SQLException {
     return isPlainText() && Moment.isJulian(date)
-        ? checked(Moment.text(Moment.local(date, zone)), date)
+        ? withFraction(checked(Moment.text(Moment.local(date, zone)), date))
         : stored(Instant.ofEpochMilli(date.getTime()).plusNanos(nanosOf(date)));
   }
 
@@ -79,16 +89,16 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern) {
     return date instanceof Timestamp timestamp ? timestamp.getNanos() % 1_000_000 : 0;
   }
 
-  private static String withOffset(String text, Instant instant, ZoneOffset offset) {
+  private String withOffset(String text, Instant instant, ZoneOffset offset) {
     return offset.getTotalSeconds() % 60 == 0
         ? text + offset.getId()
-        : Moment.text(LocalDateTime.ofInstant(instant, ZoneOffset.UTC)) + "Z";
+        : withFraction(Moment.text(LocalDateTime.ofInstant(instant, ZoneOffset.UTC))) + "Z";
   }
 
   /** The value that is stored for a date and time without a zone. */
   Object stored(LocalDateTime moment) throws SQLException {
     return isPlainText()
-        ? checked(Moment.text(moment), moment)
+        ? withFraction(checked(Moment.text(moment), moment))
         : number(moment.atZone(zone).toInstant());
   }
 
@@ -99,7 +109,7 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern) {
 
   /** The value that is stored for a time of day. */
   Object stored(LocalTime time) throws SQLException {
-    return isPlainText() ? Moment.text(time) : stored(FIRST_DAY.atTime(time));
+    return isPlainText() ? withFraction(Moment.text(time)) : stored(FIRST_DAY.atTime(time));
   }
 
   /** The value that is stored for a time of day with an offset, which only the text form keeps. */
@@ -110,14 +120,14 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern) {
     if (time.getOffset().getTotalSeconds() % 60 != 0) {
       throw SqlState.INVALID_DATE.exception("the offset of " + time + " has seconds");
     }
-    return Moment.text(time.toLocalTime())
+    return withFraction(Moment.text(time.toLocalTime()))
         + (time.getOffset().equals(ZoneOffset.UTC) ? "Z" : time.getOffset().getId());
   }
 
   private Object number(Instant instant) throws SQLException {
     try {
       return switch (form) {
-        case TEXT -> pattern.format(instant.atZone(zone));
+        case TEXT, TEXT_MILLIS -> pattern.format(instant.atZone(zone));
         case EPOCH_MILLIS -> instant.toEpochMilli();
         case EPOCH_SECONDS -> instant.getEpochSecond();
         case JULIAN_DAY -> Moment.julianDay(instant.toEpochMilli());
@@ -135,7 +145,8 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern) {
   }
 
   private static SQLException beyond(Object value, Exception cause) {
-    return SqlState.INVALID_DATE.exception(value + " is beyond the dates that are stored", cause);
+    return SqlState.INVALID_DATE.exception(
+        value + " is outside the years that can be stored, 0 to 9999", cause);
   }
 
   // ---- reading
@@ -145,7 +156,7 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern) {
     return switch (cell.storageClass()) {
       case Values.INTEGER ->
           switch (form) {
-            case TEXT -> Moment.of(cell.integer());
+            case TEXT, TEXT_MILLIS -> Moment.of(cell.integer());
             // Noon is a whole number, of which a column like TIMESTAMP makes an INTEGER.
             case JULIAN_DAY -> Moment.ofJulianDay(cell.integer());
             case EPOCH_MILLIS -> Moment.ofMillis(cell.integer());
@@ -158,6 +169,32 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern) {
       case Values.TEXT -> read(cell.text());
       default -> null;
     };
+  }
+
+  /**
+   * The object, which was read from the cell. If the connection would write it in another form,
+   * that is remembered, so that it finds its row again.
+   */
+  <T extends java.util.Date> T remembered(T object, Cell cell) throws SQLException {
+    boolean text = cell.storageClass() == Values.TEXT;
+    boolean quick = text && pattern == null && form == DateTimeForm.TEXT;
+    if (quick && Moment.isWritten(cell.text(), object)) {
+      return object;
+    }
+    Object written;
+    try {
+      written = Parameters.of(object, this);
+    } catch (SQLException e) {
+      // Beyond the dates that are written.
+      return object;
+    }
+    Moment again = text && written instanceof String form ? read(form) : null;
+    boolean whole = again == null || again.instant(zone).equals(read(cell).instant(zone));
+    if (whole && !cell.table().isEmpty() && !written.equals(cell.value())) {
+      ReadMoment.remember(
+          object, new ReadMoment(cell.table(), cell.nameInTable(), cell.value(), written));
+    }
+    return object;
   }
 
   /** What a text says, or null if it is no date or time. */

@@ -7,6 +7,8 @@ import java.io.Reader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Blob;
 import java.sql.Clob;
@@ -32,7 +34,8 @@ import java.util.UUID;
 
 /**
  * From what the application sets as a parameter to one of SQLite's values: null, {@link Long},
- * {@link Double}, {@link String} or {@code byte[]}.
+ * {@link Double}, {@link String} or {@code byte[]}; or to a {@link DependentValue}, which becomes
+ * one of them when it is known where it goes.
  */
 final class Parameters {
   private static final BigInteger LONG_MIN = BigInteger.valueOf(Long.MIN_VALUE);
@@ -75,9 +78,9 @@ final class Parameters {
     add(Instant.class, (value, moments) -> moments.stored(value));
     add(OffsetDateTime.class, (value, moments) -> moments.stored(value.toInstant()));
     add(ZonedDateTime.class, (value, moments) -> moments.stored(value.toInstant()));
-    add(Timestamp.class, (value, moments) -> moments.stored(value));
-    add(Date.class, (value, moments) -> moments.stored(value.toLocalDate()));
-    add(Time.class, (value, moments) -> moments.stored(Moment.timeOf(value)));
+    add(Timestamp.class, (value, moments) -> ReadMoment.of(value, moments.stored(value)));
+    add(Date.class, (value, moments) -> ReadMoment.of(value, moments.stored(Moment.dateOf(value))));
+    add(Time.class, (value, moments) -> ReadMoment.of(value, moments.stored(Moment.timeOf(value))));
     add(java.util.Date.class, (value, moments) -> moments.stored(value));
     add(Calendar.class, (value, moments) -> moments.stored(value.toInstant()));
     add(Blob.class, (value, moments) -> ofStream(value.getBinaryStream(), TO_THE_END));
@@ -90,12 +93,31 @@ final class Parameters {
 
   private Parameters() {}
 
+  /**
+   * The text, if UTF-8 can hold it; half a pair of surrogates would become a question mark.
+   *
+   * @param what the text is, for the message
+   */
+  static String checked(String text, String what) throws SQLException {
+    for (int i = 0; i < text.length(); i++) {
+      char character = text.charAt(i);
+      if (Character.isSurrogate(character)) {
+        if (i + 1 == text.length() || !Character.isSurrogatePair(character, text.charAt(i + 1))) {
+          throw SqlState.INVALID_ARGUMENT.exception(
+              what + " has half a surrogate pair at character " + (i + 1));
+        }
+        i++;
+      }
+    }
+    return text;
+  }
+
   /** The constant of {@link Types} of a type. */
   static int number(SQLType type) throws SQLException {
     if (type instanceof JDBCType known) {
       return known.getVendorTypeNumber();
     }
-    throw SqlState.INVALID_ARGUMENT.exception("not a type of JDBC's: " + type);
+    throw SqlState.INVALID_ARGUMENT.exception("not a JDBC type: " + type);
   }
 
   @SuppressWarnings("unchecked") // the conversion is only called with an instance of its class
@@ -141,8 +163,10 @@ final class Parameters {
           ofWhole(value, jdbcType, moments);
       case Types.REAL, Types.FLOAT, Types.DOUBLE ->
           value instanceof String text
-              ? (Object) decimal(text, jdbcType).doubleValue()
-              : value instanceof Number number ? (Object) number.doubleValue() : of(value, moments);
+              ? (Object) real(decimal(text, jdbcType), jdbcType)
+              : value instanceof Number number
+                  ? (Object) real(number, jdbcType)
+                  : of(value, moments);
       case Types.DECIMAL, Types.NUMERIC -> ofDecimal(value, jdbcType, scale, moments);
       case Types.BIT, Types.BOOLEAN ->
           value instanceof String text
@@ -151,24 +175,28 @@ final class Parameters {
                   ? (Object) (isTrue(number, jdbcType) ? 1L : 0L)
                   : of(value, moments);
       case Types.DATE -> {
-        Moment moment = moment(value, jdbcType, moments);
-        yield moment == null
+        LocalDateTime local = shown(value, jdbcType, moments);
+        yield local == null
             ? of(value, moments)
-            : moments.stored(moment.localIn(moments.zone()).toLocalDate());
+            : ReadMoment.of(value, moments.stored(local.toLocalDate()));
       }
       case Types.TIME -> {
-        Moment moment = moment(value, jdbcType, moments);
-        yield moment == null
+        LocalDateTime local = shown(value, jdbcType, moments);
+        yield local == null
             ? of(value, moments)
-            : moments.stored(moment.localIn(moments.zone()).toLocalTime());
+            : ReadMoment.of(value, moments.stored(local.toLocalTime()));
       }
       case Types.TIMESTAMP -> {
-        Moment moment = moment(value, jdbcType, moments);
+        boolean instant =
+            value instanceof java.util.Date && !(value instanceof Date) && !(value instanceof Time);
+        Moment moment = instant ? null : moment(value, jdbcType, moments);
         yield moment == null
             ? of(value, moments)
-            : moment.offset() == null
-                ? moments.stored(moment.local())
-                : moments.stored(moment.instant(moments.zone()));
+            : ReadMoment.of(
+                value,
+                moment.offset() == null
+                    ? moments.stored(moment.local())
+                    : moments.stored(moment.instant(moments.zone())));
       }
       case Types.CHAR,
           Types.VARCHAR,
@@ -188,30 +216,51 @@ final class Parameters {
     if (value instanceof BigInteger integer) {
       return ofInteger(integer);
     }
-    if (value instanceof Double || value instanceof Float) {
-      double number = ((Number) value).doubleValue();
-      if (!Double.isFinite(number)) {
-        throw notOfType(value, jdbcType, null);
-      }
-      return ofInteger(BigDecimal.valueOf(number).toBigInteger());
-    }
     BigDecimal decimal =
         value instanceof BigDecimal given
             ? given
-            : value instanceof String text ? decimal(text, jdbcType) : null;
+            : value instanceof String || value instanceof Double || value instanceof Float
+                ? decimal(value.toString(), jdbcType)
+                : null;
     if (decimal == null) {
       return of(value, moments);
     }
-    boolean whole = decimal.signum() == 0 || decimal.stripTrailingZeros().scale() <= 0;
-    if (value instanceof String && !whole) {
+    boolean whole = decimal.signum() == 0 || ManyDigits.withoutZeros(decimal).scale() <= 0;
+    if (!whole) {
       throw notOfType(value, jdbcType, null);
     }
     return ofInteger(checkedDigits(decimal, jdbcType).toBigInteger());
   }
 
+  /** The nearest number, unless that would be zero or infinite in place of one that is not. */
+  private static double real(Number value, int jdbcType) throws SQLException {
+    double real = value.doubleValue();
+    boolean lost =
+        value instanceof BigDecimal decimal
+            ? Double.isInfinite(real) || real == 0 && decimal.signum() != 0
+            : value instanceof BigInteger && Double.isInfinite(real);
+    if (lost) {
+      throw SqlState.NUMBER_OUT_OF_RANGE.exception(
+          "the parameter '"
+              + shortened(value.toString())
+              + "' is beyond the numbers of type "
+              + JDBCType.valueOf(jdbcType));
+    }
+    return real;
+  }
+
   private static BigDecimal decimal(String text, int jdbcType) throws SQLException {
+    String stripped = text.strip();
+    if (stripped.length() > DIGITS_MAX) {
+      // The work grows with the square of the digits.
+      throw SqlState.NUMBER_OUT_OF_RANGE.exception(
+          "the parameter has more than "
+              + DIGITS_MAX
+              + " characters, as a "
+              + JDBCType.valueOf(jdbcType));
+    }
     try {
-      return new BigDecimal(text.strip());
+      return new BigDecimal(stripped);
     } catch (NumberFormatException e) {
       throw notOfType(text, jdbcType, e);
     }
@@ -257,6 +306,17 @@ final class Parameters {
     };
   }
 
+  /**
+   * The date and time that a value shows: most have a zone of their own for that. Null for one that
+   * is stored whatever the type asked for.
+   */
+  private static LocalDateTime shown(Object value, int jdbcType, MomentFormat moments)
+      throws SQLException {
+    LocalDateTime own = Moment.shownBy(value);
+    Moment moment = own == null ? moment(value, jdbcType, moments) : null;
+    return moment == null ? own : moment.localIn(moments.zone());
+  }
+
   /** The moment that a value says; null for one that is stored whatever the type asked for. */
   private static Moment moment(Object value, int jdbcType, MomentFormat moments)
       throws SQLException {
@@ -264,11 +324,13 @@ final class Parameters {
       Moment moment = moments.read(text);
       if (moment == null) {
         throw SqlState.INVALID_DATE.exception(
-            "the parameter '" + shortened(text) + "' is no " + JDBCType.valueOf(jdbcType));
+            "the parameter '" + shortened(text) + "' is not a valid " + JDBCType.valueOf(jdbcType));
       }
       return moment;
     }
-    return Moment.ofTemporal(value);
+    return value instanceof Date date
+        ? new Moment(Moment.dateOf(date).atStartOfDay(), null)
+        : Moment.ofTemporal(value);
   }
 
   private static Object ofDecimal(Object value, int jdbcType, int scale, MomentFormat moments)
@@ -303,28 +365,24 @@ final class Parameters {
     return text.length() <= 40 ? text : text.substring(0, 40) + "…";
   }
 
-  /**
-   * A number, so that SQLite compares and adds it as one, as long as no digit is lost by that; else
-   * the digits as text, which a NUMERIC column keeps as they are.
-   */
+  /** A number, so that SQLite compares and adds it as one, if that keeps all digits everywhere. */
   static Object ofDecimal(BigDecimal value) {
     if (value == null) {
       return null;
     }
-    if (value.stripTrailingZeros().scale() <= 0 && value.precision() - value.scale() <= 19) {
-      return ofInteger(value.toBigInteger());
+    BigDecimal stripped = ManyDigits.withoutZeros(value);
+    if (stripped.scale() <= 0 && (long) value.precision() - value.scale() <= 19) {
+      return ofInteger(stripped.toBigInteger());
     }
-    double real = value.doubleValue();
-    if (!Double.isInfinite(real) && ShortestDecimal.of(real).compareTo(value) == 0) {
-      return real;
-    }
-    return value.toString();
+    return LongDecimal.isRealAnywhere(value)
+        ? (Object) value.doubleValue()
+        : new LongDecimal(value);
   }
 
   private static Object ofInteger(BigInteger value) {
     return value.compareTo(LONG_MIN) >= 0 && value.compareTo(LONG_MAX) <= 0
         ? (Object) value.longValue()
-        : value.toString();
+        : new LongDecimal(value);
   }
 
   /**
@@ -363,10 +421,18 @@ final class Parameters {
     }
   }
 
-  /** Text in ASCII, of which UTF-8 is an extension. */
+  /** Text in ASCII, of which UTF-8 is an extension; other bytes are refused. */
   static Object ofAscii(InputStream stream, long length) throws SQLException {
     byte[] bytes = (byte[]) ofStream(stream, length);
-    return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
+    if (bytes == null) {
+      return null;
+    }
+    try {
+      return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    } catch (CharacterCodingException e) {
+      throw SqlState.INVALID_ARGUMENT.exception(
+          "the stream is not text in ASCII or UTF-8; use a Reader for other encodings", e);
+    }
   }
 
   /**

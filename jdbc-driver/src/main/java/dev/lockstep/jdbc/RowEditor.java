@@ -91,7 +91,7 @@ final class RowEditor {
       try (ResultSet rows = statement.executeQuery()) {
         while (rows.next()) {
           if (!rows.getString(2).equals("table")) {
-            return "it is one of a " + rows.getString(2);
+            return "it comes from a " + rows.getString(2);
           }
           table = rows.getString(1);
           hasRowid = !rows.getBoolean(3);
@@ -124,7 +124,10 @@ final class RowEditor {
     List<TableColumn> selected = List.copyOf(selected().values());
     for (TableColumn column : found.values()) {
       if (column.key() && !selected.contains(column)) {
-        return "it has no column " + column.name() + ", which is of the key of " + table;
+        return "it does not include column "
+            + column.name()
+            + ", which is part of the key of "
+            + table;
       }
     }
     return null;
@@ -248,7 +251,7 @@ final class RowEditor {
       if (column.key() && value == null) {
         // SQLite allows it, any number of times.
         throw SqlState.NOT_SUPPORTED.exception(
-            "the row cannot be told from others: its key " + column.name() + " is NULL");
+            "the row cannot be identified: its key " + column.name() + " is NULL");
       }
       if (column.key() || !onlyKey) {
         // Other collations take different texts for the same; only the key's one has an index.
@@ -300,7 +303,7 @@ final class RowEditor {
 
   private static SQLException changedMeanwhile() {
     return SqlState.NO_CURRENT_ROW.exception(
-        "the row was changed or deleted since it was read, and was left alone: refreshRow shows"
-            + " it as it is");
+        "the row was changed or deleted after it was read, and was not updated; refreshRow shows"
+            + " its current values");
   }
 }

@@ -39,10 +39,10 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
   static SelectedTable of(String sql) {
     List<SqlToken> tokens = SqlToken.of(sql);
     if (tokens.isEmpty() || !tokens.get(0).is("SELECT")) {
-      return refused("it is not one of a SELECT");
+      return refused("it does not come from a SELECT");
     }
     if (tokens.size() > 1 && tokens.get(1).is("DISTINCT")) {
-      return refused("its rows are DISTINCT ones");
+      return refused("its query is DISTINCT");
     }
     int from = indexOf(tokens, 1, "FROM");
     if (from < 0) {
@@ -50,12 +50,12 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
     }
     List<SqlToken> list = tokens.subList(tokens.get(1).is("ALL") ? 2 : 1, from);
     if (aggregates(list)) {
-      return refused("its rows are made of several");
+      return refused("its query has an aggregate function");
     }
     int name = from + 1;
     if (isName(tokens, name) && name + 1 < tokens.size() && tokens.get(name + 1).is(".")) {
       if (!tokens.get(name).text().equalsIgnoreCase(LockstepConnection.SCHEMA)) {
-        return refused("its query selects from what is no table of the database");
+        return refused("its query does not select from a table of the database");
       }
       name += 2;
     }
@@ -119,10 +119,10 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
         return "its query joins tables";
       }
       if (COMPOUNDS.stream().anyMatch(token::is)) {
-        return "its query is composed of several";
+        return "its query is a UNION, INTERSECT or EXCEPT";
       }
       if (token.is("GROUP") || token.is("HAVING")) {
-        return "its rows are groups";
+        return "its query has GROUP BY or HAVING";
       }
       if (token.is(";") && i + 1 < tokens.size()) {
         return "its text has several statements";

@@ -26,7 +26,7 @@ final class TypedTransaction {
 
   /** Whether the cluster has rolled it back, and its end has not been typed yet. */
   private boolean isLost() {
-    return open && begun && !client.isInTransaction();
+    return open && begun && !client.isTransactionAlive();
   }
 
   /**
@@ -55,8 +55,9 @@ final class TypedTransaction {
     check("commit", manual);
     if (isLost()) {
       open = false;
+      client.rollback();
       throw SqlState.TRANSACTION_LOST.exception(
-          "the transaction was rolled back before, nothing is committed");
+          "the transaction had already been rolled back; nothing was committed");
     }
     try {
       client.commit();
@@ -81,7 +82,7 @@ final class TypedTransaction {
   void checkNotLost() throws SQLException {
     if (isLost()) {
       throw SqlState.TRANSACTION_ABORTED.exception(
-          "the transaction was rolled back: what follows is refused up to ROLLBACK or COMMIT");
+          "the transaction was rolled back; statements are refused until ROLLBACK or COMMIT");
     }
   }
 

@@ -1,8 +1,10 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.protocol.Nullability;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowReader;
+import dev.lockstep.protocol.ValueInfo;
 import java.io.InputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
@@ -40,6 +42,9 @@ abstract class UpdatableResultSet extends MovingResultSet {
 
   abstract MomentFormat moments();
 
+  /** Whether decimals may lose digits in their columns. */
+  abstract boolean roundsDecimals();
+
   @Override
   public final int getConcurrency() throws SQLException {
     checkOpen();
@@ -67,9 +72,36 @@ abstract class UpdatableResultSet extends MovingResultSet {
     if (edits == null) {
       edits = new RowEdits(rows.columns().size());
     }
-    edits.set(column - 1, value);
+    edits.set(column - 1, storedIn(column, value));
     if (inserting) {
       show(edits.values());
+    }
+  }
+
+  private Object storedIn(int column, Object value) throws SQLException {
+    if (value instanceof LongDecimal decimal && roundsDecimals()) {
+      return decimal.anywhere();
+    }
+    return value instanceof DependentValue dependent
+        ? dependent.at(new Stored(rows.columns().get(column - 1).declaredType()))
+        : value;
+  }
+
+  /** A column that a value is stored in. */
+  private record Stored(String type) implements DependentValue.Place {
+    @Override
+    public boolean mayStore() {
+      return true;
+    }
+
+    @Override
+    public ValueInfo info() {
+      return new ValueInfo(type, Nullability.POSSIBLE);
+    }
+
+    @Override
+    public boolean isComparedWith(String table, String column) {
+      return false;
     }
   }
 

@@ -2,11 +2,14 @@ package dev.lockstep.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.lockstep.jdbc.client.ClientOptions;
 import dev.lockstep.jdbc.client.ReadConsistency;
 import dev.lockstep.jdbc.client.ReadTarget;
 import dev.lockstep.jdbc.client.SslMode;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.DriverPropertyInfo;
@@ -52,30 +55,71 @@ final class ConnectionUrlTest {
         "jdbc:lockstep://db1                  | '/' and the name of the database are expected",
         "jdbc:lockstep://db1/                 | the name of the database is missing",
         "jdbc:lockstep://db1/?user=a          | the name of the database is missing",
-        "jdbc:lockstep://db1/a/b              | the name of the database, 'a/b', has a '/' in it",
+        "jdbc:lockstep://db1/a/b              | the name of the database contains '/'",
         "jdbc:lockstep:///shop                | a node is expected between '//' and '/'",
-        "jdbc:lockstep://db1,,db2/shop        | there is nothing between two commas",
-        "jdbc:lockstep://db1,/shop            | there is nothing between two commas",
-        "jdbc:lockstep://db1:/shop            | a port is a number from 1 to 65535, not ''",
-        "jdbc:lockstep://db1:0/shop           | a port is a number from 1 to 65535, not '0'",
-        "jdbc:lockstep://db1:65536/shop       | not '65536'",
-        "jdbc:lockstep://db1:-1/shop          | not '-1'",
-        "jdbc:lockstep://db1:x/shop           | not 'x'",
-        "jdbc:lockstep://:7400/shop           | a host is missing before the port in ':7400'",
-        "jdbc:lockstep://::1/shop             | an IPv6 address stands in brackets: [::1]",
-        "jdbc:lockstep://[::1/shop            | ']' is missing after the address '::1'",
+        "jdbc:lockstep://db1,,db2/shop        | the list of nodes has an empty entry",
+        "jdbc:lockstep://db1,/shop            | the list of nodes has an empty entry",
+        "jdbc:lockstep://db1:/shop            | a port is a number from 1 to 65535, and that of"
+            + " node 1 is",
+        "jdbc:lockstep://db2,db1:0/shop       | a port is a number from 1 to 65535, and that of"
+            + " node 2 is",
+        "jdbc:lockstep://db1:65536/shop       | a port is a number",
+        "jdbc:lockstep://db1:-1/shop          | a port is a number",
+        "jdbc:lockstep://db1:x/shop           | a port is a number",
+        "jdbc:lockstep://:7400/shop           | a host is missing before the port of node 1",
+        "jdbc:lockstep://::1/shop             | write an IPv6 address in brackets, as [::1]",
+        "jdbc:lockstep://[::1/shop            | ']' is missing after the address of node 1",
         "jdbc:lockstep://[::1]7400/shop       | ':' and a port are expected after ']'",
         "jdbc:lockstep://db1/sh%zzp           | two hexadecimal digits are expected after '%'",
         "jdbc:lockstep://db1/sh%4             | two hexadecimal digits are expected after '%'",
         "jdbc:lockstep://db1/sh%ff            | is not UTF-8",
-        "jdbc:lockstep://db1/shop?user        | name=value is expected in 'user'",
-        "jdbc:lockstep://db1/shop?=a          | name=value is expected in '=a'",
+        "jdbc:lockstep://db1/shop?user        | name=value is expected after '?'",
+        "jdbc:lockstep://db1/shop?=a          | name=value is expected after '?'",
       })
   void badUrlsAreRefusedWithTheReason(String url, String message) {
     assertThatThrownBy(() -> parse(url))
         .hasMessageContaining(message)
         .isInstanceOfSatisfying(
             SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("08001"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "//admin:My-Secret@db1/shop",
+        "//admin:My-Secret/1@db1/shop",
+        "//admin:1/My-Secret@db1/shop",
+        "//db1:My-Secret/shop",
+        "//My-Secret:x:y/shop",
+        "//db1/My-Secret/shop",
+        "//db1/My-Secret%",
+        "//db1/%ffMy-Secret",
+        "//[::1]My-Secret/shop",
+        "//[My-Secret/shop",
+        "//db1/shop?password=50%off-My-Secret",
+        "//db1/shop?password=%ffMy-Secret",
+        "//db1/shop?password=a&My-Secret",
+        "//db1/shop?password=a&My-Secret=b",
+        "//db1/shop?password=a&My-Secret%=b",
+        "//db1/shop?socketTimeout=My-Secret",
+        "//db1/shop?readOnly=My-Secret",
+        "//db1/shop?sslrootcert=My-Secret",
+        "//db1/shop?sslmode=My-Secret",
+        "//db1/shop?sslfactory=My-Secret",
+        "//db1/shop?open_mode=My-Secret",
+        "//db1/shop?foreign_keys=My-Secret",
+        "//db1/shop?timeZone=My-Secret",
+        "//db1/shop?dateTimePattern=My-Secret",
+      })
+  void noMessageHasAnythingOfTheUrlThatMayBeAPassword(String url) {
+    Throwable refusal =
+        catchThrowable(
+            () -> ConnectionUrl.parse("jdbc:lockstep:" + url, null).clientOptions(0).toString());
+    assertThat(refusal).isInstanceOf(SQLException.class);
+    StringWriter logged = new StringWriter();
+    refusal.printStackTrace(new PrintWriter(logged));
+    // Also in other letters, as properties are compared.
+    assertThat(logged.toString()).doesNotContainIgnoringCase("My-Secret");
   }
 
   @ParameterizedTest
@@ -91,7 +135,7 @@ final class ConnectionUrlTest {
         "targetServerType=leader  | one of primary, any, preferFollower is expected",
         "connectTimeout=0         | a time like 500ms, 10s, 2m, or a number of seconds is expected",
         "socketTimeout=-1         | a time like",
-        "socketTimeout=soon       | property socketTimeout is 'soon'",
+        "socketTimeout=soon       | property socketTimeout has a value that is not allowed",
         "socketTimeout=99999999m  | a time like",
         "defaultRowFetchSize=-1   | a number from 0 to 2147483647 is expected",
         "readOnly=maybe           | one of false, true is expected",
@@ -157,8 +201,8 @@ final class ConnectionUrlTest {
     assertThat(settings.get(ConnectionProperty.READ_ONLY)).isTrue();
     assertThat(settings.warnings())
         .containsExactly(
-            "the property 'enable_load_extension' has no meaning here",
-            "the property 'busy_timeout' has no meaning here");
+            "the property 'enable_load_extension' is ignored",
+            "the property 'busy_timeout' is ignored");
     assertThat(parse("jdbc:lockstep://db1/shop?open_mode=6").get(ConnectionProperty.READ_ONLY))
         .isFalse();
   }
@@ -198,11 +242,11 @@ final class ConnectionUrlTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "sslfactory=org.Trusting  | 0AL01 | TLS is asked for by sslmode",
+        "sslfactory=org.Trusting  | 0AL01 | use sslmode and sslrootcert",
         "sslmode=sometimes        | 22023 | one of disable, allow, prefer",
         "hexkey_mode=SQLCIPHER    | 0AL01 | do not encrypt their files",
-        "foreign_keys=off         | 22023 | would change what statements mean",
-        "case_sensitive_like=true | 22023 | would change what statements mean",
+        "foreign_keys=off         | 22023 | all clients share its settings",
+        "case_sensitive_like=true | 22023 | all clients share its settings",
         "open_mode=readonly       | 22023 | a number is expected",
       })
   void whatWouldNotBeGivenIsRefused(String property, String state, String message) {

@@ -10,6 +10,7 @@ import java.sql.JDBCType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class DocumentationTest {
@@ -59,17 +60,22 @@ final class DocumentationTest {
 
   @Test
   void docsListEveryDifferenceFromSqliteJdbc() throws IOException {
-    assertThat(section("Getters:", "Setters:"))
+    assertThat(section("## Coming from sqlite-jdbc", "sqlite-jdbc stores"))
         .containsExactlyElementsOf(
-            Arrays.stream(GetterRule.values()).map(rule -> "- " + rule.reason()).toList());
-    assertThat(section("Setters:", "### Escapes"))
-        .containsExactlyElementsOf(
-            Arrays.stream(SetterRule.values()).map(rule -> "- " + rule.reason()).toList());
+            Arrays.stream(SqliteJdbcDifference.values()).map(it -> "- " + it.text()).toList());
+    assertThat(
+            Stream.concat(
+                Arrays.stream(GetterRule.values()).map(GetterRule::difference),
+                Arrays.stream(SetterRule.values()).map(SetterRule::difference)))
+        .contains(SqliteJdbcDifference.values());
   }
 
-  /** The rows and points between two lines that begin so. */
+  /** The rows and list items between two lines that begin so. */
   private static List<String> section(String begin, String end) throws IOException {
-    return Files.readAllLines(Path.of("../docs/JDBC.md")).stream()
+    String page = Files.readString(Path.of("../docs/JDBC.md"));
+    String itemsInOneLine = page.replace("\n  ", " ");
+    return itemsInOneLine
+        .lines()
         .dropWhile(line -> !line.startsWith(begin))
         .skip(1)
         .takeWhile(line -> !line.startsWith(end))

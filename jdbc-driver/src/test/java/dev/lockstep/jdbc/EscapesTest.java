@@ -68,7 +68,7 @@ final class EscapesTest {
       delimiter = '§',
       quoteCharacter = '~',
       value = {
-        "SELECT {unknown x}              § 42601 § is none of",
+        "SELECT {unknown x}              § 42601 § is not one of",
         "SELECT {                        § 42601 § is not closed",
         "SELECT {d '2026-01-31'          § 42601 § is not closed",
         "SELECT {d '2026-02-30'}         § 42601 § needs 'yyyy-mm-dd'",
@@ -92,7 +92,7 @@ final class EscapesTest {
         "SELECT {fn nosuch(1)}           § 42883 § {fn nosuch}",
         "SELECT {fn rand(1)}             § 0AL01 § {fn rand}",
         "SELECT {fn convert(a, SQL_ARRAY)} § 0AL01 § SQL_ARRAY",
-        "SELECT {fn timestampadd(SQL_TSI_FRAC_SECOND, 1, a)} § 0AL01 § SQL_TSI_FRAC_SECOND",
+        "SELECT {fn timestampadd(SQL_TSI_FORTNIGHT, 1, a)} § 42601 § SQL_TSI_FORTNIGHT",
         "{call p(1)}                     § 0AL01 § no procedures",
         "{?= call p(1)}                  § 0AL01 § no procedures",
       })

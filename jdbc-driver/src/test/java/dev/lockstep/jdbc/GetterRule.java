@@ -10,11 +10,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Where the getters of this driver differ from those of sqlite-jdbc, and why. docs/JDBC.md has the
- * same rules; a difference that no rule covers fails the comparison.
+ * Where the getters of this driver differ from those of sqlite-jdbc, and why. docs/JDBC.md sums the
+ * rules up; a difference that no rule covers fails the comparison.
  */
 enum GetterRule {
-  NOT_A_NUMBER("a number or boolean is asked of a text or blob that is none: 22018, not 0") {
+  /** A number or boolean is asked of a text or blob that is none: 22018, not 0. */
+  NOT_A_NUMBER(SqliteJdbcDifference.MISFITS) {
     @Override
     boolean covers(Difference it) {
       return it.ours.kind().equals("!22018")
@@ -23,7 +24,8 @@ enum GetterRule {
               || it.stored instanceof String text && number(text) == null);
     }
   },
-  OUT_OF_RANGE("a number does not fit the type that is asked for: 22003, not its lower bits") {
+  /** A number does not fit the type that is asked for: 22003, not its lower bits. */
+  OUT_OF_RANGE(SqliteJdbcDifference.MISFITS) {
     @Override
     boolean covers(Difference it) {
       BigDecimal value = number(it.stored);
@@ -32,7 +34,8 @@ enum GetterRule {
           && (value == null || value.abs().compareTo(new BigDecimal(127)) > 0);
     }
   },
-  WHOLE_TEXT("a text is read to its end or not at all: '1.5e3' is 1500, not 1") {
+  /** A text is read to its end or not at all: '1.5e3' is 1500, not 1. */
+  WHOLE_TEXT(SqliteJdbcDifference.WHOLE_TEXTS) {
     @Override
     boolean covers(Difference it) {
       BigDecimal value = it.stored instanceof String ? number(it.stored) : null;
@@ -45,13 +48,15 @@ enum GetterRule {
               : it.ours.text().equals(value.toBigInteger().toString()));
     }
   },
-  INFINITE_TEXT("'Inf' and '-Inf', SQLite's texts of infinite numbers, are numbers") {
+  /** 'Inf' and '-Inf', SQLite's texts of infinite numbers, are numbers. */
+  INFINITE_TEXT(SqliteJdbcDifference.WHOLE_TEXTS) {
     @Override
     boolean covers(Difference it) {
       return it.ours.text().replace("Infinity", "Inf").equals(it.stored);
     }
   },
-  BOOLEANS("every number but 0 is true, also 0.5 and 2^32; so are 'true', 't', 'yes', 'y', 'on'") {
+  /** Every number but 0 is true, also 0.5 and 2^32; so are 'true', 't', 'yes', 'y', 'on'. */
+  BOOLEANS(SqliteJdbcDifference.TRUE_NUMBERS) {
     @Override
     boolean covers(Difference it) {
       BigDecimal value = number(it.stored);
@@ -64,7 +69,8 @@ enum GetterRule {
       return it.asksForBoolean() && it.ours.text().equals(String.valueOf(expected));
     }
   },
-  DECIMAL_SCALE("a BigDecimal is the same number, with the scale of the column's declaration") {
+  /** A BigDecimal is the same number, with the scale of the column's declaration. */
+  DECIMAL_SCALE(SqliteJdbcDifference.DIGITS) {
     @Override
     boolean covers(Difference it) {
       return it.theirs.kind().equals("BigDecimal")
@@ -72,7 +78,8 @@ enum GetterRule {
           && new BigDecimal(it.ours.text()).compareTo(new BigDecimal(it.theirs.text())) == 0;
     }
   },
-  REAL_DIGITS("a REAL as a text has the fewest digits that give the same number again") {
+  /** A REAL as a text has the fewest digits that give the same number again. */
+  REAL_DIGITS(SqliteJdbcDifference.DIGITS) {
     @Override
     boolean covers(Difference it) {
       return it.stored instanceof Double real
@@ -81,21 +88,24 @@ enum GetterRule {
           && text(it.ours).length() <= text(it.theirs).length();
     }
   },
-  ASCII_IS_UTF8("an ASCII or Unicode stream is in UTF-8, where sqlite-jdbc has question marks") {
+  /** An ASCII or Unicode stream is in UTF-8, where sqlite-jdbc has question marks. */
+  ASCII_IS_UTF8(SqliteJdbcDifference.ASCII_STREAMS) {
     @Override
     boolean covers(Difference it) {
       return (it.asks("getAsciiStream") || it.asks("getUnicodeStream"))
           && it.ours.text().equals(hex(it.outcomeOf("getString").text()));
     }
   },
-  DECLARED_TYPES("getObject follows the declared type") {
+  /** {@code getObject} follows the declared type. */
+  DECLARED_TYPES(SqliteJdbcDifference.OBJECTS) {
     @Override
     boolean covers(Difference it) {
       String className = DeclaredType.of(it.declaredType).className();
       return it.asks("getObject") && it.ours.equals(it.outcomeOf("getObject/" + className));
     }
   },
-  NULL_OBJECTS("getObject with a class gives null for NULL, not an error or false") {
+  /** {@code getObject} with a class gives null for NULL, not an error or false. */
+  NULL_OBJECTS(SqliteJdbcDifference.OBJECTS) {
     @Override
     boolean covers(Difference it) {
       return it.stored == null
@@ -103,7 +113,8 @@ enum GetterRule {
           && it.ours.kind().equals("null");
     }
   },
-  MORE_GETTERS("what sqlite-jdbc does not support is what the nearest getter gives") {
+  /** What sqlite-jdbc does not support is what the nearest getter gives. */
+  MORE_GETTERS(SqliteJdbcDifference.MORE_METHODS) {
     private static final Map<String, String> NEAREST =
         Map.of(
             "getNString", "getString",
@@ -123,7 +134,8 @@ enum GetterRule {
               : it.ours.text().equals(it.outcomeOf(nearest).text()));
     }
   },
-  MORE_CLASSES("getObject with a class converts as the getter of that class does") {
+  /** {@code getObject} with a class converts as the getter of that class does. */
+  MORE_CLASSES(SqliteJdbcDifference.OBJECTS) {
     private static final Map<String, String> GETTERS =
         Map.of(
             "java.lang.Object", "getObject",
@@ -158,9 +170,11 @@ enum GetterRule {
                   .contains(type));
     }
   },
-  NUMBERS_AS_DATES(
-      "without dateTimeFormat an INTEGER is seconds since 1970 if it is less than 10^11, and a REAL"
-          + " is a Julian day only up to the year 9999") {
+  /**
+   * Without dateTimeFormat an INTEGER is seconds since 1970 if it is less than 10^11, and a REAL is
+   * a Julian day only up to the year 9999.
+   */
+  NUMBERS_AS_DATES(SqliteJdbcDifference.DATES_OF_NUMBERS) {
     @Override
     boolean covers(Difference it) {
       return it.asksForMoment()
@@ -169,8 +183,8 @@ enum GetterRule {
               || it.stored instanceof Double real && (real < 0 || real > 5_373_484.5));
     }
   },
-  GREGORIAN_NUMBERS(
-      "numbers before 1582 are days of the Gregorian calendar, as in SQLite, not the Julian one") {
+  /** Numbers before 1582 are days of the Gregorian calendar, as in SQLite, not the Julian one. */
+  GREGORIAN_NUMBERS(SqliteJdbcDifference.DATES_OF_NUMBERS) {
     @Override
     boolean covers(Difference it) {
       return it.asksForMoment()
@@ -179,7 +193,8 @@ enum GetterRule {
           && real < 2_299_160;
     }
   },
-  TEXTS_AS_DATES("all forms of SQLite's dates are read, a time alone on 2000-01-01") {
+  /** All forms of SQLite's dates are read, a time alone on 2000-01-01. */
+  TEXTS_AS_DATES(SqliteJdbcDifference.DATES_READ) {
     @Override
     boolean covers(Difference it) {
       return it.asksForMoment()
@@ -189,7 +204,8 @@ enum GetterRule {
           && !it.ours.isError();
     }
   },
-  FRACTIONS("fractions of a second are kept; sqlite-jdbc takes .123456 for 123 seconds") {
+  /** Fractions of a second are kept; sqlite-jdbc takes .123456 for 123 seconds. */
+  FRACTIONS(SqliteJdbcDifference.DATES_READ) {
     @Override
     boolean covers(Difference it) {
       return it.asksForMoment()
@@ -197,7 +213,8 @@ enum GetterRule {
           && String.valueOf(it.stored).matches(".*\\.\\d+");
     }
   },
-  TIME_OF_DAY("a Time is on 1970-01-01, as JDBC wants it") {
+  /** A Time is on 1970-01-01, as JDBC wants it. */
+  TIME_OF_DAY(SqliteJdbcDifference.PARTS_OF_DATES) {
     @Override
     boolean covers(Difference it) {
       return it.ours.kind().equals("Time")
@@ -210,13 +227,15 @@ enum GetterRule {
       return it.getter.endsWith("Calendar") ? GetterCall.TOKYO.getRawOffset() : 0;
     }
   },
-  MIDNIGHT("a Date is midnight in the zone of the calendar, without a time of day") {
+  /** A Date is midnight in the zone of the calendar, without a time of day. */
+  MIDNIGHT(SqliteJdbcDifference.PARTS_OF_DATES) {
     @Override
     boolean covers(Difference it) {
       return it.getter.equals("getDate/Calendar") && it.ours.kind().equals("Date");
     }
   },
-  NOT_A_DATE("a date is asked of the empty text or blob, or of a number beyond all dates: 22007") {
+  /** A date is asked of the empty text or blob, or of a number beyond all dates: 22007. */
+  NOT_A_DATE(SqliteJdbcDifference.MISFITS) {
     @Override
     boolean covers(Difference it) {
       return it.asksForMoment()
@@ -230,15 +249,15 @@ enum GetterRule {
 
   private static final int DAY = 86_400_000;
 
-  private final String reason;
+  private final SqliteJdbcDifference difference;
 
-  GetterRule(String reason) {
-    this.reason = reason;
+  GetterRule(SqliteJdbcDifference difference) {
+    this.difference = difference;
   }
 
-  /** As in the documentation. */
-  String reason() {
-    return reason;
+  /** What the documentation says about it. */
+  SqliteJdbcDifference difference() {
+    return difference;
   }
 
   abstract boolean covers(Difference difference);

@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,17 +20,21 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Calendar;
+import java.util.GregorianCalendar;
+import java.util.List;
 import java.util.UUID;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 /** What is stored for each kind of parameter. */
 final class ParametersTest {
   private static Object of(Object value) throws SQLException {
-    return Parameters.of(value, MomentFormat.text(ZoneOffset.UTC));
+    return StoredRow.sent(Parameters.of(value, MomentFormat.text(ZoneOffset.UTC)));
   }
 
   private static Object of(Object value, int type) throws SQLException {
-    return Parameters.of(value, type, -1, MomentFormat.text(ZoneOffset.UTC));
+    return StoredRow.sent(Parameters.of(value, type, -1, MomentFormat.text(ZoneOffset.UTC)));
   }
 
   @Test
@@ -84,6 +89,28 @@ final class ParametersTest {
   }
 
   @Test
+  void datesOfJavaSqlBefore1582AreWhatTheyShowOrRefused() throws SQLException {
+    assertThat(of(Date.valueOf("1500-03-15"))).isEqualTo("1500-03-15");
+    Date ides = new Date(new GregorianCalendar(-43, Calendar.MARCH, 15).getTimeInMillis());
+    for (Date date : new Date[] {ides, Date.valueOf("1500-02-29")}) {
+      for (ThrowingCallable call :
+          List.<ThrowingCallable>of(() -> of(date), () -> of(date, Types.DATE))) {
+        assertThatThrownBy(call)
+            .isInstanceOfSatisfying(
+                SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("22007"));
+      }
+    }
+  }
+
+  @Test
+  void halfASurrogatePairIsNoText() throws SQLException {
+    assertThat(Parameters.checked("x😀y", "it")).isEqualTo("x😀y");
+    for (String text : List.of("x\uD83Dy", "x\uD83D", "\uDE00", "\uDE00\uD83D")) {
+      assertThatThrownBy(() -> Parameters.checked(text, "it")).isInstanceOf(SQLException.class);
+    }
+  }
+
+  @Test
   void streamsAndOtherObjectsAreReadWhenTheyAreSet() throws SQLException {
     assertThat(of(new ByteArrayInputStream(new byte[] {1, 2}))).isEqualTo(new byte[] {1, 2});
     assertThat(of(new StringReader("äö"))).isEqualTo("äö");
@@ -118,10 +145,61 @@ final class ParametersTest {
         .isEqualTo(1L);
     assertThat(Parameters.of(2.25, Types.NUMERIC, 1, MomentFormat.text(ZoneOffset.UTC)))
         .isEqualTo(2.3);
+    for (Object value : new Object[] {2.7, 2.7f, new BigDecimal("2.7"), "2.7"}) {
+      assertState("22018", () -> of(value, Types.INTEGER));
+    }
+    assertThat(of(3e9, Types.BIGINT)).isEqualTo(3_000_000_000L);
+    assertState("22003", () -> of(new BigDecimal("1E+400"), Types.DOUBLE));
+    assertState("22003", () -> of("1E-400", Types.REAL));
     for (int type : new int[] {Types.INTEGER, Types.DOUBLE, Types.DECIMAL}) {
       assertThatThrownBy(() -> of("abc", type))
           .isInstanceOfSatisfying(
               SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("22018"));
     }
+  }
+
+  private static void assertState(String state, ThrowingCallable call) {
+    assertThatThrownBy(call)
+        .isInstanceOfSatisfying(
+            SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo(state));
+  }
+
+  /** Midnight in Tokyo is the day before in UTC, in which instants are stored. */
+  @Test
+  void aDateAsATypeIsTheOneThatTheValueShows() throws SQLException {
+    OffsetDateTime midnight = OffsetDateTime.parse("2026-01-31T00:00:00+09:00");
+    Calendar calendar = GregorianCalendar.from(midnight.atZoneSameInstant(ZoneId.of("Asia/Tokyo")));
+    assertThat(of(midnight, Types.DATE)).isEqualTo("2026-01-31");
+    assertThat(of(midnight, Types.TIME)).isEqualTo("00:00:00");
+    assertThat(of(midnight, Types.TIMESTAMP)).isEqualTo("2026-01-30 15:00:00");
+    assertThat(of(calendar, Types.DATE)).isEqualTo("2026-01-31");
+    assertThat(of(Timestamp.valueOf("2026-01-31 00:00:00"), Types.DATE)).isEqualTo("2026-01-31");
+    assertThat(of(Timestamp.valueOf("2026-01-31 23:30:00"), Types.TIME)).isEqualTo("23:30:00");
+  }
+
+  @Test
+  void aStreamOfAnotherEncodingIsNoText() throws SQLException {
+    assertThat(Parameters.ofAscii(new ByteArrayInputStream("ö".getBytes(UTF_8)), 2)).isEqualTo("ö");
+    byte[] latin = {'n', (byte) 0xF6};
+    assertState("22023", () -> Parameters.ofAscii(new ByteArrayInputStream(latin), 2));
+  }
+
+  @Test
+  void aTextOfBlanksOrDigitsCostsNoMoreThanItsLength() {
+    // With time that grows by the square, or the cube, this would take hours.
+    String blanks = " ".repeat(1_000_000);
+    String digits = "9".repeat(10_000_000);
+    for (String text : new String[] {blanks + "x", "2026-01-31" + blanks + "x", digits}) {
+      for (int type : new int[] {Types.DATE, Types.TIMESTAMP, Types.DECIMAL, Types.BIGINT}) {
+        assertThatThrownBy(() -> of(text, type)).isInstanceOf(SQLException.class);
+      }
+    }
+  }
+
+  @Test
+  void blanksAroundAMomentDoNoHarm() throws SQLException {
+    assertThat(of("  2026-01-31   12:30 Z ", Types.TIMESTAMP)).isEqualTo("2026-01-31 12:30:00");
+    assertThat(of(" 2026-01-31  ", Types.DATE)).isEqualTo("2026-01-31");
+    assertThat(of(" 12:30:01.5 ", Types.TIME)).isEqualTo("12:30:01.500");
   }
 }

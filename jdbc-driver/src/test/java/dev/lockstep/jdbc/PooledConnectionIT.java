@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** What pools and containers get of the data source. */
 final class PooledConnectionIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private final List<String> events = new ArrayList<>();
   private FakeCluster cluster;

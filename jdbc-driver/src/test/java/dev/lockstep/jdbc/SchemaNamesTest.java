@@ -89,6 +89,11 @@ final class SchemaNamesTest {
     }
 
     @Override
+    public boolean namesLengths() {
+      return false;
+    }
+
+    @Override
     public String sqliteVersion() {
       return "3.54.1";
     }

@@ -11,10 +11,11 @@ import java.util.Set;
 
 /**
  * Where the setters of this driver store something else than those of sqlite-jdbc, and why.
- * docs/JDBC.md has the same rules; a difference that no rule covers fails the comparison.
+ * docs/JDBC.md sums the rules up; a difference that no rule covers fails the comparison.
  */
 enum SetterRule {
-  DATES("dates and times are texts of SQLite's, all classes alike, unless dateTimeFormat is set") {
+  /** Dates and times are texts of SQLite's, all classes alike, unless dateTimeFormat is set. */
+  DATES(SqliteJdbcDifference.DATES_STORED) {
     @Override
     boolean covers(Difference it) {
       return Moment.ofTemporal(it.call.value()) != null
@@ -22,9 +23,11 @@ enum SetterRule {
           && Moment.of(text) != null;
     }
   },
-  DECIMALS(
-      "a BigDecimal, BigInteger or Byte is a number, so that it compares with numbers, if no digit"
-          + " is lost by that; sqlite-jdbc's text is greater than any number") {
+  /**
+   * A BigDecimal, BigInteger or Byte is a number, so that it compares with numbers, if no digit is
+   * lost by that; sqlite-jdbc's text is greater than any number.
+   */
+  DECIMALS(SqliteJdbcDifference.NUMBERS_STORED) {
     @Override
     boolean covers(Difference it) {
       return it.sent instanceof Number sent
@@ -36,9 +39,11 @@ enum SetterRule {
               == 0;
     }
   },
-  TYPES(
-      "setObject with a type converts to it: to an integer, to 0 or 1, to a real number, to a"
-          + " decimal of the scale, to a text, to a date or time") {
+  /**
+   * {@code setObject} with a type converts to it: to an integer, to 0 or 1, to a real number, to a
+   * decimal of the scale, to a text, to a date or time.
+   */
+  TYPES(SqliteJdbcDifference.TYPES) {
     @Override
     boolean covers(Difference it) {
       return switch (it.call.typeName()) {
@@ -64,40 +69,46 @@ enum SetterRule {
       };
     }
   },
-  NOT_OF_THE_TYPE("setObject with a type refuses what is not of it: 22018, 22007") {
+  /** {@code setObject} with a type refuses what is not of it: 22003, 22007, 22018. */
+  NOT_OF_THE_TYPE(SqliteJdbcDifference.TYPES) {
     @Override
     boolean covers(Difference it) {
       return !it.call.typeName().isEmpty()
-          && Set.of("!22018", "!22007").contains(it.here.kind())
-          && (it.call.value() instanceof String || it.call.value() instanceof Double);
+          && Set.of("!22003", "!22007", "!22018").contains(it.here.kind())
+          && (it.call.value() instanceof String || it.call.value() instanceof Number);
     }
   },
-  UNKNOWN_CLASSES("an object of an unknown class is refused with 22018, not stored by toString") {
+  /** An object of an unknown class is refused with 22018, not stored by toString. */
+  UNKNOWN_CLASSES(SqliteJdbcDifference.TYPES) {
     @Override
     boolean covers(Difference it) {
       return it.call.value() instanceof StringBuilder && it.here.kind().equals("!22018");
     }
   },
-  CONTENTS("of Blob and Clob the contents are stored, not what toString says") {
+  /** Of Blob and Clob the contents are stored, not what toString says. */
+  CONTENTS(SqliteJdbcDifference.MORE_METHODS) {
     @Override
     boolean covers(Difference it) {
       return it.call.value() instanceof MemoryClob && it.sent instanceof String
           || it.call.value() instanceof MemoryBlob && it.sent instanceof byte[];
     }
   },
-  SHORT_STREAMS("a stream that is shorter than its length is refused with 22026") {
+  /** A stream that is shorter than its length is refused with 22026. */
+  SHORT_STREAMS(SqliteJdbcDifference.MISFITS) {
     @Override
     boolean covers(Difference it) {
       return it.here.kind().equals("!22026") && it.call.name().endsWith("length 1000");
     }
   },
-  NULL_STREAMS("a null is NULL for every setter; sqlite-jdbc's streams throw") {
+  /** A null is NULL for every setter; sqlite-jdbc's streams throw. */
+  NULL_STREAMS(SqliteJdbcDifference.MORE_METHODS) {
     @Override
     boolean covers(Difference it) {
       return it.call.value() == null && it.there.isError() && it.sent == null;
     }
   },
-  MORE_SETTERS("what sqlite-jdbc does not support is stored as by the nearest setter") {
+  /** What sqlite-jdbc does not support is stored as by the nearest setter. */
+  MORE_SETTERS(SqliteJdbcDifference.MORE_METHODS) {
     @Override
     boolean covers(Difference it) throws SQLException {
       String name = it.call.name();
@@ -107,25 +118,26 @@ enum SetterRule {
       if (name.contains("/SQLType")) {
         boolean scaled = name.endsWith("/scale");
         int type = JDBCType.valueOf(it.call.typeName()).getVendorTypeNumber();
-        return same(it.sent, Parameters.of(it.call.value(), type, scaled ? 1 : -1, UTC));
+        return same(
+            it.sent, StoredRow.sent(Parameters.of(it.call.value(), type, scaled ? 1 : -1, UTC)));
       }
       return it.call.value() instanceof String text && !name.startsWith("setObject")
           ? text.startsWith((String) it.sent)
-          : same(it.sent, Parameters.of(it.call.value(), UTC));
+          : same(it.sent, StoredRow.sent(Parameters.of(it.call.value(), UTC)));
     }
   };
 
   private static final MomentFormat UTC = MomentFormat.text(ZoneOffset.UTC);
 
-  private final String reason;
+  private final SqliteJdbcDifference difference;
 
-  SetterRule(String reason) {
-    this.reason = reason;
+  SetterRule(SqliteJdbcDifference difference) {
+    this.difference = difference;
   }
 
-  /** As in the documentation. */
-  String reason() {
-    return reason;
+  /** What the documentation says about it. */
+  SqliteJdbcDifference difference() {
+    return difference;
   }
 
   abstract boolean covers(Difference difference) throws SQLException;

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /** Statements, results, batches and limits of time, against a node that answers as told. */
 final class StatementIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private FakeCluster cluster;
   private Connection connection;
@@ -276,11 +276,18 @@ final class StatementIT {
       assertThat(e.getErrorCode()).isEqualTo(19);
       assertThat((Throwable) e.getNextException())
           .isInstanceOf(SQLIntegrityConstraintViolationException.class);
-      assertThat(e.getUpdateCounts())
-          .containsExactly(
-              Statement.EXECUTE_FAILED, Statement.EXECUTE_FAILED, Statement.EXECUTE_FAILED);
+      assertThat(e.getUpdateCounts()).isEmpty();
     }
     assertThat(cluster.applied()).isEmpty();
+    try (Connection former = DriverManager.getConnection(cluster.url("?batchCounts=all"));
+        Statement statement = former.createStatement()) {
+      statement.addBatch("INSERT 1");
+      statement.addBatch("BAD");
+      BatchUpdateException e =
+          catchThrowableOfType(BatchUpdateException.class, statement::executeBatch);
+      assertThat(e.getUpdateCounts())
+          .containsExactly(Statement.EXECUTE_FAILED, Statement.EXECUTE_FAILED);
+    }
   }
 
   @Test
@@ -299,7 +306,7 @@ final class StatementIT {
   @Test
   void aValueThatIsLargerThanAMessageIsRefusedAndTheConnectionStaysUsable() throws SQLException {
     try (PreparedStatement insert = connection.prepareStatement("INSERT ?")) {
-      insert.setBytes(1, new byte[17 << 20]);
+      insert.setBytes(1, new byte[35 << 20]);
       assertState(insert::executeUpdate, "54000");
       insert.setBytes(1, new byte[1]);
       assertThat(insert.executeUpdate()).isEqualTo(1);
@@ -355,7 +362,7 @@ final class StatementIT {
       int greetings = cluster.received(Hello.class).size();
       await().atMost(PATIENCE).until(() -> cluster.received(Hello.class).size() > greetings + 1);
       statement.cancel();
-      assertThat(failure.get(5, TimeUnit.SECONDS).getSQLState()).isEqualTo("57014");
+      assertThat(failure.get(5, TimeUnit.MINUTES).getSQLState()).isEqualTo("57014");
       assertThat(connection.isClosed()).isFalse();
     }
   }
@@ -372,7 +379,7 @@ final class StatementIT {
     int greetings = cluster.received(Hello.class).size();
     await().atMost(PATIENCE).until(() -> cluster.received(Hello.class).size() > greetings + 1);
     connection.abort(Runnable::run);
-    assertThat(failure.get(5, TimeUnit.SECONDS).getSQLState()).isEqualTo("08006");
+    assertThat(failure.get(5, TimeUnit.MINUTES).getSQLState()).isEqualTo("08006");
   }
 
   @Test

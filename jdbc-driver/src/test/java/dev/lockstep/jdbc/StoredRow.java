@@ -75,9 +75,14 @@ final class StoredRow {
     try (PreparedStatement insert =
         connection.prepareStatement(
             "INSERT INTO t VALUES (" + "?1,".repeat(DECLARED_TYPES.size() - 1) + "?1)")) {
-      insert.setObject(1, value);
+      insert.setObject(1, sent(value));
       insert.executeUpdate();
     }
+  }
+
+  /** A parameter's value where nothing is known of what it meets. */
+  static Object sent(Object value) {
+    return value instanceof LongDecimal decimal ? decimal.anywhere() : value;
   }
 
   /** The values as SQLite keeps them. */

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** Transactions and results that are carried over to another node when theirs is lost. */
 final class TransactionFailoverIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private FakeCluster cluster;
 
@@ -517,6 +517,27 @@ final class TransactionFailoverIT {
         assertThat(read(rows)).containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8, 9);
       }
     }
+  }
+
+  /** Under that number the node would answer the write again. */
+  @Test
+  void aResultDoesNotGoOnUnderTheNumberOfAWrite() throws SQLException {
+    cluster.lay("SELECT 1", rows(10));
+    try (Connection connection = connect("");
+        Statement statement = connection.createStatement()) {
+      statement.setFetchSize(3);
+      try (ResultSet rows = statement.executeQuery("SELECT 1")) {
+        write(connection, "INSERT 1");
+        cluster.next(Fetch.class, Reaction.cut());
+        assertThat(read(rows)).hasSize(10);
+      }
+    }
+    List<Long> sequences =
+        cluster.received(Execute.class).stream()
+            .filter(execute -> !execute.session().isNone())
+            .map(Execute::sequence)
+            .toList();
+    assertThat(sequences).hasSize(2).doesNotHaveDuplicates();
   }
 
   @Test

@@ -69,15 +69,9 @@ public final class PrometheusMetrics implements MetricsCollector {
   private final Map<RequestKind, Timer> requests = new EnumMap<>(RequestKind.class);
   private final Map<String, Counter> failures = new ConcurrentHashMap<>();
   private final Timer consensus =
-      timer(
-          "lockstep.write.consensus",
-          "From the proposal of a write here until the committed entry came back from the log",
-          Tags.empty());
+      timer("lockstep.write.consensus", "Time until a majority had a write", Tags.empty());
   private final Timer apply =
-      timer(
-          "lockstep.write.apply",
-          "From the committed entry of a write proposed here until its result was stored",
-          Tags.empty());
+      timer("lockstep.write.apply", "Time from then until the write was applied", Tags.empty());
   private final Timer batches =
       timer("lockstep.apply.batch", "SQLite transactions that apply the log", Tags.empty());
   private final Counter entries =
@@ -89,7 +83,7 @@ public final class PrometheusMetrics implements MetricsCollector {
           kind,
           timer(
               "lockstep.request",
-              "From the arrival of a request to its answer; errors are not in it",
+              "Time from request to answer, without errors",
               Tags.of("kind", kind.name().toLowerCase(Locale.ROOT))));
     }
     Gauge.builder("lockstep.time", () -> System.currentTimeMillis() / 1e3)
@@ -164,7 +158,7 @@ public final class PrometheusMetrics implements MetricsCollector {
               counted,
               state ->
                   Counter.builder("lockstep.requests.failed")
-                      .description("Requests, and connections, that were answered by an error")
+                      .description("Requests and connections that failed")
                       .tag("sqlstate", state)
                       .register(registry));
     }

@@ -3,10 +3,10 @@ package dev.lockstep.metrics;
 /**
  * A metric that is a value of the node's status, read when somebody asks for the metrics. The names
  * are Micrometer's; Prometheus shows underscores for dots, the unit, and {@code _total} behind what
- * only grows. {@code docs/MONITORING.md} says what each means; a test compares.
+ * only grows.
  */
 enum StatusMetric {
-  UP("lockstep.up", Kind.ANSWERS, "", "node", "1 if the node says how it is"),
+  UP("lockstep.up", Kind.ANSWERS, "", "node", "1 if the node runs"),
   LEADER("lockstep.leader", Kind.IS, "", "role=LEADER", "1 on the leader"),
   LEADER_KNOWN(
       "lockstep.leader.known", Kind.PRESENT, "", "leader", "1 if the node knows of a leader"),
@@ -22,13 +22,13 @@ enum StatusMetric {
       Kind.PRESENT,
       "",
       "rebuild",
-      "1 while the node takes its state from another because its own was wrong"),
+      "1 while the node replaces its data by another node's"),
   REBUILDS(
       "lockstep.rebuilds",
       Kind.COUNTER,
       "",
       "rebuild.count",
-      "States taken from another node because the own one was wrong"),
+      "How often this node replaced its data by another node's"),
 
   LOG_LAST(
       "lockstep.log.last.index", Kind.GAUGE, "", "log.last", "The last entry on this node's disk"),
@@ -44,18 +44,13 @@ enum StatusMetric {
       "",
       "applied.index",
       "The last entry that is in the database of this node"),
-  LOG_APPENDS(
-      "lockstep.log.appends",
-      Kind.COUNTER,
-      "",
-      "log.appends",
-      "Forced writes to this node's log, each of many entries"),
+  LOG_APPENDS("lockstep.log.appends", Kind.COUNTER, "", "log.appends", "Fsyncs of this node's log"),
   LOG_APPEND_TIME(
       "lockstep.log.append.time",
       Kind.COUNTER_MICROS,
       "seconds",
       "log.appendMicros",
-      "Time that forced writes to this node's log took"),
+      "Time of the fsyncs of this node's log"),
   CLOCK_AHEAD(
       "lockstep.clock.ahead",
       Kind.MILLIS,
@@ -65,23 +60,15 @@ enum StatusMetric {
 
   CONNECTIONS("lockstep.connections", Kind.GAUGE, "", "connections", "Clients"),
   CONNECTIONS_MAX(
-      "lockstep.connections.max",
-      Kind.GAUGE,
-      "",
-      "limit.connections",
-      "How many clients there may be"),
+      "lockstep.connections.max", Kind.GAUGE, "", "limit.connections", "Limit of clients"),
   SOCKETS(
       "lockstep.sockets",
       Kind.GAUGE,
       "",
       "sockets",
-      "Clients, with those that have not said Hello yet"),
+      "Open sockets, including those that have not logged in yet"),
   REQUESTS_OPEN(
-      "lockstep.requests.open",
-      Kind.GAUGE,
-      "",
-      "requests.open",
-      "Requests that are not answered yet"),
+      "lockstep.requests.open", Kind.GAUGE, "", "requests.open", "Requests without an answer yet"),
   WRITES(
       "lockstep.writes.waiting",
       Kind.GAUGE,
@@ -105,7 +92,7 @@ enum StatusMetric {
       Kind.GAUGE,
       "bytes",
       "results.heldBytes",
-      "Memory of large answers that their clients have not taken yet"),
+      "Memory of large results that clients have not read yet"),
   WORKERS(
       "lockstep.workers.active",
       Kind.GAUGE,
@@ -159,7 +146,7 @@ enum StatusMetric {
       Kind.GAUGE,
       "",
       "transactions.proposed",
-      "Transactions that are committed by the client and not applied yet"),
+      "Commits that are not applied yet"),
   TRANSACTIONS_BEGUN(
       "lockstep.transactions.begun", Kind.COUNTER, "", "transactions.begun", "Transactions begun"),
   TURNS_LENT(
@@ -200,7 +187,7 @@ enum StatusMetric {
       Kind.COUNTER,
       "",
       "checkpoint.alike",
-      "Checkpoints at which this node was found equal to all others"),
+      "Comparisons in which this node equalled all others"),
   CHECKPOINT_PASSES(
       "lockstep.digests.passes",
       Kind.COUNTER,
@@ -212,7 +199,7 @@ enum StatusMetric {
       Kind.PRESENT,
       "",
       "checkpoint.undecided",
-      "1 if members differ and not enough answer to say who is right"),
+      "1 if nodes differ and it is open who is right"),
 
   SNAPSHOTS("lockstep.snapshots", Kind.COUNTER, "", "snapshot.taken", "Snapshots taken"),
   SNAPSHOTS_FAILED(
@@ -235,7 +222,7 @@ enum StatusMetric {
       Kind.MILLIS,
       "seconds",
       "archive.lagMillis",
-      "How long something is missing from the node's archive"),
+      "For how long something has been missing from the node's archive"),
   ARCHIVE_FAILING(
       "lockstep.archive.failing",
       Kind.PRESENT,
@@ -262,7 +249,7 @@ enum StatusMetric {
       Kind.PRESENT,
       "",
       "disk.full",
-      "1 if writes are refused for want of room");
+      "1 if writes are refused for lack of room");
 
   /** How the text of the status becomes a number. */
   enum Kind {

@@ -27,7 +27,7 @@ final class StatusValues {
     try {
       values = node == null ? Map.of() : node.get();
     } catch (RuntimeException e) {
-      LOG.debug("the node does not say how it is", e);
+      LOG.debug("the node's status is not available", e);
       values = Map.of();
     }
   }

@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.server.metrics.MetricsCollector;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import dev.lockstep.testkit.FreePorts;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -36,7 +34,8 @@ final class PrometheusMetricsIT {
   void workIsCountedAndWhatIsOpenIsShown() throws Exception {
     try (MetricsCollector metrics = MetricsCollector.find().orElseThrow()) {
       assertThat(sample(metrics, "lockstep_up")).isZero();
-      NodeConfig.Member member = new NodeConfig.Member("n1", "127.0.0.1", freePort(), 0);
+      NodeConfig.Member member =
+          new NodeConfig.Member("n1", "127.0.0.1", FreePorts.find(1).get(0), 0);
       NodeConfig config = new NodeConfig("test", "n1", List.of(member), data);
       try (LockstepNode node = LockstepNode.start(config, metrics)) {
         metrics.of(() -> node.status().values());
@@ -48,12 +47,6 @@ final class PrometheusMetricsIT {
         }
         assertCounted(metrics);
       }
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
     }
   }
 

@@ -141,6 +141,11 @@ public final class ProtocolClient implements AutoCloseable {
     return ask(new ClientMessage.Commit(session, ++sequence, transaction));
   }
 
+  /** Executes rows of parameters in autocommit mode, with the next sequence number. */
+  public ServerMessage execute(StatementCall batch) throws IOException {
+    return ask(new Call(session, List.of(batch)).sequence(++sequence).build());
+  }
+
   public Call call(String sql, Object... parameters) {
     List<Object[]> rows = new ArrayList<>();
     rows.add(parameters);

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The libraries that a node runs with are those of {@code docs/DEPENDENCIES.md}. */
+/** The libraries that a node runs with are those of {@code LIBRARIES.md} in the archive. */
 final class RuntimeLibrariesIT {
-  private static final Path DOCUMENT = Path.of("../docs/DEPENDENCIES.md");
+  private static final Path DOCUMENT = Path.of("../distribution/src/main/licenses/LIBRARIES.md");
   private static final Path LIBRARIES = Path.of("target/lib");
   private static final Pattern JAR = Pattern.compile("(.+?)-(\\d+\\.[\\w.-]*)\\.jar");
 

@@ -6,9 +6,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -25,36 +25,41 @@ final class AccessSchema implements AutoCloseable {
   /** Tables that SQLite's modules have without a definition, and that tell of their arguments. */
   private static final List<String> HARMLESS = List.of("json_each", "json_tree", "generate_series");
 
-  /** PRAGMAs that tell of rows. */
+  /** PRAGMAs that tell of rows, and the one that writes. */
   private static final Set<String> TELLING =
-      Set.of("foreign_key_check", "integrity_check", "quick_check");
+      Set.of("foreign_key_check", "integrity_check", "quick_check", "optimize");
 
+  /** Where the file of the database lies on a node. */
+  private static final String FILE = "SELECT file FROM temp.pragma_database_list";
+
+  private final Connection source;
   private final SchemaCopy copy;
   private final Map<Integer, String> namesByRoot = new HashMap<>();
   private Map<String, String> namesByAddress;
 
-  private AccessSchema(SchemaCopy copy) throws SQLException {
+  private AccessSchema(Connection source, SchemaCopy copy) throws SQLException {
+    this.source = source;
     this.copy = copy;
     try (Statement statement = copy.connection().createStatement();
         ResultSet row =
             statement.executeQuery(
-                "SELECT rootpage, lower(tbl_name) FROM sqlite_schema WHERE rootpage > 0")) {
+                "SELECT rootpage, tbl_name FROM sqlite_schema WHERE rootpage > 0")) {
       while (row.next()) {
-        namesByRoot.put(row.getInt(1), row.getString(2));
+        namesByRoot.put(row.getInt(1), SqlNames.lower(row.getString(2)));
       }
     }
     namesByRoot.put(1, "sqlite_schema");
   }
 
+  /**
+   * @param source has the schema, and keeps it as long as this is used
+   */
   static AccessSchema of(Connection source) throws SQLException {
-    SchemaCopy copy = SchemaCopy.ofTables(source);
+    SchemaCopy copy = SchemaCopy.ofTables(source, viewsAsTables(source));
     try {
       copy.execute("PRAGMA foreign_keys = OFF");
-      for (String view : viewsAsTables(source)) {
-        copy.execute(view);
-      }
-      return new AccessSchema(copy);
-    } catch (SQLException | RuntimeException e) {
+      return new AccessSchema(source, copy);
+    } catch (SQLException | RuntimeException | Error e) {
       try (copy) {
         throw e;
       }
@@ -67,13 +72,13 @@ final class AccessSchema implements AutoCloseable {
         ResultSet views =
             statement.executeQuery("SELECT name FROM sqlite_schema WHERE type = 'view'");
         PreparedStatement columns =
-            source.prepareStatement("SELECT name FROM pragma_table_xinfo(?)")) {
+            source.prepareStatement("SELECT name FROM temp.pragma_table_xinfo(?)")) {
       while (views.next()) {
         columns.setString(1, views.getString(1));
         List<String> names = new ArrayList<>();
         try (ResultSet column = columns.executeQuery()) {
           while (column.next()) {
-            names.add(quoted(column.getString(1)));
+            names.add(SqlNames.quoted(column.getString(1)));
           }
         } catch (SQLException e) {
           // A view on a table that is gone can be read by nobody.
@@ -83,15 +88,15 @@ final class AccessSchema implements AutoCloseable {
         }
         if (!names.isEmpty()) {
           tables.add(
-              "CREATE TABLE " + quoted(views.getString(1)) + "(" + String.join(", ", names) + ")");
+              "CREATE TABLE "
+                  + SqlNames.quoted(views.getString(1))
+                  + "("
+                  + String.join(", ", names)
+                  + ")");
         }
       }
     }
     return tables;
-  }
-
-  private static String quoted(String name) {
-    return "\"" + name.replace("\"", "\"\"") + "\"";
   }
 
   RequiredRights required(AnalyzedStatement statement) throws SQLException {
@@ -99,7 +104,7 @@ final class AccessSchema implements AutoCloseable {
       return RequiredRights.SUPERUSER;
     }
     if (statement.systemRead() != null) {
-      return ofSystem(statement.systemRead());
+      return ofSystem(statement);
     }
     if (statement.explanation() != null) {
       AnalyzedStatement explained = statement.explanation().statement();
@@ -114,7 +119,7 @@ final class AccessSchema implements AutoCloseable {
       case DDL, MAINTENANCE, PRAGMA_WRITE -> RequiredRights.CREATE;
       case SAVEPOINT_CONTROL, TRANSACTION_CONTROL -> RequiredRights.NOTHING;
       case PRAGMA_READ -> {
-        String name = shape.text(shape.isSymbol(2, '.') ? 3 : 1).toLowerCase(Locale.ROOT);
+        String name = SqlNames.lower(shape.text(shape.isSymbol(2, '.') ? 3 : 1));
         yield TELLING.contains(name) ? RequiredRights.CREATE : RequiredRights.NOTHING;
       }
       case EXPLAIN -> {
@@ -132,15 +137,16 @@ final class AccessSchema implements AutoCloseable {
     };
   }
 
-  private static RequiredRights ofSystem(SystemRead read) {
+  /** On a copy of its own: others would take the names of system tables for those of their own. */
+  private RequiredRights ofSystem(AnalyzedStatement statement) throws SQLException {
+    SystemRead read = statement.systemRead();
     if (read.forAdministrators() || !read.tables().stream().allMatch(SystemTable::isPublic)) {
       return RequiredRights.SUPERUSER;
     }
-    Map<String, Integer> tables = new HashMap<>();
-    for (String name : read.content()) {
-      add(tables, name.toLowerCase(Locale.ROOT), Privilege.SELECT.bit());
+    try (AccessSchema schema = AccessSchema.of(source)) {
+      SystemSchema.attach(schema.copy.connection(), null);
+      return schema.required(StatementShape.of(statement.sql()), statement.kind());
     }
-    return new RequiredRights(tables, 0);
   }
 
   private RequiredRights ofProgram(StatementShape shape) throws SQLException {
@@ -169,6 +175,14 @@ final class AccessSchema implements AutoCloseable {
       if (alone || !name.equals("sqlite_sequence")) {
         tables.merge(name, changes, (a, b) -> a | b);
       }
+    }
+    // A default's numbers are the affair of whoever declared it, and stand in no statement.
+    Set<String> sequences = NextValueFunction.calledBy(shape);
+    if (sequences == null || tellsFile(copy.connection(), program)) {
+      return RequiredRights.SUPERUSER;
+    }
+    for (String sequence : sequences) {
+      tables.merge(sequence, Privilege.UPDATE.bit() | Privilege.SELECT.bit(), (a, b) -> a | b);
     }
     for (String address : program.virtualTables()) {
       String name = nameOf(address);
@@ -234,6 +248,13 @@ final class AccessSchema implements AutoCloseable {
     return namesByAddress.get(address);
   }
 
+  /** Whether it reads a path of the node's, which PRAGMA database_list does not tell. */
+  static boolean tellsFile(Connection connection, Program program) throws SQLException {
+    return !program.virtualTables().isEmpty()
+        && !Collections.disjoint(
+            program.virtualColumns(), Program.explain(connection, FILE).virtualColumns());
+  }
+
   /**
    * Tables of SQLite's modules by their addresses: the database's with their names in lower case,
    * and those that everybody may read, with the empty text.
@@ -241,16 +262,16 @@ final class AccessSchema implements AutoCloseable {
   static Map<String, String> findVirtualTables(Connection connection) throws SQLException {
     Map<String, String> found = new HashMap<>();
     for (String name : HARMLESS) {
-      find(connection, name, "", found);
+      find(connection, VirtualTables.BUILT_IN + name, "", found);
     }
-    for (String pragma : names(connection, "SELECT name FROM pragma_pragma_list")) {
+    for (String pragma : names(connection, "SELECT name FROM temp.pragma_pragma_list")) {
       if (!TELLING.contains(pragma)) {
-        find(connection, "pragma_" + pragma, "", found);
+        find(connection, VirtualTables.BUILT_IN + "pragma_" + pragma, "", found);
       }
     }
     for (String name :
         names(connection, "SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage = 0")) {
-      find(connection, "main." + quoted(name), name.toLowerCase(Locale.ROOT), found);
+      find(connection, "main." + SqlNames.quoted(name), SqlNames.lower(name), found);
     }
     return found;
   }

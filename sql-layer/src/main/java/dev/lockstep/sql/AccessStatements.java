@@ -71,8 +71,8 @@ public final class AccessStatements {
    * @param second the next one
    */
   public static boolean mayHoldPassword(String first, String second) {
-    return (first.equalsIgnoreCase("CREATE") || first.equalsIgnoreCase("ALTER"))
-        && isUser(second.toUpperCase(Locale.ROOT));
+    return (SqlNames.same(first, "CREATE") || SqlNames.same(first, "ALTER"))
+        && isUser(SqlNames.upper(second));
   }
 
   /** Whether this is what such a statement has become. Definitions cannot begin like that. */
@@ -422,7 +422,7 @@ public final class AccessStatements {
     if (shape.isSymbol(next + 1, '.')) {
       next += 2;
     }
-    String name = shape.text(next++).toLowerCase(Locale.ROOT);
+    String name = SqlNames.lower(shape.text(next++));
     try (PreparedStatement statement =
         connection.prepareStatement(
             "SELECT 1 FROM sqlite_schema WHERE type IN ('table', 'view') AND lower(name) = ?"
@@ -441,11 +441,11 @@ public final class AccessStatements {
     if (next >= shape.tokens().size()
         || shape.tokens().get(next).type() != SqlToken.Type.STRING
         || !shape.sql().startsWith("'", shape.tokens().get(next).start())) {
-      throw Refusal.of(Refusal.SYNTAX, "a password stands in single quotes");
+      throw Refusal.of(Refusal.SYNTAX, "write the password in single quotes");
     }
     String password = shape.text(next++);
     if (password.isEmpty()) {
-      throw Refusal.of("22023", "a password cannot be empty; PASSWORD NULL takes it away");
+      throw Refusal.of("22023", "a password cannot be empty; use PASSWORD NULL to remove it");
     }
     return password;
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.sql;
 
+import dev.lockstep.sql.rows.RowAccess;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -20,6 +21,8 @@ final class AnalysisCache {
   /** Of a statement whose rights are kept beside others. */
   private static final int REQUIRED_CHARACTERS_MAX = 16 << 10;
 
+  private static final int ROW_ACCESSES_MAX = 512;
+
   private static final class Half {
     final ConcurrentHashMap<String, Analysis> answers = new ConcurrentHashMap<>();
     final AtomicLong characters = new AtomicLong();
@@ -29,6 +32,7 @@ final class AnalysisCache {
 
   private final int schemaVersion;
   private final ConcurrentHashMap<String, RequiredRights> required = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<String, RowAccess> rowAccesses = new ConcurrentHashMap<>();
   private final DescriptionCache descriptions = new DescriptionCache();
   private final AtomicReference<Halves> halves =
       new AtomicReference<>(new Halves(new Half(), new Half()));
@@ -56,6 +60,18 @@ final class AnalysisCache {
       required.clear();
     }
     required.put(statement, rights);
+  }
+
+  /** What a single statement touches, or null if that is not known. */
+  RowAccess rowAccess(String statement) {
+    return rowAccesses.get(statement);
+  }
+
+  void putRowAccess(String statement, RowAccess access) {
+    if (rowAccesses.size() >= ROW_ACCESSES_MAX) {
+      rowAccesses.clear();
+    }
+    rowAccesses.put(statement, access);
   }
 
   Analysis get(String text) {

@@ -1,7 +1,10 @@
 package dev.lockstep.sql;
 
+import dev.lockstep.sql.rows.RowAccess;
+import dev.lockstep.sql.rows.RowAccesses;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Set;
 import org.sqlite.SQLiteConnection;
 
 /** A read-only connection that analyses texts. For one thread at a time. */
@@ -21,6 +24,7 @@ final class AnalysisConnection implements AutoCloseable {
   record Description(DescribedStatement statement, int schemaVersion) {}
 
   private final SQLiteConnection connection;
+  private PatienceHandler patience;
   private ReplacedFunctions functions;
   private OwnStatement begin;
   private OwnStatement end;
@@ -28,6 +32,7 @@ final class AnalysisConnection implements AutoCloseable {
   private StatementCompiler compiler;
   private StatementDescriber describer;
   private AccessSchema accessSchema;
+  private RowAccesses rowAccesses;
   private int compilerSchemaVersion;
 
   private AnalysisConnection(SQLiteConnection connection) {
@@ -39,6 +44,7 @@ final class AnalysisConnection implements AutoCloseable {
     try {
       StatementContext context = new StatementContext();
       context.begin(0, 0, 0);
+      analysis.patience = PatienceHandler.install(analysis.connection);
       analysis.functions =
           ReplacedFunctions.register(
               analysis.connection, context, ReplacedFunctions.Session.OF_THE_CLIENT);
@@ -46,10 +52,21 @@ final class AnalysisConnection implements AutoCloseable {
       analysis.end = new OwnStatement(analysis.connection, "ROLLBACK");
       analysis.readSchemaVersion = new OwnStatement(analysis.connection, "PRAGMA schema_version");
       return analysis;
-    } catch (SQLException | RuntimeException failure) {
+    } catch (SQLException | RuntimeException | Error failure) {
       analysis.close();
       throw failure;
     }
+  }
+
+  /** Whose patience counts from now on. */
+  void use(Patience newPatience) {
+    patience.use(newPatience);
+  }
+
+  /** Ends the snapshot, also when nobody waits any more. */
+  private void end() throws SQLException {
+    patience.use(Patience.ENDLESS);
+    end.execute();
   }
 
   int schemaVersion() throws SQLException {
@@ -60,9 +77,10 @@ final class AnalysisConnection implements AutoCloseable {
     begin.execute();
     try {
       int version = readSchema();
-      return new Result(TextAnalysis.of(text, connection, compiler), version);
+      Analysis analysis = TextAnalysis.of(text, connection, compiler, patience.patience());
+      return new Result(new Analysis(analysis.statements(), version), version);
     } finally {
-      end.execute();
+      end();
     }
   }
 
@@ -75,13 +93,13 @@ final class AnalysisConnection implements AutoCloseable {
     begin.execute();
     try {
       int version = readSchema();
-      Analysis analysis = TextAnalysis.of(text, connection, compiler);
+      Analysis analysis = TextAnalysis.of(text, connection, compiler, patience.patience());
       if (describer == null) {
         describer = new StatementDescriber(connection);
       }
       return new Description(describer.describe(analysis, number), version);
     } finally {
-      end.execute();
+      end();
     }
   }
 
@@ -101,7 +119,33 @@ final class AnalysisConnection implements AutoCloseable {
       }
       return new Required(accessSchema.required(statement), version);
     } finally {
-      end.execute();
+      end();
+    }
+  }
+
+  /** What a statement touches; null if the schema is not the expected one. */
+  RowAccess rowAccess(AnalyzedStatement statement, int schemaVersion) throws SQLException {
+    begin.execute();
+    try {
+      if (readSchema() != schemaVersion) {
+        return null;
+      }
+      if (rowAccesses == null) {
+        rowAccesses = new RowAccesses(connection);
+      }
+      Program program = Program.explain(connection, statement.sql());
+      TableUse trees = program.tableUse(Set.of());
+      return trees == null || !program.virtualTables().isEmpty()
+          ? RowAccess.UNKNOWN
+          : rowAccesses.of(statement.sql(), trees, statement.returnsRows());
+    } catch (SQLException e) {
+      if (SqlErrors.classify(e).isStatementError()) {
+        // It was analysed under another schema, and says so when it runs.
+        return RowAccess.UNKNOWN;
+      }
+      throw e;
+    } finally {
+      end();
     }
   }
 
@@ -111,6 +155,7 @@ final class AnalysisConnection implements AutoCloseable {
     if (compiler == null || compilerSchemaVersion != version) {
       compiler = new StatementCompiler(connection);
       compilerSchemaVersion = version;
+      rowAccesses = null;
       closeCopies();
     }
     return version;
@@ -142,8 +187,10 @@ final class AnalysisConnection implements AutoCloseable {
   }
 
   private void closeConnection() throws SQLException {
-    try {
-      connection.close();
+    try (connection) {
+      if (patience != null) {
+        PatienceHandler.remove(connection);
+      }
     } finally {
       if (functions != null) {
         functions.close();

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
  * @param usesLastInsertRowid whether it calls {@code last_insert_rowid()}, also in a trigger
  * @param usesChanges whether it calls {@code changes()} or {@code total_changes()}, also in a
  *     trigger
+ * @param dates whether it may depend on the time zone of its client
  * @param ofTheNode whether what it reads may differ from node to node although their content is the
  *     same, such as page numbers; never true together with {@code writes}
  * @param columns its result columns; empty if it returns no rows, and for PRAGMAs
@@ -24,6 +25,8 @@ import java.util.stream.Collectors;
  * @param systemRead what it reads in the schema {@code lockstep}; null for other statements
  * @param explanation what it tells, if it is EXPLAIN LOCKSTEP; else null
  * @param access what it changes of users and rights; null for other statements
+ * @param lock the rows that it locks, if it is a query with FOR UPDATE; else null
+ * @param pairwiseCalls its calls in which nobody can interrupt it; null if there are none
  */
 public record AnalyzedStatement(
     String sql,
@@ -33,13 +36,16 @@ public record AnalyzedStatement(
     int parameterCount,
     boolean usesLastInsertRowid,
     boolean usesChanges,
+    DateUse dates,
     boolean ofTheNode,
     List<ColumnInfo> columns,
     boolean returnsGeneratedKeys,
     InsertTarget insertTarget,
     SystemRead systemRead,
     Explanation explanation,
-    AccessChange access) {
+    AccessChange access,
+    RowLock lock,
+    PairwiseCalls pairwiseCalls) {
   public AnalyzedStatement {
     if (writes && ofTheNode) {
       throw new IllegalArgumentException("would be replicated with a node's own answer: " + sql);
@@ -56,6 +62,7 @@ public record AnalyzedStatement(
       int parameterCount,
       boolean usesLastInsertRowid,
       boolean usesChanges,
+      DateUse dates,
       boolean ofTheNode,
       List<ColumnInfo> columns,
       boolean returnsGeneratedKeys,
@@ -68,13 +75,60 @@ public record AnalyzedStatement(
         parameterCount,
         usesLastInsertRowid,
         usesChanges,
+        dates,
         ofTheNode,
         columns,
         returnsGeneratedKeys,
         insertTarget,
         null,
         null,
+        null,
+        null,
         null);
+  }
+
+  /** The same with these calls, or null for none. */
+  AnalyzedStatement withPairwiseCalls(PairwiseCalls calls) {
+    return new AnalyzedStatement(
+        sql,
+        kind,
+        writes,
+        returnsRows,
+        parameterCount,
+        usesLastInsertRowid,
+        usesChanges,
+        dates,
+        ofTheNode,
+        columns,
+        returnsGeneratedKeys,
+        insertTarget,
+        systemRead,
+        explanation,
+        access,
+        lock,
+        calls);
+  }
+
+  /** The same as a query that locks its rows. */
+  AnalyzedStatement withLock(RowLock rows) {
+    return new AnalyzedStatement(
+        sql,
+        kind,
+        writes,
+        returnsRows,
+        parameterCount,
+        usesLastInsertRowid,
+        usesChanges,
+        dates,
+        ofTheNode,
+        columns,
+        returnsGeneratedKeys,
+        insertTarget,
+        systemRead,
+        explanation,
+        access,
+        rows,
+        pairwiseCalls);
   }
 
   /** The same as a query that reads system tables. */
@@ -87,13 +141,16 @@ public record AnalyzedStatement(
         parameterCount,
         usesLastInsertRowid,
         usesChanges,
+        dates,
         true,
         columns,
         returnsGeneratedKeys,
         insertTarget,
         read,
         null,
-        null);
+        null,
+        null,
+        pairwiseCalls);
   }
 
   /**
@@ -110,12 +167,32 @@ public record AnalyzedStatement(
         0,
         false,
         false,
+        DateUse.NONE,
         true,
         List.of(new ColumnInfo("item", "", "TEXT"), new ColumnInfo("value", "", "TEXT")),
         false,
         null,
         null,
         explanation,
+        null,
+        null,
+        null);
+  }
+
+  /** One of the statements that SQLite needs for a definition that it has no word for. */
+  static AnalyzedStatement ofDefinition(String sql) {
+    return new AnalyzedStatement(
+        sql,
+        StatementKind.DDL,
+        true,
+        false,
+        0,
+        false,
+        false,
+        DateUse.POSSIBLE,
+        false,
+        List.of(),
+        false,
         null);
   }
 
@@ -129,13 +206,16 @@ public record AnalyzedStatement(
         0,
         false,
         false,
+        DateUse.NONE,
         false,
         List.of(),
         false,
         null,
         null,
         null,
-        change);
+        change,
+        null,
+        null);
   }
 
   /** Whether it takes or releases named locks: the only queries that write. */
@@ -160,17 +240,19 @@ public record AnalyzedStatement(
       return this;
     }
     return new AnalyzedStatement(
-        sql + " RETURNING " + names(keys),
-        kind,
-        writes,
-        true,
-        parameterCount,
-        usesLastInsertRowid,
-        usesChanges,
-        ofTheNode,
-        keys,
-        true,
-        null);
+            sql + " RETURNING " + names(keys),
+            kind,
+            writes,
+            true,
+            parameterCount,
+            usesLastInsertRowid,
+            usesChanges,
+            dates,
+            ofTheNode,
+            keys,
+            true,
+            null)
+        .withPairwiseCalls(pairwiseCalls);
   }
 
   /**

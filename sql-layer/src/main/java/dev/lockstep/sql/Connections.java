@@ -7,6 +7,7 @@ import java.util.Properties;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteLimits;
+import org.sqlite.SQLiteOpenMode;
 import org.sqlite.jdbc4.JDBC4Connection;
 
 /** Opens connections to a node's file, all with the settings that decide what statements mean. */
@@ -45,7 +46,7 @@ final class Connections {
     config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
     config.setCacheSize(WRITER_CACHE);
     config.setJournalSizeLimit(WAL_BYTES_KEPT);
-    return open(file, config);
+    return withoutOwnCommits(open(file, config));
   }
 
   /** For checkpoints of the WAL beside the writer. */
@@ -60,7 +61,7 @@ final class Connections {
     config.setReadOnly(true);
     config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
     config.setCacheSize(READER_CACHE);
-    SQLiteConnection connection = open(file, config);
+    SQLiteConnection connection = withoutOwnCommits(open(file, config));
     try (Statement statement = connection.createStatement()) {
       statement.execute("PRAGMA query_only = ON");
       return connection;
@@ -68,6 +69,12 @@ final class Connections {
       connection.close();
       throw failure;
     }
+  }
+
+  /** A file that nobody changes, and that may lie on a disk that is read-only. */
+  static SQLiteConnection unchanging(Path file) throws SQLException {
+    String name = "file:" + file.toAbsolutePath().toUri().getRawPath() + "?mode=ro&immutable=1";
+    return limited(new JDBC4Connection("jdbc:sqlite:" + name, name, properties(common())));
   }
 
   /** A database of its own in memory, for analysis. */
@@ -78,6 +85,8 @@ final class Connections {
   /** Recursive triggers stay off, as SQLite has it by default. */
   private static SQLiteConfig common() {
     SQLiteConfig config = new SQLiteConfig();
+    // sqlite-jdbc synchronizes each call itself.
+    config.setOpenMode(SQLiteOpenMode.NOMUTEX);
     config.enforceForeignKeys(true);
     config.enableRecursiveTriggers(false);
     config.setBusyTimeout(BUSY_TIMEOUT_MILLIS);
@@ -92,6 +101,15 @@ final class Connections {
       throw new SQLException("sqlite-jdbc cannot open a path with a question mark: " + name);
     }
     return limited(new JDBC4Connection("jdbc:sqlite:" + name, name, properties(config)));
+  }
+
+  /**
+   * After each statement sqlite-jdbc tries a BEGIN and a COMMIT of its own, unless it believes that
+   * autocommit is off. SQLite itself is not told: it commits what is outside of a transaction.
+   */
+  private static SQLiteConnection withoutOwnCommits(SQLiteConnection connection) {
+    connection.getConnectionConfig().setAutoCommit(false);
+    return connection;
   }
 
   private static SQLiteConnection limited(SQLiteConnection connection) throws SQLException {

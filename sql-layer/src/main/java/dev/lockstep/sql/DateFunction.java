@@ -1,10 +1,12 @@
 package dev.lockstep.sql;
 
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongToIntFunction;
 
 /**
  * SQLite's functions of date and time, and what must be known of their arguments to take the
@@ -43,6 +45,11 @@ enum DateFunction {
     return this != TIMEDIFF && arguments <= timeValueIndex;
   }
 
+  /** Whether the argument at this place changes the time value before it. */
+  boolean takesModifier(int argument) {
+    return this != TIMEDIFF && argument > timeValueIndex;
+  }
+
   /** Whether a literal in lower case at this argument stands for the clock or the time zone. */
   boolean dependsOnEnvironment(
       int argument, String literal, Set<String> present, Set<String> place) {
@@ -55,12 +62,15 @@ enum DateFunction {
   }
 
   /**
-   * The arguments of a call that means the same for a clock that stands at {@code isoNow}, in a
-   * place where it is always UTC.
+   * The arguments of a call that means the same for a clock that stands at {@code isoNow}.
    *
    * @param arguments as SQLite passes them: Long, Double, String, byte[] or null
+   * @param offsets seconds that the client's clocks are ahead of UTC at a second since 1970; null
+   *     for UTC
    */
-  Object[] withoutEnvironment(Object[] arguments, String isoNow) {
+  Object[] withoutEnvironment(
+      Object[] arguments, String isoNow, LongToIntFunction offsets, PlainSqlite plain)
+      throws SQLException {
     if (this == TIMEDIFF) {
       return new Object[] {timeValue(arguments[0], isoNow), timeValue(arguments[1], isoNow)};
     }
@@ -73,12 +83,17 @@ enum DateFunction {
       return pure;
     }
     Object time = arguments[timeValueIndex];
-    PlaceModifiers modifiers = new PlaceModifiers(isPresent(time) ? null : time, isSubsecond(time));
+    Object pureTime = timeValue(time, isoNow);
+    PlaceModifiers modifiers =
+        new PlaceModifiers(
+            isPresent(time) ? null : time,
+            isSubsecond(time),
+            offsets == null ? null : new Place(offsets, plain, pureTime));
     for (int i = timeValueIndex + 1; i < arguments.length; i++) {
       modifiers.add(arguments[i]);
     }
     List<Object> pure = new ArrayList<>(Arrays.asList(arguments).subList(0, timeValueIndex));
-    pure.add(timeValue(time, isoNow));
+    pure.add(pureTime);
     pure.addAll(modifiers.toList());
     return pure.toArray();
   }

@@ -1,7 +1,6 @@
 package dev.lockstep.sql;
 
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -27,23 +26,53 @@ final class DateRules {
     if (!definesExpressions(shape)) {
       return;
     }
+    DateFunction function = firstStored(shape, DateRules::dependsOnNow);
+    if (function != null) {
+      throw Refusal.of(
+          Refusal.INVALID_DEFINITION,
+          "non-deterministic use of "
+              + function.sqlName()
+              + "() in a constraint, an index or a generated column");
+    }
+  }
+
+  /**
+   * Whether a table or an index that exists may compute dates with {@code localtime} or {@code
+   * utc}, from the values of its rows or by a literal that was not refused.
+   */
+  static boolean mayStorePlace(StatementShape definition) {
+    return firstStored(definition, DateRules::mayTakePlace) != null;
+  }
+
+  /** Whether a text is a modifier that depends on the time zone. */
+  static boolean isPlace(String text) {
+    return text != null && PLACE.contains(SqlNames.lower(text));
+  }
+
+  private interface Test {
+    /**
+     * @param start the first token of the function's arguments
+     */
+    boolean test(StatementShape shape, DateFunction function, int start, int[] ends);
+  }
+
+  /** The first date function with a call of this kind outside of defaults; null if none has. */
+  private static DateFunction firstStored(StatementShape shape, Test test) {
+    int[] ends = shape.endsOfParentheses();
     for (int i = 0; i < shape.tokens().size(); i++) {
       if (shape.word(i).equals("DEFAULT") && shape.isSymbol(i + 1, '(')) {
-        i = shape.afterParentheses(i + 1) - 1;
+        i = ends[i + 1];
         continue;
       }
       DateFunction function =
-          shape.tokens().get(i).isName()
-              ? FUNCTIONS.get(shape.text(i).toLowerCase(Locale.ROOT))
-              : null;
-      if (function != null && shape.isSymbol(i + 1, '(') && dependsOnNow(shape, function, i + 2)) {
-        throw Refusal.of(
-            Refusal.INVALID_DEFINITION,
-            "non-deterministic use of "
-                + function.sqlName()
-                + "() in a constraint, an index or a generated column");
+          shape.tokens().get(i).isName() ? FUNCTIONS.get(SqlNames.lower(shape.text(i))) : null;
+      if (function != null
+          && shape.isSymbol(i + 1, '(')
+          && test.test(shape, function, i + 2, ends)) {
+        return function;
       }
     }
+    return null;
   }
 
   private static boolean definesExpressions(StatementShape shape) {
@@ -70,22 +99,41 @@ final class DateRules {
   }
 
   /** Looks at the arguments that are literals; values of columns are not known here. */
-  private static boolean dependsOnNow(StatementShape shape, DateFunction function, int start) {
+  private static boolean dependsOnNow(
+      StatementShape shape, DateFunction function, int start, int[] ends) {
     int argument = 0;
-    int end = shape.afterParentheses(start - 1) - 1;
+    int end = ends[start - 1];
     boolean empty = start >= end;
     for (int i = start; i < end; i++) {
       if (shape.isSymbol(i, '(')) {
-        i = shape.afterParentheses(i) - 1;
+        i = ends[i];
       } else if (shape.isSymbol(i, ',')) {
         argument++;
       } else if (isWholeArgument(shape, i, end)
           && function.dependsOnEnvironment(
-              argument, shape.text(i).toLowerCase(Locale.ROOT), PRESENT, PLACE)) {
+              argument, SqlNames.lower(shape.text(i)), PRESENT, PLACE)) {
         return true;
       }
     }
     return function.isImplicitlyNow(empty ? 0 : argument + 1);
+  }
+
+  /** Whether a modifier is no literal, or one of the words. */
+  private static boolean mayTakePlace(
+      StatementShape shape, DateFunction function, int start, int[] ends) {
+    int argument = 0;
+    int end = ends[start - 1];
+    for (int i = start; i < end; i++) {
+      if (shape.isSymbol(i, ',')) {
+        argument++;
+      } else if (function.takesModifier(argument)
+          && (!isWholeArgument(shape, i, end) || isPlace(shape.text(i)))) {
+        return true;
+      } else if (shape.isSymbol(i, '(')) {
+        i = ends[i];
+      }
+    }
+    return false;
   }
 
   private static boolean isWholeArgument(StatementShape shape, int index, int end) {

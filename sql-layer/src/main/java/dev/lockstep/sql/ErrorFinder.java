@@ -5,7 +5,6 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.IntFunction;
 
@@ -178,9 +177,7 @@ final class ErrorFinder {
     for (int i = 0; i < shape.tokens().size(); i++) {
       SqlToken token = shape.tokens().get(i);
       boolean column = token.isName() && !shape.isSymbol(i + 1, '.') && !shape.isSymbol(i + 1, '(');
-      if (column
-          && (i == 0 || !shape.isSymbol(i - 1, '.'))
-          && shape.text(i).equalsIgnoreCase(name)) {
+      if (column && (i == 0 || !shape.isSymbol(i - 1, '.')) && SqlNames.same(shape.text(i), name)) {
         parts.add(new Part(token.start(), token.end()));
       }
     }
@@ -192,7 +189,7 @@ final class ErrorFinder {
     List<Part> parts = new ArrayList<>();
     for (int i = 0; i < shape.tokens().size(); i++) {
       SqlToken token = shape.tokens().get(i);
-      if (token.isName() && shape.isSymbol(i + 1, '(') && shape.text(i).equalsIgnoreCase(name)) {
+      if (token.isName() && shape.isSymbol(i + 1, '(') && SqlNames.same(shape.text(i), name)) {
         parts.add(new Part(token.start(), token.end()));
       }
     }
@@ -243,7 +240,7 @@ final class ErrorFinder {
 
   /** A name that does not occur in the text. */
   private static String fresh(String sql) {
-    String lower = sql.toLowerCase(Locale.ROOT);
+    String lower = SqlNames.lower(sql);
     String name = "no_such_name";
     for (int i = 0; lower.contains(name); i++) {
       name = "no_such_name_" + i;

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * EXPLAIN LOCKSTEP: finds out what is to be told of the statement behind it. What the statement's
@@ -38,7 +39,12 @@ final class ExplainLockstep {
     String typed = shape.sql().substring(base);
     Explanation explanation;
     try {
-      AnalyzedStatement statement = compiler.analyze(typed);
+      List<AnalyzedStatement> all = compiler.analyze(typed);
+      AnalyzedStatement statement =
+          all.size() == 1
+              ? all.get(0)
+              : AnalyzedStatement.ofDefinition(
+                  all.stream().map(AnalyzedStatement::sql).collect(Collectors.joining("; ")));
       Tables tables = tables(statement);
       explanation = new Explanation(typed, statement, null, tables.reads(), tables.writes());
     } catch (StatementException refused) {

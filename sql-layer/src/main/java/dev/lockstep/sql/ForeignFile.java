@@ -36,6 +36,25 @@ public final class ForeignFile {
   }
 
   /**
+   * Makes indexes anew whose values nodes compute otherwise. To be called on a copy that was found
+   * in order by SQLite's own functions, and that nobody else uses.
+   */
+  public static void computeAsNodesDo(Path file) throws SQLException {
+    ReplacedFunctions functions = null;
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file)) {
+      StatementContext context = new StatementContext();
+      context.begin(0, 0, 0);
+      functions =
+          ReplacedFunctions.register(connection, context, ReplacedFunctions.Session.OF_THE_CLIENT);
+      FunctionIndexes.rebuild(connection);
+    } finally {
+      if (functions != null) {
+        functions.close();
+      }
+    }
+  }
+
+  /**
    * What keeps a file from being replicated.
    *
    * @param file of which nobody changes anything meanwhile

@@ -31,6 +31,9 @@ final class FunctionRules {
           "the rank of a full-text search may differ in its last digit from node to node;"
               + " read it first, then write the value");
     }
+    if (tables.writesByReading(program)) {
+      throw TextRules.optimize();
+    }
     String table = tables.ofTheNode(program);
     if (table == null && program.readsRootPages()) {
       table = "sqlite_schema.rootpage";
@@ -38,8 +41,8 @@ final class FunctionRules {
     if (table != null && stores) {
       throw Refusal.unsupported(
           table
-              + " tells how a node stores its file or how it is set up; read it first, then write"
-              + " the value");
+              + " differs between nodes, so a write cannot use it; read it first, then write the"
+              + " value");
     }
     return ofTheNode || table != null;
   }

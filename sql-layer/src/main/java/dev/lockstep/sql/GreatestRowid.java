@@ -35,6 +35,9 @@ public final class GreatestRowid {
   private Boolean plainSchema;
   private int watches;
 
+  /** Whether foreign keys were enforced when the known texts were looked at: they change rows. */
+  private boolean foreignKeys = true;
+
   private final Map<String, RowidRisk> known =
       new LinkedHashMap<>(64, 0.75f, true) {
         private static final long serialVersionUID = 1L;
@@ -60,6 +63,10 @@ public final class GreatestRowid {
 
   /** What an INSERT, UPDATE or DELETE could do; nothing if it does not compile. */
   public RowidRisk of(String sql) throws SQLException {
+    if (foreignKeys != writer.enforcesForeignKeys()) {
+      foreignKeys = !foreignKeys;
+      known.clear();
+    }
     RowidRisk risk = known.get(sql);
     if (risk == null) {
       risk = ofPlain(sql);

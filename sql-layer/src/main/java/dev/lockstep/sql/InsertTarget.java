@@ -38,13 +38,13 @@ public record InsertTarget(String table, List<ColumnInfo> columns, List<ColumnIn
 
   private ColumnInfo column(String name) throws StatementException {
     for (ColumnInfo column : columns) {
-      if (column.label().equalsIgnoreCase(name)) {
+      if (SqlNames.same(column.label(), name)) {
         return column;
       }
     }
     for (ColumnInfo column : keyColumns) {
       boolean rowid = column.declaredType().equals("INTEGER");
-      if (rowid && ROWID_NAMES.stream().anyMatch(name::equalsIgnoreCase)) {
+      if (rowid && ROWID_NAMES.stream().anyMatch(rowidName -> SqlNames.same(rowidName, name))) {
         return column;
       }
     }
@@ -62,6 +62,11 @@ public record InsertTarget(String table, List<ColumnInfo> columns, List<ColumnIn
       name += 2;
     }
     return read(connection, shape.text(name));
+  }
+
+  /** The same of any table; null if SQLite knows none of this name. */
+  static InsertTarget ofTable(Connection connection, String name) throws SQLException {
+    return read(connection, name);
   }
 
   private static InsertTarget read(Connection connection, String name) throws SQLException {
@@ -106,12 +111,12 @@ public record InsertTarget(String table, List<ColumnInfo> columns, List<ColumnIn
       Connection connection, String table, List<ColumnInfo> columns, List<ColumnInfo> primaryKey)
       throws SQLException {
     if (primaryKey.size() == 1
-        && primaryKey.get(0).declaredType().equalsIgnoreCase("INTEGER")
+        && SqlNames.same(primaryKey.get(0).declaredType(), "INTEGER")
         && !hasPrimaryKeyIndex(connection, table)) {
       return primaryKey;
     }
     for (String name : ROWID_NAMES) {
-      if (columns.stream().noneMatch(column -> column.label().equalsIgnoreCase(name))) {
+      if (columns.stream().noneMatch(column -> SqlNames.same(column.label(), name))) {
         return List.of(new ColumnInfo(name, table, "INTEGER"));
       }
     }

@@ -7,7 +7,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /** The names that a statement may use, by what they are names of. */
@@ -65,13 +64,11 @@ final class KnownNames {
 
   /** What may have been meant by the first word of a statement. */
   static List<String> verbsLike(String word) {
-    return VERBS.contains(word.toUpperCase(Locale.ROOT))
-        ? List.of()
-        : Spelling.nearest(word, VERBS);
+    return VERBS.contains(SqlNames.upper(word)) ? List.of() : Spelling.nearest(word, VERBS);
   }
 
   private List<String> tables(UnknownName unknown, StatementShape shape) throws SQLException {
-    if (unknown.name().toLowerCase(Locale.ROOT).startsWith(SystemTable.SCHEMA + ".")) {
+    if (SqlNames.lower(unknown.name()).startsWith(SystemTable.SCHEMA + ".")) {
       return Arrays.stream(SystemTable.values()).map(SystemTable::sqlName).toList();
     }
     List<String> names = new ArrayList<>(query(TABLES));
@@ -90,7 +87,7 @@ final class KnownNames {
     int taken = 0;
     for (String table : query(TABLES)) {
       boolean used =
-          unknown.table() == null ? names(shape, table) : table.equalsIgnoreCase(unknown.table());
+          unknown.table() == null ? names(shape, table) : SqlNames.same(table, unknown.table());
       if (used && taken < TABLES_MAX) {
         taken++;
         names.addAll(columns(table, "main"));
@@ -107,7 +104,7 @@ final class KnownNames {
 
   private static boolean names(StatementShape shape, String table) {
     for (SqlToken token : shape.tokens()) {
-      if (token.isName() && token.unquoted(shape.sql()).equalsIgnoreCase(table)) {
+      if (token.isName() && SqlNames.same(token.unquoted(shape.sql()), table)) {
         return true;
       }
     }

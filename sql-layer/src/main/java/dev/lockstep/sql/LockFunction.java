@@ -8,7 +8,7 @@ import org.sqlite.Function;
  * {@code lockstep_lock(name, seconds)} and {@code lockstep_unlock(name)} as functions of SQLite,
  * which ask the {@link NamedLocks} of the context.
  */
-final class LockFunction extends Function {
+final class LockFunction extends OwnFunction {
   static final String LOCK = "lockstep_lock";
   static final String UNLOCK = "lockstep_unlock";
 
@@ -46,7 +46,7 @@ final class LockFunction extends Function {
   }
 
   @Override
-  protected void xFunc() throws SQLException {
+  void call() throws SQLException {
     String name = value_type(0) == TEXT ? value_text(0) : "";
     if (name.isEmpty() || name.length() > NAME_CHARS_MAX) {
       error(sqlName + "(): the name must be a text of 1 to " + NAME_CHARS_MAX + " characters");

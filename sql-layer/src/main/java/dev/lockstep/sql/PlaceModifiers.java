@@ -1,21 +1,31 @@
 package dev.lockstep.sql;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
  * Takes {@code localtime} and {@code utc} out of the modifiers of a date function, so that what is
- * left means what they mean where it is always UTC. There they do not move the time, but leave
- * traces: {@code utc} forgets what an earlier {@code subsec} said and how many days a step of
- * months went too far, for a later {@code floor}. Neither does anything if the time is of that kind
- * already.
+ * left means what they mean in the client's place. They move the time by so much as its clocks are
+ * from UTC, and leave traces: {@code utc} forgets what an earlier {@code subsec} said and how many
+ * days a step of months went too far, for a later {@code floor}. Neither does anything if the time
+ * is of that kind already.
+ *
+ * <p>Three corners differ from SQLite where it is UTC, alike on all nodes. Outside of the years
+ * -4713 to 9999 the answer is NULL. A day that its month does not have, with a time zone behind it,
+ * becomes the day that it means. So does the day after 28 February of a year such as 2100, of which
+ * SQLite's {@code localtime} makes 29 February.
  *
  * <p>Source: {@code parseModifier} in {@code date.c} of SQLite 3.54.
  */
 final class PlaceModifiers {
   /** Fixes the time, forgets the days for {@code floor}. */
   private static final String FORGET_FLOOR = "+0 days";
+
+  /** Makes the answer NULL. */
+  private static final String NO_TIME = "";
 
   /** Fixes the time and forgets nothing. */
   private static final String NO_CHANGE = "+00:00";
@@ -29,7 +39,11 @@ final class PlaceModifiers {
   private static final Pattern TIME_WITH_ZONE =
       Pattern.compile(".*\\d\\s*[+-]\\d\\d:\\d\\d\\s*(\0.*)?", Pattern.DOTALL);
 
+  /** Null where it is always UTC. */
+  private final Place place;
+
   private final List<Object> modifiers = new ArrayList<>();
+  private boolean local;
   private boolean utc;
   private boolean zoned;
   private boolean subsecond;
@@ -37,16 +51,19 @@ final class PlaceModifiers {
   /**
    * @param time the time value, null if it is the present
    * @param subsecond whether the time value says so itself
+   * @param place null where it is always UTC
    */
-  PlaceModifiers(Object time, boolean subsecond) {
+  PlaceModifiers(Object time, boolean subsecond, Place place) {
+    this.place = place;
     this.utc = time == null || (time instanceof String text && UTC_TEXT.matcher(text).matches());
     this.zoned = !utc && time instanceof String text && TIME_WITH_ZONE.matcher(text).matches();
     this.subsecond = subsecond;
   }
 
-  void add(Object modifier) {
+  void add(Object modifier) throws SQLException {
     if (DateFunction.isText(modifier, "localtime")) {
-      modifiers.add(NO_CHANGE);
+      modifiers.add(place == null || local ? NO_CHANGE : clock(place.toLocal(modifiers)));
+      local = true;
       utc = false;
       zoned = false;
     } else if (!DateFunction.isText(modifier, "utc")) {
@@ -58,9 +75,30 @@ final class PlaceModifiers {
     } else if (utc) {
       modifiers.add(NO_CHANGE);
     } else {
-      forgetSubsecond();
+      fixUtc(place == null ? FORGET_FLOOR : seconds(place.toUtc(modifiers)));
+      local = false;
       utc = true;
     }
+  }
+
+  /** Moves the time and forgets nothing. */
+  private static String clock(Long seconds) {
+    if (seconds == null) {
+      return NO_TIME;
+    }
+    long size = Math.abs(seconds);
+    return String.format(
+        Locale.ROOT,
+        "%s%02d:%02d:%02d",
+        seconds < 0 ? "-" : "+",
+        size / 3_600,
+        size / 60 % 60,
+        size % 60);
+  }
+
+  /** Moves the time like {@link #FORGET_FLOOR}. */
+  private static String seconds(Long seconds) {
+    return seconds == null ? NO_TIME : seconds + " seconds";
   }
 
   /** What is left of all, in their order. */
@@ -72,14 +110,19 @@ final class PlaceModifiers {
     return modifiers;
   }
 
-  private void forgetSubsecond() {
+  /**
+   * Forgets what the traces are.
+   *
+   * @param move the modifier that leads to UTC
+   */
+  private void fixUtc(String move) {
     subsecond = false;
     int before = modifiers.size();
     boolean movable = modifiers.stream().noneMatch(PlaceModifiers::isFirstOnly);
     modifiers.replaceAll(
         modifier -> !movable && DateFunction.isSubsecond(modifier) ? NO_CHANGE : modifier);
     modifiers.removeIf(DateFunction::isSubsecond);
-    modifiers.add(FORGET_FLOOR);
+    modifiers.add(move);
     while (modifiers.size() <= before) {
       // Later modifiers keep their places.
       modifiers.add(NO_CHANGE);

@@ -23,7 +23,8 @@ public final class PlainFile {
 
   /**
    * Removes Lockstep's tables, with their bytes, from a copy that nobody else uses. Rows keep their
-   * numbers. Afterwards the file is complete without a WAL beside it.
+   * numbers. Afterwards the file is complete without a WAL beside it, and its indexes are as SQLite
+   * alone computes them.
    */
   public static void make(Path file) throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
@@ -43,6 +44,7 @@ public final class PlainFile {
                   + "'")) {
         statement.execute("DROP TABLE " + table);
       }
+      FunctionIndexes.rebuild(connection);
     }
   }
 

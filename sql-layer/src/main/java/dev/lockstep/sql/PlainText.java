@@ -20,7 +20,7 @@ final class PlainText {
       if (token == null
           || token.isWord(sql, "SELECT")
           || token.isWord(sql, "REPLACE")
-          || token.unquoted(sql).equalsIgnoreCase(RowidProgram.SEQUENCES)) {
+          || SqlNames.same(token.unquoted(sql), RowidProgram.SEQUENCES)) {
         return false;
       }
       depth += depthChange(sql, token);

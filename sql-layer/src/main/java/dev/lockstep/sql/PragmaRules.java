@@ -1,6 +1,5 @@
 package dev.lockstep.sql;
 
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -99,13 +98,13 @@ final class PragmaRules {
   private PragmaRules(StatementShape shape) {
     this.shape = shape;
     boolean qualified = shape.isSymbol(2, '.');
-    this.name = shape.text(qualified ? 3 : 1).toLowerCase(Locale.ROOT);
+    this.name = SqlNames.lower(shape.text(qualified ? 3 : 1));
     this.afterName = qualified ? 4 : 2;
   }
 
   static Decision decide(StatementShape shape) throws StatementException {
     PragmaRules rules = new PragmaRules(shape);
-    if (shape.isSymbol(2, '.') && !shape.text(1).equalsIgnoreCase("main")) {
+    if (shape.isSymbol(2, '.') && !SqlNames.same(shape.text(1), "main")) {
       throw Refusal.unsupported("the only schema is main, not " + shape.text(1));
     }
     return rules.decide();
@@ -144,10 +143,10 @@ final class PragmaRules {
       return read(shape.sql());
     }
     if (name.equals("optimize")) {
-      throw Refusal.unsupported("PRAGMA optimize decides by a node's own statistics; use ANALYZE");
+      throw Refusal.unsupported("PRAGMA optimize is not supported; use ANALYZE");
     }
     throw Refusal.unsupported(
-        "PRAGMA " + name + " acts on one node or one of its connections, which clients do not see");
+        "PRAGMA " + name + " is not supported, because it affects a single node only");
   }
 
   /** {@code = value} or {@code (value)}; a sign is left out, no rule depends on one. */
@@ -156,21 +155,20 @@ final class PragmaRules {
     if (shape.isSymbol(at, '-') || shape.isSymbol(at, '+')) {
       at++;
     }
-    return shape.text(at).toLowerCase(Locale.ROOT);
+    return SqlNames.lower(shape.text(at));
   }
 
   private StatementException refuseToSet(String value) {
     if (name.equals("foreign_keys")) {
       return Refusal.unsupported(
-          "foreign keys are enforced on every node and cannot be switched off; PRAGMA"
-              + " defer_foreign_keys = ON defers them to the end of the transaction");
+          "foreign keys can be switched off between transactions only: send PRAGMA foreign_keys ="
+              + " OFF by itself, or at the beginning of a text or a transaction");
     }
     return Refusal.unsupported(
         "PRAGMA "
             + name
             + " = "
             + value
-            + " would change how one node stores its file or what statements mean there; nodes have"
-            + " fixed settings");
+            + " is not supported: all nodes and clients have the same settings");
   }
 }

@@ -1,7 +1,5 @@
 package dev.lockstep.sql;
 
-import java.util.Locale;
-
 /**
  * What a user may be allowed to do. Sets of them are numbers, as stored in {@code
  * sqlite_lockstep_access}: the bits never change their meaning.
@@ -46,7 +44,7 @@ public enum Privilege {
 
   /** The bit of a word, or 0 if it is no right on a table. */
   static int onTable(String word) {
-    return switch (word.toUpperCase(Locale.ROOT)) {
+    return switch (SqlNames.upper(word)) {
       case "SELECT" -> SELECT.bit;
       case "INSERT" -> INSERT.bit;
       case "UPDATE" -> UPDATE.bit;

@@ -6,7 +6,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -57,12 +56,14 @@ final class Program {
   private final Map<Integer, Integer> integers = new HashMap<>();
   private final Set<Integer> attachedRoots = new HashSet<>();
   private final Set<String> writtenVirtualTables = new HashSet<>();
+  private final ValueFlow values = new ValueFlow();
   private boolean writes;
   private boolean writesAttached;
   private boolean usesTemp;
   private boolean rollsBack;
   private boolean readsRootPages;
   private boolean writesVirtualTable;
+  private boolean namesPlace;
 
   /**
    * A column of a virtual table that is read.
@@ -78,6 +79,7 @@ final class Program {
         ResultSet rows = statement.executeQuery()) {
       while (rows.next()) {
         program.add(rows);
+        program.values.add(rows);
       }
     }
     return program;
@@ -108,6 +110,7 @@ final class Program {
         }
       }
       case "Function", "PureFunc", "AggStep", "AggStep1" -> addFunction(row.getString(6));
+      case "String8" -> namesPlace |= DateRules.isPlace(row.getString(6));
       case "Halt", "HaltIfNull" -> rollsBack |= p1 != 0 && p2 == ROLLBACK;
       case "VUpdate" -> {
         writesVirtualTable = true;
@@ -149,7 +152,7 @@ final class Program {
     if (description != null) {
       int parenthesis = description.indexOf('(');
       String name = parenthesis < 0 ? description : description.substring(0, parenthesis);
-      functions.add(name.toLowerCase(Locale.ROOT));
+      functions.add(SqlNames.lower(name));
     }
   }
 
@@ -160,7 +163,7 @@ final class Program {
    * @return null if it cannot be told
    */
   TableUse tableUse(Set<Integer> own) {
-    if (writesVirtualTable || usesTemp) {
+    if (writesVirtualTable || usesTemp || calls(NextValueFunction.NAME)) {
       return null;
     }
     boolean repeatable =
@@ -235,8 +238,23 @@ final class Program {
     return orderedByRank;
   }
 
+  /** Null if it makes none. */
+  PairwiseCalls pairwiseCalls() {
+    return values.pairwiseCalls();
+  }
+
   boolean calls(String function) {
     return functions.contains(function);
+  }
+
+  /** Whether it may depend on the client's time zone. */
+  DateUse dates() {
+    for (DateFunction function : DateFunction.values()) {
+      if (calls(function.sqlName())) {
+        return namesPlace ? DateUse.NAMED : DateUse.POSSIBLE;
+      }
+    }
+    return DateUse.NONE;
   }
 
   boolean touches(Set<Integer> rootPages) {

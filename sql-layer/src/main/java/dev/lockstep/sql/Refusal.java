@@ -10,7 +10,13 @@ final class Refusal {
   static final String NO_SUCH_COLUMN = "42703";
   static final String INVALID_DEFINITION = "42P17";
 
+  static final String CANCELLED = "57014";
+
+  /** Nothing was done, and it may work a moment later. */
+  static final String BUSY = "53000";
+
   private static final int SQLITE_ERROR = 1;
+  private static final int SQLITE_INTERRUPT = 9;
   private static final int SQLITE_AUTH = 23;
 
   private Refusal() {}
@@ -21,6 +27,13 @@ final class Refusal {
 
   static StatementException notAllowed(String message) {
     return new StatementException(NOT_ALLOWED, SQLITE_AUTH, message);
+  }
+
+  static StatementException cancelled() {
+    return new StatementException(
+        CANCELLED,
+        SQLITE_INTERRUPT,
+        "canceling statement: its client does not wait for it any more");
   }
 
   static StatementException of(String sqlState, String message) {

@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * Functions that statements must not call, in all statements or in those that write. The tables of
- * {@code docs/DETERMINISM.md} give each of them, and a test compares.
+ * {@code docs/design/DETERMINISM.md} give each of them, and a test compares.
  */
 enum RefusedFunction {
   LOAD_EXTENSION("load_extension", Scope.OUTSIDE, Replies.OUTSIDE, 1, 2),

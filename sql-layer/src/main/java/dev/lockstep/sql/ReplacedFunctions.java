@@ -62,8 +62,11 @@ final class ReplacedFunctions implements AutoCloseable {
       LockFunction.register(connection, context);
       StatisticFunction.register(connection);
       ErrorFunction.register(connection);
+      if (session == Session.OF_THE_CLIENT) {
+        NextValueFunction.register(connection, context, false);
+      }
       return functions;
-    } catch (SQLException | RuntimeException failure) {
+    } catch (SQLException | RuntimeException | Error failure) {
       functions.close();
       throw failure;
     }
@@ -154,7 +157,7 @@ final class ReplacedFunctions implements AutoCloseable {
   }
 
   /** A function without arguments. */
-  private static final class Call extends Function {
+  private static final class Call extends OwnFunction {
     private final Answer answer;
 
     Call(Answer answer) {
@@ -170,12 +173,12 @@ final class ReplacedFunctions implements AutoCloseable {
     }
 
     @Override
-    protected void xFunc() throws SQLException {
+    void call() throws SQLException {
       answer.to(this);
     }
   }
 
-  private static final class RefusedCall extends Function {
+  private static final class RefusedCall extends OwnFunction {
     private final RefusedFunction function;
 
     RefusedCall(RefusedFunction function) {
@@ -183,14 +186,14 @@ final class ReplacedFunctions implements AutoCloseable {
     }
 
     @Override
-    protected void xFunc() throws SQLException {
+    void call() throws SQLException {
       error(function.message());
     }
   }
 
-  private final class RandomBlob extends Function {
+  private final class RandomBlob extends OwnFunction {
     @Override
-    protected void xFunc() throws SQLException {
+    void call() throws SQLException {
       long length = Math.max(1, value_long(0));
       if (length > RANDOM_BLOB_BYTES_MAX) {
         error("string or blob too big");
@@ -202,7 +205,7 @@ final class ReplacedFunctions implements AutoCloseable {
     }
   }
 
-  private final class MathCall extends Function {
+  private final class MathCall extends OwnFunction {
     private final MathFunction function;
 
     MathCall(MathFunction function) {
@@ -210,7 +213,7 @@ final class ReplacedFunctions implements AutoCloseable {
     }
 
     @Override
-    protected void xFunc() throws SQLException {
+    void call() throws SQLException {
       Double first = number(0);
       Double second = function.argumentCount() == 2 ? second() : Double.valueOf(0);
       if (first == null || second == null) {
@@ -235,7 +238,7 @@ final class ReplacedFunctions implements AutoCloseable {
     }
   }
 
-  private final class DateCall extends Function {
+  private final class DateCall extends OwnFunction {
     private final DateFunction function;
 
     DateCall(DateFunction function) {
@@ -243,12 +246,18 @@ final class ReplacedFunctions implements AutoCloseable {
     }
 
     @Override
-    protected void xFunc() throws SQLException {
+    void call() throws SQLException {
       Object[] arguments = new Object[args()];
       for (int i = 0; i < arguments.length; i++) {
         arguments[i] = argument(i);
       }
-      Object[] pure = function.withoutEnvironment(arguments, context.isoNow());
+      Object[] pure;
+      try {
+        pure = function.withoutEnvironment(arguments, context.isoNow(), context.zone(), plain);
+      } catch (IllegalStateException e) {
+        error(e.getMessage());
+        return;
+      }
       Object value = plain.call(function.sqlName(), pure);
       if (value == null) {
         result();

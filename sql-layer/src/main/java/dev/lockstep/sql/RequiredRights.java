@@ -10,8 +10,9 @@ import java.util.Map;
  */
 public record RequiredRights(Map<String, Integer> tables, int database) {
   static final RequiredRights NOTHING = new RequiredRights(Map.of(), 0);
-  static final RequiredRights CREATE = new RequiredRights(Map.of(), Privilege.CREATE.bit());
-  static final RequiredRights SUPERUSER = new RequiredRights(Map.of(), Privilege.SUPERUSER.bit());
+  public static final RequiredRights CREATE = new RequiredRights(Map.of(), Privilege.CREATE.bit());
+  public static final RequiredRights SUPERUSER =
+      new RequiredRights(Map.of(), Privilege.SUPERUSER.bit());
 
   public RequiredRights {
     tables = Map.copyOf(tables);

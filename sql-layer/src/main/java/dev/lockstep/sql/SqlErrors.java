@@ -2,6 +2,7 @@ package dev.lockstep.sql;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.UUID;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
@@ -13,6 +14,12 @@ import org.sqlite.SQLiteException;
  */
 public final class SqlErrors {
   private static final int PRIMARY_CODE_MASK = 0xff;
+
+  /**
+   * What {@link OwnFunction}s fail with where the heap has no room: SQLite hands on texts only, and
+   * nobody else can make this one up.
+   */
+  static final String NO_HEAP = "no room in the heap: " + UUID.randomUUID();
 
   private record Wording(String beginning, String part, String sqlState) {
     boolean fits(String message) {
@@ -79,9 +86,16 @@ public final class SqlErrors {
   public static SqlFailure classify(SQLException failure) {
     if (!(failure instanceof SQLiteException sqlite)) {
       return new SqlFailure(
-          SqlFailure.Kind.FAULT, new SqlError("XX000", 0, String.valueOf(failure.getMessage())));
+          SqlFailure.Kind.FAULT,
+          new SqlError(
+              isNoMemory(failure) ? "53200" : "XX000", 0, String.valueOf(failure.getMessage())));
     }
     SQLiteErrorCode code = sqlite.getResultCode();
+    if (isNoHeap(sqlite)) {
+      return new SqlFailure(
+          SqlFailure.Kind.FAULT,
+          new SqlError("53200", SQLiteErrorCode.SQLITE_NOMEM.code, "out of memory"));
+    }
     String message = cleanMessage(String.valueOf(failure.getMessage()), code);
     if (message.contains(AccessStatements.TABLE)) {
       return new SqlFailure(kind(code), ofAccess(code, message));
@@ -116,11 +130,22 @@ public final class SqlErrors {
         && (sqlite.getResultCode().code & PRIMARY_CODE_MASK) == SQLiteErrorCode.SQLITE_IOERR.code;
   }
 
-  /** Whether SQLite found no memory for what it was to do. */
+  /**
+   * Whether SQLite found no memory for what it was to do, or sqlite-jdbc none in Java's heap for a
+   * value, which it tells without a code.
+   */
   public static boolean isNoMemory(Throwable failure) {
-    return failure instanceof SQLiteException sqlite
-        && (sqlite.getResultCode() == SQLiteErrorCode.SQLITE_NOMEM
-            || sqlite.getResultCode() == SQLiteErrorCode.SQLITE_IOERR_NOMEM);
+    if (failure instanceof SQLiteException sqlite) {
+      return sqlite.getResultCode() == SQLiteErrorCode.SQLITE_NOMEM
+          || sqlite.getResultCode() == SQLiteErrorCode.SQLITE_IOERR_NOMEM
+          || isNoHeap(sqlite);
+    }
+    return failure instanceof SQLException && "Out of memory".equals(failure.getMessage());
+  }
+
+  private static boolean isNoHeap(SQLiteException failure) {
+    return failure.getResultCode() == SQLiteErrorCode.SQLITE_ERROR
+        && String.valueOf(failure.getMessage()).contains(NO_HEAP);
   }
 
   /** Whether SQLite found the database file itself to be damaged. */

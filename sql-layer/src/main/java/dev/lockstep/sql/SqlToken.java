@@ -24,7 +24,7 @@ public record SqlToken(Type type, int start, int end) {
   public boolean isWord(String text, String keyword) {
     return type == Type.WORD
         && end - start == keyword.length()
-        && text.regionMatches(true, start, keyword, 0, keyword.length());
+        && SqlNames.same(text.substring(start, end), keyword);
   }
 
   public boolean isSymbol(String text, char symbol) {

@@ -143,16 +143,18 @@ public final class SqlTokens {
     return position == start + 1 ? SqlToken.Type.SYMBOL : SqlToken.Type.VARIABLE;
   }
 
-  /** {@code $name(anything)}, which SQLite takes into the variable's name. */
+  /**
+   * {@code $name(anything)}, which SQLite takes into the variable's name; without the end, up to
+   * the next blank, it refuses the whole as one token.
+   */
   private void scanTclIndex() {
-    int at = position + 1;
-    while (at < text.length()
-        && text.charAt(at) != ')'
-        && !Character.isWhitespace(text.charAt(at))) {
-      at++;
+    while (position < text.length()
+        && text.charAt(position) != ')'
+        && !Character.isWhitespace(text.charAt(position))) {
+      position++;
     }
-    if (at < text.length() && text.charAt(at) == ')') {
-      position = at + 1;
+    if (peek(0) == ')') {
+      position++;
     }
   }
 

@@ -74,7 +74,7 @@ public final class SqliteBackup implements AutoCloseable {
     SQLiteConnection connection = Connections.reader(file);
     try {
       return new SqliteBackup(connection);
-    } catch (SQLException | RuntimeException failure) {
+    } catch (SQLException | RuntimeException | Error failure) {
       connection.close();
       throw failure;
     }

@@ -6,7 +6,8 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongToIntFunction;
 import org.sqlite.SQLiteConnection;
 
 /**
@@ -23,6 +24,11 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   /** Statements kept open on each of a node's readers. */
   static final int STATEMENTS_MAX = 64;
 
+  /** For statements whose random numbers nobody must draw again: each has a seed of its own. */
+  private static final RandomKey OWN_KEY = RandomKey.draw();
+
+  private static final AtomicLong OWN_SEEDS = new AtomicLong();
+
   private final SQLiteConnection connection;
   private final StatementContext context = new StatementContext();
   private final Object closing = new Object();
@@ -32,7 +38,11 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   private OwnStatement begin;
   private OwnStatement end;
   private OwnStatement readSchemaVersion;
+  private StoredPlaces places;
   private boolean inSnapshot;
+
+  /** The schema under which the file's key was looked for; at first none. */
+  private long keySchemaVersion = Long.MIN_VALUE;
 
   /** Null until a query has read it. */
   private SystemSchema system;
@@ -47,7 +57,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     try {
       reader.prepareOwn();
       return reader;
-    } catch (SQLException | RuntimeException failure) {
+    } catch (SQLException | RuntimeException | Error failure) {
       reader.close();
       throw failure;
     }
@@ -60,6 +70,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     begin = new OwnStatement(connection, "BEGIN");
     end = new OwnStatement(connection, "ROLLBACK");
     readSchemaVersion = new OwnStatement(connection, "PRAGMA schema_version");
+    places = new StoredPlaces(connection);
   }
 
   /** The connection itself. Statements made on it directly are the caller's to close. */
@@ -78,7 +89,12 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
       inSnapshot = true;
     }
     // BEGIN alone pins nothing; the first read does.
-    return (int) readSchemaVersion.queryLong();
+    int schemaVersion = (int) readSchemaVersion.queryLong();
+    if (schemaVersion != keySchemaVersion) {
+      context.setRandomKey(RandomKey.read(connection));
+      keySchemaVersion = schemaVersion;
+    }
+    return schemaVersion;
   }
 
   /** Lets the pinned state go; result sets still open end in an error. Idempotent. */
@@ -107,10 +123,15 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     }
   }
 
+  /** Whether the schema {@code lockstep} is known here, so that no other schema is to be seen. */
+  public boolean showsSystem() {
+    return system != null;
+  }
+
   /** As {@link SqliteWriter#prepare}; sets the clock to the wall time and draws a new seed. */
   @Override
   public PreparedStatement prepare(String sql) throws SQLException {
-    context.begin(System.currentTimeMillis(), ThreadLocalRandom.current().nextLong(), 0);
+    context.begin(OWN_KEY, System.currentTimeMillis(), OWN_SEEDS.getAndIncrement(), 0);
     return statements.prepare(sql);
   }
 
@@ -134,6 +155,15 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   @Override
   public void beginStatement(long clockMillis, long seed, int statementNumber) {
     context.begin(clockMillis, seed, statementNumber);
+  }
+
+  /** To be called inside a snapshot, and before each use of the reader for another client. */
+  @Override
+  public void setZone(LongToIntFunction offsets) throws SQLException {
+    context.setZone(
+        offsets == null || offsets == UNKNOWN_ZONE
+            ? offsets
+            : places.check(offsets, (int) readSchemaVersion.queryLong(), true));
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.LongToIntFunction;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
 
@@ -16,14 +17,11 @@ import org.sqlite.SQLiteConnection;
  * replaced on it by ones bound to the command, see {@link #beginStatement}.
  *
  * <p>For one thread at a time, except {@link #requestStop}. The caller manages transactions with
- * statements (BEGIN, SAVEPOINT, ROLLBACK TO …); JDBC's autocommit stays on.
+ * statements (BEGIN, SAVEPOINT, ROLLBACK TO …), not with JDBC's methods.
  */
 public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   /** Statements kept open. One costs some KiB of native memory. */
   static final int STATEMENTS_MAX = 512;
-
-  /** Of SQLite's virtual machine, between two looks whether to stop: some ten microseconds. */
-  private static final int OPERATIONS_BETWEEN_LOOKS = 1_000;
 
   /** Exists to give the connection a last_insert_rowid and changes; always empty. */
   private static final String ROWID_TABLE = "sqlite_lockstep_rowid";
@@ -36,8 +34,15 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
 
   private final SQLiteConnection connection;
   private final StatementContext context = new StatementContext();
-  private volatile boolean stopRequested;
+  private final OperationCount operations = new OperationCount();
   private boolean closed;
+
+  /** Whether it has {@code nextval()}. */
+  private boolean offersSequences;
+
+  /** Whether foreign keys are enforced, as the connection begins. */
+  private boolean foreignKeys = true;
+
   private ReplacedFunctions functions;
   private StatementCache statements;
   private OwnStatement readRowid;
@@ -45,6 +50,10 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   private OwnStatement deleteRowid;
   private OwnStatement deleteNoRowid;
   private OwnStatement readSchemaVersion;
+  private StoredPlaces places;
+
+  /** Version of the schema that is committed. */
+  private int committedSchema;
 
   private SqliteWriter(SQLiteConnection connection) {
     this.connection = connection;
@@ -61,7 +70,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     try {
       writer.prepareOwn();
       return writer;
-    } catch (SQLException | RuntimeException failure) {
+    } catch (SQLException | RuntimeException | Error failure) {
       writer.close();
       throw failure;
     }
@@ -69,15 +78,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
 
   private void prepareOwn() throws SQLException {
     context.begin(0, 0, 0);
-    ProgressHandler.setHandler(
-        connection,
-        OPERATIONS_BETWEEN_LOOKS,
-        new ProgressHandler() {
-          @Override
-          protected int progress() {
-            return stopRequested ? 1 : 0;
-          }
-        });
+    ProgressHandler.setHandler(connection, OperationCount.BETWEEN_LOOKS, operations);
     functions =
         ReplacedFunctions.register(
             connection, context, ReplacedFunctions.Session.OF_THE_CONNECTION);
@@ -88,6 +89,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     deleteRowid = new OwnStatement(connection, "DELETE FROM " + ROWID_TABLE);
     deleteNoRowid = new OwnStatement(connection, "DELETE FROM " + ROWID_TABLE + " WHERE 0");
     readSchemaVersion = new OwnStatement(connection, "PRAGMA schema_version");
+    places = new StoredPlaces(connection);
+    committedSchema = schemaVersion();
+    readRandomKey();
   }
 
   /** The connection itself. Statements made on it directly are the caller's to close. */
@@ -122,9 +126,52 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     return statements.prepare(sql);
   }
 
-  /** Executes a statement without parameters and result, such as BEGIN. */
+  @Override
+  public SQLException causeOf(SQLException failure) {
+    SQLException fault = context.takeFault();
+    return fault == null ? failure : fault;
+  }
+
+  /** Executes a statement without parameters and result. */
   public void execute(String sql) throws SQLException {
     statements.prepare(sql).execute();
+  }
+
+  /**
+   * Begins or ends a transaction or a savepoint. Neither {@link #requestStop} nor a limit ends
+   * that.
+   */
+  public void control(String sql) throws SQLException {
+    operations.setPaused(true);
+    try {
+      statements.prepare(sql).execute();
+    } finally {
+      operations.setPaused(false);
+    }
+  }
+
+  /**
+   * Switches foreign keys. Not inside a transaction: SQLite would ignore it without a word.
+   *
+   * @throws SQLException if they are not as they should be then
+   */
+  public void enforceForeignKeys(boolean enforced) throws SQLException {
+    if (foreignKeys == enforced) {
+      return;
+    }
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("PRAGMA foreign_keys = " + (enforced ? "ON" : "OFF"));
+      try (ResultSet now = statement.executeQuery("PRAGMA foreign_keys")) {
+        if (!now.next() || now.getBoolean(1) != enforced) {
+          throw new SQLException("foreign keys were switched inside a transaction");
+        }
+      }
+    }
+    foreignKeys = enforced;
+  }
+
+  boolean enforcesForeignKeys() {
+    return foreignKeys;
   }
 
   /**
@@ -140,6 +187,30 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     context.begin(clockMillis, seed, statementNumber);
   }
 
+  @Override
+  public void setZone(LongToIntFunction offsets) throws SQLException {
+    if (offsets == null || offsets == UNKNOWN_ZONE) {
+      context.setZone(offsets);
+    } else {
+      int version = schemaVersion();
+      context.setZone(places.check(offsets, version, version == committedSchema));
+    }
+  }
+
+  /**
+   * Gives the file a key, if it has none, and draws random numbers from the file's from now on. A
+   * rollback of what is open takes the key away: {@link #readRandomKey} must follow.
+   */
+  public void storeRandomKey(RandomKey key) throws SQLException {
+    key.store(this);
+    readRandomKey();
+  }
+
+  /** Draws random numbers from the file's key from now on, if it has one. */
+  public void readRandomKey() throws SQLException {
+    context.setRandomKey(RandomKey.read(connection));
+  }
+
   /**
    * What {@code last_insert_rowid()}, {@code changes()} and {@code total_changes()} answer from now
    * on. The first two are the connection's own values, so that they are right inside triggers: this
@@ -153,6 +224,18 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
       prime(lastInsertRowid, changes);
     }
     context.setSession(lastInsertRowid, changes, totalChanges - totalChanges());
+  }
+
+  /**
+   * Gives the connection {@code nextval()}, from {@link NextValueFunction#FORMAT} of the log on.
+   * Older entries may hold a transaction that was told that there is no such function, and that is
+   * committed only if it is told the same again. Idempotent.
+   */
+  public void offerSequences() throws SQLException {
+    if (!offersSequences) {
+      NextValueFunction.register(connection, context, true);
+      offersSequences = true;
+    }
   }
 
   /** What {@code lockstep_lock()} and {@code lockstep_unlock()} do; at first they fail. */
@@ -218,11 +301,17 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   /**
    * Makes the connection read schema and statistics from the file again before its next statement,
    * as one that has just been opened. Not inside a transaction.
+   *
+   * <p>After definitions the two could differ, and with them the plans: DROP INDEX deletes the
+   * statistics of an index, but the connection keeps the size of the table that it learnt from
+   * them; an ANALYZE that is rolled back leaves its statistics loaded; and ANALYZE visits tables in
+   * the order of a hash table, which depends on the tables that were there before.
    */
   public void forgetSchema() throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute("PRAGMA writable_schema = RESET");
     }
+    committedSchema = schemaVersion();
   }
 
   /** Whether a statement may write a virtual table, itself or by triggers; it may be wrong. */
@@ -290,11 +379,46 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
    * one so until the end of a transaction that has written to it, and so even ROLLBACK would fail.
    */
   public void requestStop(boolean requested) {
-    stopRequested = requested;
+    operations.requestStop(requested);
   }
 
   public boolean isStopRequested() {
-    return stopRequested;
+    return operations.isStopRequested();
+  }
+
+  /**
+   * Begins to count anew what statements take while {@link #countOperations} says so. The one that
+   * reaches the limit ends with SQLITE_INTERRUPT, and with it the transaction.
+   *
+   * @param operationsMax of SQLite's machine
+   */
+  public void limitOperations(long operationsMax) {
+    operations.begin(operationsMax);
+  }
+
+  @Override
+  public void countOperations(boolean counted) {
+    operations.setCounting(counted);
+  }
+
+  /** What was counted since {@link #limitOperations}, to the thousand. */
+  public long operations() {
+    return operations.operations();
+  }
+
+  /** Whether a statement was ended by the limit since {@link #limitOperations}. */
+  public boolean isOverLimit() {
+    return operations.isOver();
+  }
+
+  /**
+   * Makes the connection compile all statements anew, and open virtual tables again. Not inside a
+   * transaction. SQLite counts a compiled statement's operations from its last run on, so that only
+   * a new one has the same count on all nodes.
+   */
+  public void forgetStatements() throws SQLException {
+    statements.close();
+    forgetSchema();
   }
 
   /** Gives back all cached statements and the connection; idempotent. */

@@ -1,12 +1,9 @@
 package dev.lockstep.sql;
 
+import dev.lockstep.sql.rows.RowAccess;
+import dev.lockstep.sql.rows.RowAccesses;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
-import java.util.function.BooleanSupplier;
 
 /**
  * Says what statements do, and refuses those that cannot be replicated. SQLite itself decides: the
@@ -16,16 +13,7 @@ import java.util.function.BooleanSupplier;
  * <p>Safe for use by any number of threads.
  */
 public final class StatementAnalyzer implements AutoCloseable {
-  /** As many texts are analysed at the same time. */
-  private static final int CONNECTIONS = 2;
-
-  /** Guards the fields below; never held while analysing. */
-  private final Object lock = new Object();
-
-  private final Deque<AnalysisConnection> idle = new ArrayDeque<>(CONNECTIONS);
-  private boolean changing;
-  private boolean closed;
-
+  private final AnalysisPool pool = new AnalysisPool();
   private volatile AnalysisCache cache;
 
   private StatementAnalyzer() {}
@@ -38,21 +26,12 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   private void connect(Path file) throws SQLException {
-    List<AnalysisConnection> opened = new ArrayList<>();
-    try {
-      for (int i = 0; i < CONNECTIONS; i++) {
-        opened.add(AnalysisConnection.open(file));
-      }
-      cache = new AnalysisCache(opened.get(0).schemaVersion());
-    } catch (SQLException | RuntimeException failure) {
-      closeAll(opened);
-      throw failure;
-    }
-    synchronized (lock) {
-      idle.addAll(opened);
-      changing = false;
-      lock.notifyAll();
-    }
+    cache = new AnalysisCache(pool.open(file));
+  }
+
+  /** Of the schema that the remembered answers are about. */
+  public int schemaVersion() {
+    return cache.schemaVersion();
   }
 
   /** The known answer for the present schema, or null. Takes no lock: for event loops. */
@@ -60,28 +39,31 @@ public final class StatementAnalyzer implements AutoCloseable {
     return cache.get(sql);
   }
 
+  /** As {@link #analyze(String, Patience)}, for somebody who waits as long as it takes. */
+  public Analysis analyze(String sql) throws StatementException, SQLException {
+    return analyze(sql, Patience.ENDLESS);
+  }
+
   /**
-   * The answer, computed and remembered if it was not known. May block on the disk.
+   * The answer, computed and remembered if it was not known. May block on the disk, and takes time
+   * in proportion to the text; ends soon after the patience.
    *
-   * @throws StatementException if a statement is wrong or refused; nothing of the text may run
+   * @throws StatementException if a statement is wrong or refused; nothing of the text may run.
+   *     Also with 57014 if the patience is over, and with 53000 if there is too much to analyse.
    * @throws SQLException a fault of this node (see {@link SqlErrors#classify}), not of the text
    */
-  public Analysis analyze(String sql) throws StatementException, SQLException {
+  public Analysis analyze(String sql, Patience patience) throws StatementException, SQLException {
     Analysis known = cached(sql);
     if (known != null) {
       return known;
     }
-    AnalysisConnection connection = take();
-    try {
-      AnalysisConnection.Result result = connection.analyze(sql);
-      AnalysisCache present = cache;
-      if (present.schemaVersion() == result.schemaVersion() && !changesAccess(result.analysis())) {
-        present.put(sql, result.analysis());
-      }
-      return result.analysis();
-    } finally {
-      giveBack(connection);
+    AnalysisConnection.Result result =
+        pool.use(sql.length(), patience, connection -> connection.analyze(sql));
+    AnalysisCache present = cache;
+    if (present.schemaVersion() == result.schemaVersion() && !changesAccess(result.analysis())) {
+      present.put(sql, result.analysis());
     }
+    return result.analysis();
   }
 
   /** What running the statement requires, if it is known; else null. For event loops. */
@@ -92,24 +74,78 @@ public final class StatementAnalyzer implements AutoCloseable {
   /**
    * What running the statement requires, remembered as answers are. May block on the disk.
    *
+   * @throws StatementException with 53000 if there is too much to analyse
    * @throws SQLException a fault of this node
    */
-  public RequiredRights required(AnalyzedStatement statement) throws SQLException {
+  public RequiredRights required(AnalyzedStatement statement)
+      throws StatementException, SQLException {
     RequiredRights known = requiredIfKnown(statement);
     if (known != null) {
       return known;
     }
-    AnalysisConnection connection = take();
-    try {
-      AnalysisConnection.Required result = connection.required(statement);
-      AnalysisCache present = cache;
-      if (present.schemaVersion() == result.schemaVersion() && statement.access() == null) {
-        present.putRequired(statement.sql(), result.rights());
-      }
-      return result.rights();
-    } finally {
-      giveBack(connection);
+    AnalysisConnection.Required result =
+        pool.use(
+            statement.sql().length(),
+            Patience.ENDLESS,
+            connection -> connection.required(statement));
+    AnalysisCache present = cache;
+    if (present.schemaVersion() == result.schemaVersion() && statement.access() == null) {
+      present.putRequired(statement.sql(), result.rights());
     }
+    return result.rights();
+  }
+
+  /**
+   * Whether a text changes the schema, by its words alone: so whoever may not do that is told
+   * before any of it is analysed.
+   */
+  public static boolean defines(String sql) {
+    for (String piece : StatementSplitter.split(sql)) {
+      StatementShape shape = StatementShape.of(piece);
+      if (shape.kind() == StatementKind.DDL && !AccessStatements.isMeantBy(shape)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Which rows the statement touches, if that is known; else null. For event loops. */
+  public RowAccess rowAccessIfKnown(AnalyzedStatement statement) {
+    boolean ofRowsAlone =
+        (statement.kind() == StatementKind.QUERY || statement.kind() == StatementKind.DML)
+            && !statement.usesLastInsertRowid()
+            && !statement.usesChanges()
+            && !statement.ofTheNode()
+            && statement.lock() == null
+            && statement.sql().length() <= RowAccesses.CHARACTERS_MAX;
+    return ofRowsAlone ? cache.rowAccess(statement.sql()) : RowAccess.UNKNOWN;
+  }
+
+  /**
+   * Which rows the statement touches, remembered as answers are. May block on the disk.
+   *
+   * @throws SQLException a fault of this node
+   */
+  public RowAccess rowAccess(AnalyzedStatement statement) throws SQLException {
+    RowAccess access = rowAccessIfKnown(statement);
+    if (access != null) {
+      return access;
+    }
+    AnalysisCache present = cache;
+    try {
+      access =
+          pool.use(
+              statement.sql().length(),
+              Patience.ENDLESS,
+              connection -> connection.rowAccess(statement, present.schemaVersion()));
+    } catch (StatementException tooMuchToAnalyse) {
+      return RowAccess.UNKNOWN;
+    }
+    if (access == null) {
+      return RowAccess.UNKNOWN;
+    }
+    present.putRowAccess(statement.sql(), access);
+    return access;
   }
 
   /** Its text may hold a password, which is not to be kept. */
@@ -128,6 +164,42 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
+   * As {@link #analyze}, under the schema of the state that a reader has pinned, which may be older
+   * or newer than the present one here. Not remembered. The caller owns the reader.
+   */
+  public Analysis analyzeIn(SqliteReader reader, String sql)
+      throws StatementException, SQLException {
+    int schemaVersion = reader.begin();
+    StatementCompiler compiler = new StatementCompiler(reader.connection());
+    Analysis analysis = TextAnalysis.of(sql, reader.connection(), compiler);
+    return new Analysis(analysis.statements(), schemaVersion);
+  }
+
+  /** As {@link #describe}, under the schema that {@link #analyzeIn} sees. */
+  public DescribedStatement describeIn(SqliteReader reader, String sql, int number)
+      throws StatementException, SQLException {
+    try (StatementDescriber describer = new StatementDescriber(reader.connection())) {
+      return describer.describe(analyzeIn(reader, sql), number);
+    }
+  }
+
+  /**
+   * As {@link #required}, under the schema that {@link #analyzeIn} sees.
+   *
+   * @param schemaVersion of the state that the reader has pinned
+   */
+  public RequiredRights requiredIn(
+      SqliteReader reader, int schemaVersion, AnalyzedStatement statement)
+      throws StatementException, SQLException {
+    if (cache.schemaVersion() == schemaVersion || reader.showsSystem()) {
+      return required(statement);
+    }
+    try (AccessSchema schema = AccessSchema.of(reader.connection())) {
+      return schema.required(statement);
+    }
+  }
+
+  /**
    * The types of one statement of a text, remembered as answers are. May block on the disk, and
    * compute for some time: not for event loops.
    *
@@ -138,21 +210,23 @@ public final class StatementAnalyzer implements AutoCloseable {
    */
   public DescribedStatement describe(String sql, int number)
       throws StatementException, SQLException {
+    return describe(sql, number, Patience.ENDLESS);
+  }
+
+  /** The same, for as long as somebody waits. */
+  public DescribedStatement describe(String sql, int number, Patience patience)
+      throws StatementException, SQLException {
     DescribedStatement known = cache.descriptions().get(sql, number);
     if (known != null) {
       return known;
     }
-    AnalysisConnection connection = take();
-    try {
-      AnalysisConnection.Description result = connection.describe(sql, number);
-      AnalysisCache present = cache;
-      if (present.schemaVersion() == result.schemaVersion()) {
-        present.descriptions().put(sql, number, result.statement());
-      }
-      return result.statement();
-    } finally {
-      giveBack(connection);
+    AnalysisConnection.Description result =
+        pool.use(sql.length(), patience, connection -> connection.describe(sql, number));
+    AnalysisCache present = cache;
+    if (present.schemaVersion() == result.schemaVersion()) {
+      present.descriptions().put(sql, number, result.statement());
     }
+    return result.statement();
   }
 
   /**
@@ -170,7 +244,7 @@ public final class StatementAnalyzer implements AutoCloseable {
    * {@link SqliteWriter#schemaVersion()}.
    */
   public void schemaChanged(int schemaVersion) {
-    synchronized (lock) {
+    synchronized (this) {
       if (cache.schemaVersion() != schemaVersion) {
         cache = new AnalysisCache(schemaVersion);
       }
@@ -183,15 +257,11 @@ public final class StatementAnalyzer implements AutoCloseable {
    * is closed.
    */
   public void reopen(Path file) throws SQLException {
-    closeAll(takeAll());
+    pool.closeConnections();
     try {
       connect(file);
-    } catch (SQLException | RuntimeException failure) {
-      synchronized (lock) {
-        closed = true;
-        changing = false;
-        lock.notifyAll();
-      }
+    } catch (SQLException | RuntimeException | Error failure) {
+      pool.end();
       throw failure;
     }
   }
@@ -199,81 +269,6 @@ public final class StatementAnalyzer implements AutoCloseable {
   /** Gives back the connections when analyses in progress have ended; idempotent. */
   @Override
   public void close() throws SQLException {
-    synchronized (lock) {
-      if (closed) {
-        return;
-      }
-    }
-    List<AnalysisConnection> all = takeAll();
-    synchronized (lock) {
-      closed = true;
-      changing = false;
-      lock.notifyAll();
-    }
-    closeAll(all);
-  }
-
-  private AnalysisConnection take() throws SQLException {
-    synchronized (lock) {
-      awaitUntil(() -> !changing && !idle.isEmpty());
-      return idle.pop();
-    }
-  }
-
-  private void giveBack(AnalysisConnection connection) {
-    synchronized (lock) {
-      idle.push(connection);
-      lock.notifyAll();
-    }
-  }
-
-  /** Takes all connections, and keeps others from taking one until they are opened anew. */
-  private List<AnalysisConnection> takeAll() throws SQLException {
-    synchronized (lock) {
-      awaitUntil(() -> !changing);
-      changing = true;
-      try {
-        awaitUntil(() -> idle.size() == CONNECTIONS);
-      } catch (SQLException interrupted) {
-        changing = false;
-        lock.notifyAll();
-        throw interrupted;
-      }
-      List<AnalysisConnection> all = new ArrayList<>(idle);
-      idle.clear();
-      return all;
-    }
-  }
-
-  /** To be called with the lock held. */
-  private void awaitUntil(BooleanSupplier condition) throws SQLException {
-    while (!closed && !condition.getAsBoolean()) {
-      try {
-        lock.wait();
-      } catch (InterruptedException interrupted) {
-        Thread.currentThread().interrupt();
-        throw new SQLException("interrupted while waiting for the analyzer", interrupted);
-      }
-    }
-    if (closed) {
-      throw new SQLException("the analyzer is closed");
-    }
-  }
-
-  private static void closeAll(List<AnalysisConnection> connections) throws SQLException {
-    SQLException failure = null;
-    for (AnalysisConnection connection : connections) {
-      try {
-        connection.close();
-      } catch (SQLException next) {
-        if (failure != null) {
-          next.addSuppressed(failure);
-        }
-        failure = next;
-      }
-    }
-    if (failure != null) {
-      throw failure;
-    }
+    pool.close();
   }
 }

@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +62,7 @@ final class StatementCache implements AutoCloseable {
     SqlToken first = new SqlTokens(sql).next();
     String word = first == null ? "" : sql.substring(first.start(), first.end());
     PreparedStatement statement = connection.prepareStatement(sql);
-    if (!KEPT.contains(word.toUpperCase(Locale.ROOT))) {
+    if (!KEPT.contains(SqlNames.upper(word))) {
       passing = statement;
       return statement;
     }

@@ -6,6 +6,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +26,7 @@ final class StatementCompiler {
   private final VirtualTables virtualTables;
   private final Set<Integer> shadowRoots = new HashSet<>();
   private final Set<String> shadowNames = new HashSet<>();
+  private final Set<String> virtualNames = new HashSet<>();
   private boolean translating;
 
   /** Whether the connection has the system tables. */
@@ -54,7 +56,18 @@ final class StatementCompiler {
     try (Statement statement = connection.createStatement();
         ResultSet rows =
             statement.executeQuery(
-                "SELECT s.rootpage, lower(s.name) FROM pragma_table_list AS l"
+                "SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage = 0")) {
+      while (rows.next()) {
+        virtualNames.add(SqlNames.lower(rows.getString(1)));
+      }
+    }
+    if (virtualNames.isEmpty()) {
+      return;
+    }
+    try (Statement statement = connection.createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT s.rootpage, lower(s.name) FROM temp.pragma_table_list AS l"
                     + " JOIN sqlite_schema AS s ON s.name = l.name AND s.tbl_name = l.name"
                     + " WHERE l.schema = 'main' AND l.type = 'shadow'")) {
       while (rows.next()) {
@@ -64,25 +77,47 @@ final class StatementCompiler {
     }
   }
 
-  AnalyzedStatement analyze(String sql) throws StatementException, SQLException {
+  /**
+   * Whether all that this has read of the schema is so still after a definition was executed. What
+   * was altered or dropped has left pages to others, and a table may be one of those behind a
+   * virtual table by its name alone.
+   */
+  boolean knows(StatementShape definition) {
+    if (!TextRules.onlyAdds(definition)) {
+      return false;
+    }
+    String name = SqlNames.lower(TextRules.definedName(definition));
+    return !virtualNames.contains(name.substring(0, Math.max(0, name.lastIndexOf('_'))));
+  }
+
+  /**
+   * What a statement does.
+   *
+   * @return the statement; for a definition that SQLite has only in several statements, all of them
+   */
+  List<AnalyzedStatement> analyze(String sql) throws StatementException, SQLException {
     StatementShape shape = StatementShape.of(sql);
     if (ExplainLockstep.isMeantBy(shape)) {
-      return new ExplainLockstep(connection, this, virtualTables).analyze(shape);
+      return List.of(new ExplainLockstep(connection, this, virtualTables).analyze(shape));
     }
     if (AccessStatements.isMeantBy(shape)) {
-      return AccessStatements.analyze(connection, shape);
+      return List.of(AccessStatements.analyze(connection, shape));
     }
     TextRules.check(shape);
     TextRules.checkShadow(shape, shadowNames);
     try {
-      return compile(shape);
+      return List.of(compile(shape));
     } catch (SQLException failure) {
       SqlFailure classified = SqlErrors.classify(failure);
       if (classified.isStatementError()) {
         if (SystemStatements.isMeantBy(classified.error())) {
-          return SystemStatements.analyze(connection, shape);
+          return List.of(SystemStatements.analyze(connection, shape));
         }
-        AnalyzedStatement translated = translate(shape, classified.error(), this::analyze);
+        LockingQuery locking = LockingQuery.of(shape);
+        if (locking != null) {
+          return List.of(lock(locking));
+        }
+        List<AnalyzedStatement> translated = translate(shape, classified.error(), this::analyze);
         if (translated != null) {
           return translated;
         }
@@ -91,6 +126,13 @@ final class StatementCompiler {
       }
       throw failure;
     }
+  }
+
+  private AnalyzedStatement lock(LockingQuery locking) throws StatementException, SQLException {
+    AnalyzedStatement query = analyze(locking.query()).get(0);
+    return !locking.shared() && query.systemRead() == null && !query.writes()
+        ? query.withLock(locking.lock(StatementShape.of(query.sql()), connection))
+        : query;
   }
 
   /** As {@link #analyze}, on a connection that has the system tables. */
@@ -112,13 +154,13 @@ final class StatementCompiler {
     } catch (SQLException failure) {
       SqlFailure classified = SqlErrors.classify(failure);
       if (classified.isStatementError()) {
-        AnalyzedStatement translated =
+        List<AnalyzedStatement> translated =
             translate(
                 shape,
                 classified.error(),
-                translation -> analyzeWithSystem(StatementShape.of(translation)));
+                translation -> List.of(analyzeWithSystem(StatementShape.of(translation))));
         if (translated != null) {
-          return translated;
+          return translated.get(0);
         }
         throw new StatementException(classified.error(), null, place(shape, classified.error()));
       }
@@ -126,34 +168,44 @@ final class StatementCompiler {
     }
   }
 
+  /** Oracle's table of one row stands in queries that need none. */
+  private static boolean isMaybeStandard(SqlError error) {
+    return MAYBE_STANDARD.contains(error.sqlState())
+        || SqlNames.same("no such table: dual", error.message());
+  }
+
   /** Analyses a translation. */
   private interface Translated {
-    AnalyzedStatement analyze(String translation) throws StatementException, SQLException;
+    List<AnalyzedStatement> analyze(String translation) throws StatementException, SQLException;
   }
 
   /** As standard SQL, if it is that; else null. */
-  private AnalyzedStatement translate(StatementShape shape, SqlError error, Translated then)
+  private List<AnalyzedStatement> translate(StatementShape shape, SqlError error, Translated then)
       throws StatementException, SQLException {
-    if (translating || !MAYBE_STANDARD.contains(error.sqlState())) {
+    if (translating || !isMaybeStandard(error)) {
       return null;
     }
-    String translation;
+    List<String> translation;
     try {
       translation = StandardSql.translate(shape.sql(), error, connection);
     } catch (StatementException e) {
       if (!hasSystem && SystemStatements.isMeantBy(e.error())) {
-        return SystemStatements.analyze(connection, shape);
+        return List.of(SystemStatements.analyze(connection, shape));
       }
       throw e.error().message().startsWith(error.message())
           ? new StatementException(e.error(), e.probe(), place(shape, error))
           : e;
     }
-    if (translation == null || translation.equals(shape.sql())) {
+    if (translation == null || translation.get(0).equals(shape.sql())) {
       return null;
     }
     translating = true;
     try {
-      return then.analyze(translation);
+      List<AnalyzedStatement> analyzed = new ArrayList<>(then.analyze(translation.get(0)));
+      for (String part : translation.subList(1, translation.size())) {
+        analyzed.add(AnalyzedStatement.ofDefinition(part));
+      }
+      return analyzed;
     } catch (StatementException e) {
       if (error.sqlState().equals(Refusal.SYNTAX)) {
         // Only now it is known what is wrong besides the words that SQLite has not.
@@ -211,6 +263,7 @@ final class StatementCompiler {
         0,
         false,
         false,
+        DateUse.NONE,
         false,
         List.of(),
         false,
@@ -235,6 +288,13 @@ final class StatementCompiler {
     if (program.rollsBack()) {
       throw TextRules.rollback();
     }
+    if (shape.kind() == StatementKind.QUERY && program.calls(NextValueFunction.NAME)) {
+      String update = StandardSql.nextValue(shape.sql(), connection);
+      if (update == null) {
+        throw NextValueFunction.onlyInWrites();
+      }
+      return program(StatementShape.of(update));
+    }
     boolean locks = LockFunction.isCalledBy(program);
     if (locks && (shape.kind() != StatementKind.QUERY || program.writes())) {
       throw TextRules.lock();
@@ -249,6 +309,9 @@ final class StatementCompiler {
         shape.kind() == StatementKind.DML
             && (shape.word(shape.verb()).equals("INSERT")
                 || shape.word(shape.verb()).equals("REPLACE"));
+    if (insert) {
+      PresentInRows.check(connection, shape);
+    }
     InsertTarget target = insert ? InsertTarget.read(connection, shape) : null;
     return facts(shape, writes, ofTheNode, program, target);
   }
@@ -264,19 +327,23 @@ final class StatementCompiler {
       StatementShape shape, boolean writes, boolean ofTheNode, Program program, InsertTarget target)
       throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(shape.sql())) {
-      List<ColumnInfo> columns = ResultColumns.of(statement);
+      // Some ALTER TABLE have columns for SQLite, whose own checks they are, and no rows.
+      List<ColumnInfo> columns =
+          shape.kind() == StatementKind.DDL ? List.of() : ResultColumns.of(statement);
       return new AnalyzedStatement(
-          shape.sql(),
-          shape.kind(),
-          writes,
-          !columns.isEmpty(),
-          statement.getParameterMetaData().getParameterCount(),
-          program != null && program.calls("last_insert_rowid"),
-          program != null && (program.calls("changes") || program.calls("total_changes")),
-          ofTheNode,
-          columns,
-          false,
-          columns.isEmpty() ? target : null);
+              shape.sql(),
+              shape.kind(),
+              writes,
+              !columns.isEmpty(),
+              statement.getParameterMetaData().getParameterCount(),
+              program != null && program.calls("last_insert_rowid"),
+              program != null && (program.calls("changes") || program.calls("total_changes")),
+              program == null ? DateUse.NONE : program.dates(),
+              ofTheNode,
+              columns,
+              false,
+              columns.isEmpty() ? target : null)
+          .withPairwiseCalls(program == null ? null : program.pairwiseCalls());
     }
   }
 }

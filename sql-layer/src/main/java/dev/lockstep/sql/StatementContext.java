@@ -1,9 +1,11 @@
 package dev.lockstep.sql;
 
+import java.sql.SQLException;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.function.LongToIntFunction;
 
 /** What the replaced functions of one connection answer with, for the statement in progress. */
 final class StatementContext {
@@ -19,23 +21,58 @@ final class StatementContext {
   private static final int SECONDS_CHARACTERS = 19;
 
   private final CommandRandom random = new CommandRandom();
+  private RandomKey randomKey;
   private long clockMillis;
   private String isoNow;
   private long lastInsertRowid;
   private long changes;
   private long totalChanges;
   private NamedLocks locks = NamedLocks.NONE;
+  private SQLException fault;
+  private LongToIntFunction zone;
+
+  /** From what the following statements draw; null for the generator of format 1. */
+  void setRandomKey(RandomKey key) {
+    randomKey = key;
+  }
 
   void begin(long clockMillis, long seed, int statementNumber) {
+    begin(randomKey, clockMillis, seed, statementNumber);
+  }
+
+  /** As {@link #begin(long, long, int)}, with another key for this statement. */
+  void begin(RandomKey key, long clockMillis, long seed, int statementNumber) {
     this.clockMillis = Math.max(CLOCK_MILLIS_MIN, Math.min(CLOCK_MILLIS_MAX, clockMillis));
     isoNow = null;
-    random.start(seed, statementNumber);
+    random.start(key, clockMillis, seed, statementNumber);
+  }
+
+  /** What {@code localtime} means from now on; see {@link ScriptConnection#setZone}. */
+  void setZone(LongToIntFunction newZone) {
+    zone = newZone;
+  }
+
+  /** Null for UTC. */
+  LongToIntFunction zone() {
+    return zone;
   }
 
   void setSession(long lastInsertRowid, long changes, long totalChanges) {
     this.lastInsertRowid = lastInsertRowid;
     this.changes = changes;
     this.totalChanges = totalChanges;
+  }
+
+  /** A function fails for a reason that is not the statement's. */
+  void setFault(SQLException newFault) {
+    fault = newFault;
+  }
+
+  /** What has made a function fail since this was asked last; null if it was the statement. */
+  SQLException takeFault() {
+    SQLException taken = fault;
+    fault = null;
+    return taken;
   }
 
   /** What the functions of named locks do from now on. */

@@ -57,6 +57,11 @@ public final class StatementException extends Exception {
     this(new SqlError(sqlState, vendorCode, message));
   }
 
+  /** Whether the text was given up before it was known what it is: later it may be right. */
+  public boolean isGivenUp() {
+    return error.sqlState().equals(Refusal.BUSY) || error.sqlState().equals(Refusal.CANCELLED);
+  }
+
   StatementException withoutProbe() {
     return new StatementException(error, null, place);
   }

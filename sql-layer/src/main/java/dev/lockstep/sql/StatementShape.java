@@ -1,7 +1,6 @@
 package dev.lockstep.sql;
 
 import java.util.List;
-import java.util.Locale;
 
 /**
  * What a statement's tokens alone tell: its kind, and where its main verb stands. Whether it is
@@ -76,7 +75,7 @@ record StatementShape(String sql, List<SqlToken> tokens, StatementKind kind, int
       return "";
     }
     SqlToken token = tokens.get(index);
-    return sql.substring(token.start(), token.end()).toUpperCase(Locale.ROOT);
+    return SqlNames.upper(sql.substring(token.start(), token.end()));
   }
 
   boolean isSymbol(int index, char symbol) {
@@ -88,16 +87,22 @@ record StatementShape(String sql, List<SqlToken> tokens, StatementKind kind, int
     return index < tokens.size() ? tokens.get(index).unquoted(sql) : "";
   }
 
-  /** The index after the parenthesis that closes the one at {@code open}. */
-  int afterParentheses(int open) {
+  /**
+   * For each parenthesis that opens, the index of the one that closes it, or that of the last token
+   * if none does.
+   */
+  int[] endsOfParentheses() {
+    int[] ends = new int[tokens.size()];
+    int[] open = new int[tokens.size()];
     int depth = 0;
-    for (int i = open; i < tokens.size(); i++) {
+    for (int i = 0; i < ends.length; i++) {
       if (isSymbol(i, '(')) {
-        depth++;
-      } else if (isSymbol(i, ')') && --depth == 0) {
-        return i + 1;
+        ends[i] = ends.length - 1;
+        open[depth++] = i;
+      } else if (isSymbol(i, ')') && depth > 0) {
+        ends[open[--depth]] = i;
       }
     }
-    return tokens.size();
+    return ends;
   }
 }

@@ -51,9 +51,14 @@ public final class StatementSplitter {
    * @param index its index among those of {@link #split}
    */
   public static int startOf(String text, int index) {
+    return startsOf(text).get(index);
+  }
+
+  /** Where the statements of {@link #split} begin in their text. */
+  public static List<Integer> startsOf(String text) {
     StatementSplitter splitter = new StatementSplitter(text);
     splitter.split();
-    return splitter.starts.get(index);
+    return splitter.starts;
   }
 
   private List<String> split() {

@@ -6,7 +6,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -25,7 +24,7 @@ final class SystemStatements {
 
   /** Whether SQLite has refused a statement for want of the schema. */
   static boolean isMeantBy(SqlError error) {
-    String message = error.message().toLowerCase(Locale.ROOT);
+    String message = SqlNames.lower(error.message());
     return message.startsWith(NO_TABLE)
         || message.equals(NO_DATABASE)
         || NO_FUNCTION.contains(message);
@@ -55,10 +54,7 @@ final class SystemStatements {
       throw stored();
     }
     if (kind != StatementKind.QUERY || program.writesAttached()) {
-      throw Refusal.notAllowed(
-          "the tables of the schema "
-              + SystemTable.SCHEMA
-              + " tell what the nodes know, are made anew for each query, and can only be read");
+      throw Refusal.notAllowed("the tables of the schema " + SystemTable.SCHEMA + " are read-only");
     }
   }
 
@@ -66,8 +62,8 @@ final class SystemStatements {
     return Refusal.unsupported(
         "the tables of the schema "
             + SystemTable.SCHEMA
-            + " tell of one node, and replicas would write different values; read them first,"
-            + " then write the values");
+            + " differ between nodes, so a write cannot use them; read them first, then write the"
+            + " values");
   }
 
   /**
@@ -83,6 +79,7 @@ final class SystemStatements {
         TableNames.of(connection, program.roots(), virtual),
         program.calls(EndFunction.CANCEL)
             || program.calls(EndFunction.TERMINATE)
+            || AccessSchema.tellsFile(connection, program)
             || (!program.virtualTables().isEmpty()
                 && !AccessSchema.findVirtualTables(connection)
                     .keySet()
@@ -98,7 +95,7 @@ final class SystemStatements {
                 "SELECT rootpage, name FROM " + SystemTable.SCHEMA + ".sqlite_schema")) {
       while (rows.next()) {
         if (roots.contains(rows.getInt(1))) {
-          tables.add(SystemTable.valueOf(rows.getString(2).toUpperCase(Locale.ROOT)));
+          tables.add(SystemTable.valueOf(SqlNames.upper(rows.getString(2))));
         }
       }
     }

@@ -1,8 +1,6 @@
 package dev.lockstep.sql;
 
-import java.util.Locale;
-
-/** A table of the schema {@code lockstep}; {@code docs/SYSTEM-TABLES.md} says what is in it. */
+/** A table of the schema {@code lockstep}; {@code docs/SQL.md} says what is in it. */
 public enum SystemTable {
   NODES(
       "node_id TEXT, host TEXT, port INTEGER, answers BOOLEAN, reachable BOOLEAN, role TEXT,"
@@ -21,8 +19,9 @@ public enum SystemTable {
   LOCKS("name TEXT, session_id TEXT, count INTEGER", 3),
   TRANSACTIONS(
       "session_id TEXT, mode TEXT, state TEXT, began TIMESTAMP, age_millis BIGINT,"
-          + " idle_millis BIGINT, steps INTEGER, writes BOOLEAN",
-      8),
+          + " idle_millis BIGINT, steps INTEGER, writes BOOLEAN, transaction_id BIGINT,"
+          + " waits_for BIGINT, waits_on TEXT",
+      11),
   CONNECTIONS(
       "connection_id TEXT, node_id TEXT, application TEXT, username TEXT, client TEXT,"
           + " connected TIMESTAMP, session_id TEXT, state TEXT, text TEXT, state_millis BIGINT",
@@ -47,7 +46,7 @@ public enum SystemTable {
 
   /** The name in the schema, in lower case. */
   public String sqlName() {
-    return name().toLowerCase(Locale.ROOT);
+    return SqlNames.lower(name());
   }
 
   /** Whether every user may read it: the others tell what other users do. */

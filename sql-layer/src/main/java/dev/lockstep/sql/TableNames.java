@@ -21,7 +21,7 @@ final class TableNames {
    */
   static List<String> of(Connection connection, Set<Integer> roots, Collection<String> virtual)
       throws SQLException {
-    Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    Set<String> names = new TreeSet<>(SqlNames.ORDER);
     names.addAll(virtual);
     try (Statement statement = connection.createStatement();
         ResultSet rows =

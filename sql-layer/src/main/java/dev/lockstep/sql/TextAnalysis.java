@@ -12,7 +12,14 @@ final class TextAnalysis {
 
   private TextAnalysis() {}
 
+  /** For somebody who waits as long as it takes. */
   static Analysis of(String text, Connection connection, StatementCompiler present)
+      throws StatementException, SQLException {
+    return of(text, connection, present, Patience.ENDLESS);
+  }
+
+  static Analysis of(
+      String text, Connection connection, StatementCompiler present, Patience patience)
       throws StatementException, SQLException {
     if (text.indexOf('\0') >= 0) {
       // SQLite would end the statement there, in silence.
@@ -23,54 +30,98 @@ final class TextAnalysis {
       throw Refusal.of(
           "54000", pieces.size() + " statements in one text, at most " + STATEMENTS_MAX);
     }
-    List<AnalyzedStatement> statements = new ArrayList<>(pieces.size());
+    List<List<AnalyzedStatement>> byPiece = new ArrayList<>(pieces.size());
     try {
       for (int i = 0; i < pieces.size(); i++) {
-        AnalyzedStatement statement = present.analyze(pieces.get(i));
-        statements.add(statement);
-        if (statement.kind() == StatementKind.DDL && i + 1 < pieces.size()) {
-          analyzeOnCopy(pieces.subList(i, pieces.size()), connection, statements);
+        check(patience);
+        List<AnalyzedStatement> analyzed = present.analyze(pieces.get(i));
+        byPiece.add(analyzed);
+        if (analyzed.get(0).kind() == StatementKind.DDL && i + 1 < pieces.size()) {
+          analyzeOnCopy(pieces, connection, byPiece, patience);
           break;
         }
       }
     } catch (StatementException e) {
-      throw e.located(text, statements.size());
+      throw e.located(text, byPiece.size());
     }
-    return new Analysis(statements);
+    return new Analysis(byPiece.stream().flatMap(List::stream).toList());
   }
 
-  /** The first piece is analysed DDL. */
+  private static void check(Patience patience) throws StatementException {
+    if (patience.isOver()) {
+      throw Refusal.cancelled();
+    }
+  }
+
+  /** Some pieces are analysed, and the last of them is DDL. */
   private static void analyzeOnCopy(
-      List<String> pieces, Connection connection, List<AnalyzedStatement> statements)
+      List<String> pieces,
+      Connection connection,
+      List<List<AnalyzedStatement>> byPiece,
+      Patience patience)
       throws StatementException, SQLException {
-    try (SchemaCopy copy = SchemaCopy.of(connection)) {
-      execute(copy, pieces.get(0));
+    try (SchemaCopy copy = SchemaCopy.of(connection, patience)) {
       StatementCompiler compiler = copy.compiler();
-      for (String piece : pieces.subList(1, pieces.size())) {
-        AnalyzedStatement statement = analyze(compiler, piece);
-        statements.add(statement);
-        if (statement.kind() == StatementKind.DDL) {
-          execute(copy, piece);
-          compiler = copy.compiler();
+      while (true) {
+        check(patience);
+        List<AnalyzedStatement> analyzed = byPiece.get(byPiece.size() - 1);
+        if (analyzed.get(0).kind() == StatementKind.DDL) {
+          compiler = define(copy, analyzed, compiler);
         }
+        if (byPiece.size() == pieces.size()) {
+          return;
+        }
+        byPiece.add(analyze(copy, compiler, pieces.get(byPiece.size())));
       }
     }
   }
 
-  /** An error under the copy's schema tells nothing about the present one. */
-  private static AnalyzedStatement analyze(StatementCompiler compiler, String piece)
+  /** Executes a definition; returns what knows the schema then. */
+  private static StatementCompiler define(
+      SchemaCopy copy, List<AnalyzedStatement> definition, StatementCompiler compiler)
       throws StatementException, SQLException {
+    boolean known = true;
+    for (AnalyzedStatement statement : definition) {
+      StatementShape shape = StatementShape.of(statement.sql());
+      execute(copy, shape);
+      known &= compiler.knows(shape);
+    }
+    return known ? compiler : copy.compiler();
+  }
+
+  /** An error under the copy's schema tells nothing about the present one. */
+  private static List<AnalyzedStatement> analyze(
+      SchemaCopy copy, StatementCompiler compiler, String piece)
+      throws StatementException, SQLException {
+    StatementShape shape = StatementShape.of(piece);
+    boolean ordinary =
+        switch (shape.kind()) {
+          case QUERY, DML -> true;
+          case DDL -> TextRules.onlyAdds(shape) && !AccessStatements.isMeantBy(shape);
+          default -> false;
+        };
+    if (!ordinary) {
+      copy.list();
+    }
     try {
       return compiler.analyze(piece);
     } catch (StatementException e) {
+      if (copy.list()) {
+        return analyze(copy, compiler, piece);
+      }
       throw e.withoutProbe();
     }
   }
 
-  private static void execute(SchemaCopy copy, String definition)
+  private static void execute(SchemaCopy copy, StatementShape definition)
       throws StatementException, SQLException {
     try {
-      copy.execute(definition);
+      if (TextRules.onlyAdds(definition)) {
+        copy.create(definition.sql());
+      } else {
+        copy.list();
+        copy.execute(definition.sql());
+      }
     } catch (SQLException failure) {
       SqlFailure classified = SqlErrors.classify(failure);
       if (classified.isStatementError()) {

@@ -1,6 +1,5 @@
 package dev.lockstep.sql;
 
-import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -9,6 +8,8 @@ import java.util.Set;
 final class TextRules {
   static final String INTERNAL_PREFIX = "sqlite_lockstep_";
 
+  private static final String PRAGMA_PREFIX = "pragma_";
+
   private TextRules() {}
 
   static void check(StatementShape shape) throws StatementException {
@@ -16,6 +17,7 @@ final class TextRules {
     checkNames(shape);
     checkConflictClause(shape);
     if (shape.kind() == StatementKind.DDL) {
+      checkDefinedName(shape);
       DateRules.check(shape);
     }
   }
@@ -24,9 +26,7 @@ final class TextRules {
     switch (shape.word(0)) {
       case "ATTACH", "DETACH" ->
           throw Refusal.unsupported(
-              shape.word(0)
-                  + " would give this node another database than the others; connect to the other"
-                  + " database instead");
+              shape.word(0) + " is not supported; connect to the other database instead");
       case "CREATE" -> {
         if (shape.word(1).startsWith("TEMP")) {
           throw temporary();
@@ -35,13 +35,13 @@ final class TextRules {
       case "EXPLAIN" -> {
         int statement = shape.word(1).equals("QUERY") && shape.word(2).equals("PLAN") ? 3 : 1;
         if (shape.word(statement).equals("PRAGMA")) {
-          throw Refusal.unsupported("PRAGMA acts when it is compiled and cannot be explained");
+          throw Refusal.unsupported(
+              "a PRAGMA cannot be explained, because SQLite executes it while compiling");
         }
       }
       case "VACUUM" -> {
         if (shape.tokens().stream().anyMatch(token -> token.isWord(shape.sql(), "INTO"))) {
-          throw Refusal.unsupported(
-              "VACUUM INTO would write a file on each node; take a backup of one node instead");
+          throw Refusal.unsupported("VACUUM INTO is not supported; use 'lockstep backup'");
         }
       }
       default -> {}
@@ -50,8 +50,7 @@ final class TextRules {
 
   static StatementException temporary() {
     return Refusal.unsupported(
-        "TEMP objects live on one connection of one node; use an ordinary table, or a common table"
-            + " expression");
+        "temporary objects are not supported; use an ordinary table, or WITH");
   }
 
   private static void checkNames(StatementShape shape) throws StatementException {
@@ -59,19 +58,62 @@ final class TextRules {
     for (SqlToken token : shape.tokens()) {
       boolean string = token.type() == SqlToken.Type.STRING;
       if (token.isName() || (definition && string)) {
-        String name = token.unquoted(shape.sql()).toLowerCase(Locale.ROOT);
+        String name = SqlNames.lower(token.unquoted(shape.sql()));
         // Definitions may hide the name, as in content=… of a full-text table.
         if (definition ? name.contains(INTERNAL_PREFIX) : name.startsWith(INTERNAL_PREFIX)) {
           throw internal();
         }
-        if (name.equals("pragma_optimize")) {
-          throw Refusal.unsupported("pragma_optimize would write inside a query; use ANALYZE");
+        // A view or a trigger shows what it reads only when it is used; what queries read is seen.
+        if (definition && name.equals("pragma_optimize")) {
+          throw optimize();
         }
         if (definition && name.startsWith("sqlite_stat") && !string) {
           throw statistics();
         }
       }
     }
+  }
+
+  /**
+   * A table with the name of one of SQLite's own would stand before it: for the tools, drivers and
+   * nodes that ask it what there is in the database.
+   */
+  private static void checkDefinedName(StatementShape shape) throws StatementException {
+    if (SqlNames.lower(definedName(shape)).startsWith(PRAGMA_PREFIX)) {
+      throw Refusal.notAllowed(
+          "names that begin with " + PRAGMA_PREFIX + " are reserved for SQLite's own tables");
+    }
+  }
+
+  /** Whether a definition adds an ordinary object, and changes none that is there. */
+  static boolean onlyAdds(StatementShape definition) {
+    return definition.word(0).equals("CREATE") && !definition.word(1).equals("VIRTUAL");
+  }
+
+  /** The new name of a table or view; empty if the statement gives none. */
+  static String definedName(StatementShape shape) {
+    if (shape.word(0).equals("ALTER")) {
+      for (int i = 1; i < shape.tokens().size(); i++) {
+        if (shape.word(i).equals("RENAME") && shape.word(i + 1).equals("TO")) {
+          return shape.text(i + 2);
+        }
+      }
+      return "";
+    }
+    int object = shape.word(1).equals("VIRTUAL") ? 2 : 1;
+    if (!shape.word(0).equals("CREATE")
+        || (!shape.word(object).equals("TABLE") && !shape.word(object).equals("VIEW"))) {
+      return "";
+    }
+    int name = object + 1;
+    if (shape.word(name).equals("IF") && shape.word(name + 1).equals("NOT")) {
+      name += 3;
+    }
+    return shape.text(shape.isSymbol(name + 1, '.') ? name + 2 : name);
+  }
+
+  static StatementException optimize() {
+    return Refusal.unsupported("pragma_optimize is not supported; use ANALYZE");
   }
 
   static StatementException lock() {
@@ -84,13 +126,11 @@ final class TextRules {
 
   static StatementException internal() {
     return Refusal.notAllowed(
-        "names that begin with " + INTERNAL_PREFIX + " are Lockstep's own and not for statements");
+        "names that begin with " + INTERNAL_PREFIX + " are reserved for Lockstep");
   }
 
   static StatementException statistics() {
-    return Refusal.notAllowed(
-        "the planner's statistics are loaded by each node when ANALYZE runs, not when their tables"
-            + " are changed; use ANALYZE");
+    return Refusal.notAllowed("the planner's statistics cannot be changed directly; use ANALYZE");
   }
 
   /**
@@ -109,7 +149,7 @@ final class TextRules {
       return;
     }
     for (SqlToken token : shape.tokens()) {
-      if (token.isName() && names.contains(token.unquoted(shape.sql()).toLowerCase(Locale.ROOT))) {
+      if (token.isName() && names.contains(SqlNames.lower(token.unquoted(shape.sql())))) {
         throw shadow();
       }
     }
@@ -117,7 +157,8 @@ final class TextRules {
 
   static StatementException shadow() {
     return Refusal.notAllowed(
-        "the tables behind a virtual table are its module's own; change the virtual table instead");
+        "the internal tables of a virtual table cannot be changed; change the virtual table"
+            + " instead");
   }
 
   /** INSERT OR ROLLBACK, ON CONFLICT ROLLBACK, RAISE(ROLLBACK, …). */
@@ -139,7 +180,7 @@ final class TextRules {
 
   static StatementException rollback() {
     return Refusal.unsupported(
-        "conflict resolution ROLLBACK would also undo other clients' statements that are applied in"
-            + " the same transaction; use ABORT, which undoes the statement, and roll back");
+        "conflict resolution ROLLBACK is not supported, because it could also undo statements of"
+            + " other clients; use ABORT and roll back");
   }
 }

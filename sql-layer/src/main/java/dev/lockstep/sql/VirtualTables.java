@@ -31,7 +31,21 @@ final class VirtualTables {
           "table_xinfo",
           "user_version");
 
+  /**
+   * Stands before the names of tables that SQLite itself has. Of an ordinary table with such a name
+   * another schema knows nothing, and TEMP has no tables here.
+   */
+  static final String BUILT_IN = "temp.";
+
+  /** A table that tells of the pages of the file; also a module, of which any name can be made. */
+  private static final String PAGES = "dbstat";
+
+  /** The database's own, in one order. */
+  private static final String VIRTUAL_TABLES =
+      " FROM sqlite_schema WHERE type = 'table' AND rootpage = 0 ORDER BY rowid";
+
   private final Connection connection;
+  private Set<String> writing;
   private Map<String, String> namesOfTheNode;
   private List<Program.VirtualColumn> ranks;
 
@@ -56,16 +70,29 @@ final class VirtualTables {
     return null;
   }
 
+  /**
+   * Whether it reads the one PRAGMA that writes although it is a table: however its name is
+   * written, the program has its address.
+   */
+  boolean writesByReading(Program program) throws SQLException {
+    if (program.virtualTables().isEmpty()) {
+      return false;
+    }
+    if (writing == null) {
+      Program optimize = explainIfPossible("SELECT 1 FROM " + BUILT_IN + "pragma_optimize");
+      writing = optimize == null ? Set.of() : optimize.virtualTables();
+    }
+    return !Collections.disjoint(program.virtualTables(), writing);
+  }
+
   /** The names of those of the database's virtual tables that have these addresses. */
   List<String> named(Set<String> addresses) throws SQLException {
     List<String> found = new ArrayList<>();
     if (addresses.isEmpty()) {
       return found;
     }
-    for (String name :
-        query("SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage = 0")) {
-      Program program =
-          explainIfPossible("SELECT 1 FROM main.\"" + name.replace("\"", "\"\"") + "\"");
+    for (String name : query("SELECT name" + VIRTUAL_TABLES)) {
+      Program program = explainIfPossible("SELECT 1 FROM main." + SqlNames.quoted(name));
       if (program != null && !Collections.disjoint(program.virtualTables(), addresses)) {
         found.add(name);
       }
@@ -93,19 +120,39 @@ final class VirtualTables {
   private Map<String, String> findTablesOfTheNode() throws SQLException {
     Map<String, String> found = new HashMap<>();
     List<String> names = new ArrayList<>();
-    names.add("dbstat");
-    for (String pragma : query("SELECT name FROM pragma_pragma_list")) {
+    names.add(PAGES);
+    for (String pragma : query("SELECT name FROM " + BUILT_IN + "pragma_pragma_list")) {
       if (!PRAGMAS_OF_THE_CONTENT.contains(pragma)) {
         names.add("pragma_" + pragma);
       }
     }
     for (String name : names) {
-      Program program = explainIfPossible("SELECT 1 FROM " + name);
+      Program program = explainIfPossible("SELECT 1 FROM " + BUILT_IN + name);
       if (program != null) {
         program.virtualTables().forEach(address -> found.put(address, name));
       }
     }
+    List<String> own = query("SELECT name" + VIRTUAL_TABLES);
+    List<String> definitions = query("SELECT sql" + VIRTUAL_TABLES);
+    for (int i = 0; i < own.size(); i++) {
+      if (SqlNames.same(module(definitions.get(i)), PAGES)) {
+        Program program = explainIfPossible("SELECT 1 FROM main." + SqlNames.quoted(own.get(i)));
+        if (program != null) {
+          program.virtualTables().forEach(address -> found.put(address, PAGES));
+        }
+      }
+    }
     return found;
+  }
+
+  /** What stands behind USING in {@code CREATE VIRTUAL TABLE name USING module(…)}. */
+  private static String module(String definition) {
+    StatementShape shape = StatementShape.of(definition);
+    int using = 0;
+    while (using < shape.tokens().size() && !shape.word(using).equals("USING")) {
+      using++;
+    }
+    return shape.text(using + 1);
   }
 
   private List<Program.VirtualColumn> findRanks() throws SQLException {

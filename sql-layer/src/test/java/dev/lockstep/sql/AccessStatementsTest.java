@@ -31,6 +31,8 @@ class AccessStatementsTest {
     writer.execute("CREATE TABLE orders(id INTEGER PRIMARY KEY AUTOINCREMENT, item TEXT UNIQUE)");
     writer.execute("CREATE TABLE child(o REFERENCES orders ON DELETE CASCADE)");
     writer.execute("CREATE TABLE log(x)");
+    writer.execute("CREATE TABLE seq(next_val BIGINT, increment_by BIGINT)");
+    writer.execute("CREATE TABLE numbered(id INT DEFAULT (nextval('seq')), x)");
     writer.execute("CREATE VIEW items AS SELECT item FROM orders");
     writer.execute("CREATE VIRTUAL TABLE words USING fts5(word)");
     writer.execute("CREATE INDEX by_o ON child(o)");
@@ -235,10 +237,20 @@ class AccessStatementsTest {
         "PRAGMA table_info(log)                             | ",
         "SELECT * FROM pragma_integrity_check               | *32",
         "SELECT * FROM dbstat                               | *32",
+        "SELECT name FROM pragma_database_list              | ",
+        "SELECT * FROM pragma_database_list                 | *32",
+        "SELECT 1 FROM 'pragma_database_list' WHERE file > ''   | *32",
         "SELECT * FROM lockstep.nodes, log                  | log=1",
+        "SELECT * FROM lockstep.nodes, items                | items=1",
+        "EXPLAIN SELECT * FROM lockstep.nodes, items        | items=1",
         "SELECT * FROM lockstep.statements                  | *32",
         "GRANT SELECT ON log TO public                      | *32",
         "SAVEPOINT a                                        | ",
+        "INSERT INTO log VALUES (nextval('public.\"Seq\"'))  | log=2,seq=5",
+        "INSERT INTO log VALUES (NEXT VALUE FOR seq)        | log=2,seq=5",
+        "INSERT INTO log SELECT nextval(item) FROM orders   | *32",
+        "INSERT INTO numbered (x) VALUES ('nextval(')       | numbered=2",
+        "SELECT nextval('seq')                              | seq=5",
       })
   void eachStatementNeedsWhatItNames(String sql, String rights) throws Exception {
     RequiredRights required = analyzer.required(analyze(sql));

@@ -18,14 +18,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The table of functions in {@code docs/DETERMINISM.md} against what the bundled SQLite has and
- * what the code does. A new SQLite that has another function, or one less, fails here.
+ * The table of functions in {@code docs/design/DETERMINISM.md} against what the bundled SQLite has
+ * and what the code does. A new SQLite that has another function, or one less, fails here.
  */
 final class FunctionTableTest {
   private static final String LIST =
-      "SELECT DISTINCT name || ' ' || narg || ' ' || CASE type WHEN 's' THEN 'scalar' WHEN 'a' THEN"
-          + " 'aggregate' ELSE 'window' END || ' ' || iif(builtin, 'SQLite', 'extension')"
-          + " FROM pragma_function_list";
+      "SELECT DISTINCT name || ' ' || narg FROM pragma_function_list";
 
   /** What sqlite-jdbc registers says that its texts are UTF-16; all others are UTF-8. */
   private static final String REPLACED =
@@ -39,6 +37,7 @@ final class FunctionTableTest {
   void open() throws Exception {
     Path file = directory.resolve("data.db");
     writer = SqliteWriter.open(file);
+    writer.offerSequences();
     writer.execute("CREATE TABLE t(x)");
     writer.execute("CREATE VIRTUAL TABLE f5 USING fts5(x)");
     writer.execute("CREATE VIRTUAL TABLE f4 USING fts4(x)");
@@ -52,14 +51,14 @@ final class FunctionTableTest {
   }
 
   /** A function with one number of arguments. */
-  private record Row(String name, String arguments, String type, String origin, String verdict) {
+  private record Row(String name, int arguments, String verdict) {
     String key() {
       return name + " " + arguments;
     }
 
     /** A call, with a column of a full-text table where only that can be the argument. */
     String call() {
-      int count = Math.max(0, Integer.parseInt(arguments));
+      int count = Math.max(0, arguments);
       if (name.equals("optimize")) {
         return "optimize(f4) FROM f4";
       }
@@ -72,10 +71,8 @@ final class FunctionTableTest {
 
   private static List<Row> table() throws Exception {
     List<Row> rows = new ArrayList<>();
-    for (List<String> cells : DeterminismTables.rows("function")) {
-      for (String arguments : cells.get(1).split(", ")) {
-        rows.add(new Row(cells.get(0), arguments, cells.get(2), cells.get(3), cells.get(4)));
-      }
+    for (DeterminismTables.Function function : DeterminismTables.functions("function")) {
+      rows.add(new Row(function.name(), function.arguments(), function.cells().get(1)));
     }
     return rows;
   }
@@ -95,7 +92,7 @@ final class FunctionTableTest {
   void hasAllFunctionsOfTheBundledSqliteAndNoOther() throws Exception {
     Set<String> written = new TreeSet<>();
     for (Row row : table()) {
-      written.add(row.key() + " " + row.type + " " + row.origin);
+      written.add(row.key());
     }
     try (Connection plain = Connections.memory()) {
       assertThat(written).isEqualTo(query(plain, LIST));
@@ -112,8 +109,8 @@ final class FunctionTableTest {
         expected.add(row.key());
       }
     }
-    for (List<String> own : DeterminismTables.rows("function of Lockstep")) {
-      expected.add(own.get(0) + " " + own.get(1));
+    for (DeterminismTables.Function own : DeterminismTables.functions("function of Lockstep")) {
+      expected.add(own.key());
     }
     try (SqliteReader reader = SqliteReader.open(directory.resolve("data.db"))) {
       assertThat(query(reader.connection(), REPLACED)).isEqualTo(expected);
@@ -233,7 +230,7 @@ final class FunctionTableTest {
   private static RefusedFunction refused(Row row) {
     for (RefusedFunction function : RefusedFunction.values()) {
       if (function.sqlName().equals(row.name)
-          && function.argumentCounts().contains(Integer.parseInt(row.arguments))) {
+          && function.argumentCounts().contains(row.arguments)) {
         return function;
       }
     }

@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The table of PRAGMAs in {@code docs/DETERMINISM.md} against SQLite's list and the rules. */
+/**
+ * The table of PRAGMAs in {@code docs/design/DETERMINISM.md} against SQLite's list and the rules.
+ */
 final class PragmaRulesTest {
   @Test
   void tableHasAllPragmasOfTheBundledSqlite() throws Exception {

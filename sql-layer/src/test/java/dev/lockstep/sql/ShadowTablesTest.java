@@ -34,7 +34,7 @@ final class ShadowTablesTest {
           assertThatThrownBy(() -> analyzer.analyze(sql))
               .as(sql)
               .isInstanceOf(StatementException.class)
-              .hasMessageContaining("behind a virtual table");
+              .hasMessageContaining("tables of a virtual table");
         }
         for (String sql :
             new String[] {

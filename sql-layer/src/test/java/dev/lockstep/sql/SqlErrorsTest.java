@@ -183,6 +183,16 @@ final class SqlErrorsTest {
   }
 
   /** A new code of a new SQLite must be thought about, not fall through. */
+  /** In these words sqlite-jdbc tells that a value does not fit Java's heap. */
+  @Test
+  void missingMemoryIsTheNodes() {
+    SQLException noHeap = new SQLException("Out of memory");
+
+    assertThat(SqlErrors.isNoMemory(noHeap)).isTrue();
+    assertThat(SqlErrors.classify(noHeap).kind()).isEqualTo(SqlFailure.Kind.FAULT);
+    assertThat(SqlErrors.classify(noHeap).error().sqlState()).isEqualTo("53200");
+  }
+
   @Test
   void everyCodeHasAKindAndAState() {
     for (SQLiteErrorCode code : SQLiteErrorCode.values()) {

@@ -242,4 +242,18 @@ final class SqliteConnectionsTest {
     assertThatThrownBy(() -> SqliteBackup.begin(file)).isInstanceOf(SQLException.class);
     assertThat(file).doesNotExist();
   }
+
+  @Test
+  void whatBeginsAndEndsTransactionsIsNeverReportedAsInterrupted() throws SQLException {
+    try (SqliteWriter writer = SqliteWriter.open(directory.resolve("calm.db"))) {
+      writer.requestStop(true);
+      for (int i = 0; i < 2_000; i++) {
+        writer.control("BEGIN");
+        writer.control("SAVEPOINT s");
+        writer.control("ROLLBACK TO s");
+        writer.control("COMMIT");
+      }
+      assertThat(writer.isStopRequested()).isTrue();
+    }
+  }
 }

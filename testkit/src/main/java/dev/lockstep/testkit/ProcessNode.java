@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A node in a process of its own. Not safe for use by several threads. */
 final class ProcessNode {
-  private static final int STOP_SECONDS = 15;
+  private static final int STOP_SECONDS = 60;
 
   private final Member member;
   private final Path log;

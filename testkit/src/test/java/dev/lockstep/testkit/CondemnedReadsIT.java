@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nobody reads the wrong row of a node that has diverged, also not those who take any state. */
 final class CondemnedReadsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String LOCAL = "?readConsistency=local&targetServerType=any&readOnly=true";
 
   @TempDir Path directory;

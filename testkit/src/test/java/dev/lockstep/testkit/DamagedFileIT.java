@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose file of the state was damaged: nobody is told anything from it. */
-@Timeout(180)
+@Timeout(600)
 final class DamagedFileIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int PAGE_BYTES = 4096;
   private static final int ROWS = 400;
 

@@ -11,11 +11,14 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,16 +39,55 @@ final class DoctorIT {
   }
 
   private Path settings(TlsFiles tls, String host) throws IOException {
+    List<Integer> ports = FreePorts.find(2);
     return Files.writeString(
         directory.resolve("node.properties"),
         """
         node = n1
-        members = n1=%s:7410:7400,n2=db2:7410:7400
+        members = n1=%s:%d:%d,n2=127.0.0.3:7410:7400
         tls-cert = %s
         tls-key = %s
         tls-ca = %s
         """
-            .formatted(host, tls.certificate(), tls.key(), tls.authority()));
+            .formatted(
+                host, ports.get(0), ports.get(1), tls.certificate(), tls.key(), tls.authority()));
+  }
+
+  @Test
+  void addressThatTheNodeCannotHaveIsFoundBeforeTheStart() throws Exception {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Path settings =
+          Files.writeString(
+              directory.resolve("taken.properties"),
+              "node = n1\naddress = 127.0.0.1:%d:%d\n"
+                  .formatted(FreePorts.find(1).get(0), taken.getLocalPort()));
+      assertThat(doctor("--config", settings))
+          .contains("clients port " + taken.getLocalPort() + " at 127.0.0.1 is in use")
+          .contains("0 bad, 1 warning");
+    }
+    // As Debian has a machine's own name; nobody is asked at the other address.
+    Path hidden =
+        Files.writeString(
+            directory.resolve("hidden.properties"),
+            "node = n1\nmembers = n1=localhost:7410:7400, n2=192.0.2.1:7410:7400\n");
+    assertThat(doctor("--config", hidden))
+        .contains("BAD      address      localhost stands for 127.0.0.1 here")
+        .contains("no other node reaches it");
+  }
+
+  /** A node archives without a directory for temporary files. */
+  @Test
+  void archiveIsNotCalledBadWhereNoTemporaryFileCanBeMade() throws Exception {
+    Path settings =
+        Files.writeString(directory.resolve("archive.properties"), "archive = s3://bucket/path\n");
+    String former = System.setProperty("java.io.tmpdir", directory.resolve("none").toString());
+    try {
+      assertThat(doctor("--config", settings))
+          .contains("warning  archive      not examined: no file can be made in ")
+          .contains("0 bad, 1 warning");
+    } finally {
+      System.setProperty("java.io.tmpdir", former);
+    }
   }
 
   @Test
@@ -53,14 +95,14 @@ final class DoctorIT {
     TlsFiles good = authority.node(directory, "good", Instant.now().plusSeconds(40L * 86_400));
     Files.setPosixFilePermissions(good.key(), PosixFilePermissions.fromString("rw-r-----"));
     assertThat(doctor("--config", settings(good, "localhost")))
-        .contains("ok       certificate  its certificate ends at")
-        .contains("good.key is closed to others")
+        .contains("ok       certificate  its certificate expires at")
+        .contains("good.key cannot be read by others")
         .contains("0 bad, 0 warnings");
 
     Files.setPosixFilePermissions(good.key(), PosixFilePermissions.fromString("rw-r--r--"));
-    assertThat(doctor("--config", settings(good, "db1")))
-        .contains("its certificate is for [localhost, 127.0.0.1], and not for db1")
-        .contains("good.key is open to everybody on this machine")
+    assertThat(doctor("--config", settings(good, "127.0.0.2")))
+        .contains("its certificate is for [localhost, 127.0.0.1], and not for 127.0.0.2")
+        .contains("good.key can be read by everybody on this machine")
         .contains("1 bad, 1 warning");
 
     TlsFiles old = authority.node(directory, "old", Instant.now().minusSeconds(60));
@@ -103,7 +145,7 @@ final class DoctorIT {
       };
       assertThat(doctor(asking))
           .contains("3 of 3 nodes answer, one leads")
-          .contains("warning  n2           its certificate ends at")
+          .contains("warning  n2           its certificate expires at")
           .contains("all ports for nodes answer from here")
           .contains("n1, n2, n3 reach each other")
           .contains("0 bad, 3 warnings");

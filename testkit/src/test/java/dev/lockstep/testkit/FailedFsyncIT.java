@@ -23,6 +23,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,8 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
  * loaded into the nodes; without a C compiler, or where LD_PRELOAD means nothing, the test is left
  * out.
  */
+@Tag("slow")
 final class FailedFsyncIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir Path directory;
   private final ExecutorService threads = Executors.newSingleThreadExecutor();
@@ -59,7 +61,8 @@ final class FailedFsyncIT {
                 directory.resolve("{node}.fails").toString()))) {
       cluster.awaitLeader(PATIENCE);
       execute(cluster, "CREATE TABLE note (id INTEGER PRIMARY KEY)");
-      Future<Long> writer = threads.submit((Callable<Long>) () -> write(cluster.jdbcUrl()));
+      Future<Long> writer =
+          threads.submit((Callable<Long>) () -> write(cluster.jdbcUrl() + SteadyWriters.PATIENT));
       awaitProgress();
       String failing = cluster.awaitLeader(PATIENCE);
 

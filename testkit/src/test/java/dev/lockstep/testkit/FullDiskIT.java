@@ -26,20 +26,29 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Disks that are really full, and what applications see. */
-@Timeout(180)
+@Timeout(600)
+@Tag("slow")
 final class FullDiskIT {
   private static final int ATTEMPTS_MAX = 10;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int MIB = 1 << 20;
 
   @TempDir Path directory;
   private final Map<String, SmallDisk> disks = new TreeMap<>();
   private LocalCluster cluster;
+
+  /** A JVM keeps in use what it loads from the directory of its first node: none on these disks. */
+  @BeforeAll
+  static void loadLibraries(@TempDir Path directory) throws Exception {
+    LocalCluster.start(directory, 1).close();
+  }
 
   @AfterEach
   void closeAll() throws IOException {

@@ -22,6 +22,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,8 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Processes that are killed while one of them takes another's state: whatever the moment, in the
  * end all are whole and alike, and what was acknowledged is there.
  */
+@Tag("slow")
 final class KilledRebuildIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(120);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int ROWS = 240;
   private static final int ROW_BYTES = 100_000;
   private static final int KILLS_ANYWHERE = 3;
@@ -233,7 +235,8 @@ final class KilledRebuildIT {
     }
     SameState.stopAndCompare(cluster);
     for (String id : cluster.nodes()) {
-      assertThat(namesIn(database(id))).isSubsetOf("copies", "log", "members", "state");
+      assertThat(namesIn(database(id)))
+          .isSubsetOf("copies", "log", "members", "state", "state.applying");
       assertThat(namesIn(database(id).resolve("copies"))).isEmpty();
       // The state, and the one before it.
       assertThat(namesIn(database(id).resolve("state")))

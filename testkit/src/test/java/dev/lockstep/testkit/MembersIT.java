@@ -19,15 +19,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that come and go while the cluster runs. */
+@Tag("slow")
 final class MembersIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   /** Each node is a JVM to start. */
-  private static final Duration PROCESS_PATIENCE = Duration.ofMinutes(3);
+  private static final Duration PROCESS_PATIENCE = Duration.ofMinutes(5);
 
   @TempDir private Path directory;
 

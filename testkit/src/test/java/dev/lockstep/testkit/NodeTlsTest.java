@@ -12,11 +12,14 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLException;
@@ -98,7 +101,15 @@ class NodeTlsTest {
     assertRefused(
         new TlsFiles(good.certificate(), empty, good.authority()), "empty.pem: has no private key");
     assertRefused(
-        new TlsFiles(good.certificate(), old, good.authority()), "openssl pkcs8 -topk8 -nocrypt");
+        new TlsFiles(good.certificate(), old, good.authority()),
+        "old.pem: is not the EC key that the certificate needs");
+    Path closed =
+        Files.writeString(
+            directory.resolve("closed.pem"),
+            "-----BEGIN EC PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-256-CBC,00\n\n"
+                + "AAAA\n-----END EC PRIVATE KEY-----\n");
+    assertRefused(
+        new TlsFiles(good.certificate(), closed, good.authority()), "the key has a password");
     assertRefused(
         new TlsFiles(good.certificate(), other.key(), good.authority()),
         "other.key: is not the key of the certificate");
@@ -106,6 +117,93 @@ class NodeTlsTest {
     Path foreign = new TestAuthority("others").node(elsewhere, "x").authority();
     assertRefused(
         new TlsFiles(good.certificate(), good.key(), foreign), "other nodes would refuse it");
+  }
+
+  /** As cert-manager writes keys unless it is told otherwise, and OpenSSL did for long. */
+  @Test
+  void keysInTheFormOfTheirOwnKindAreRead() throws Exception {
+    for (String kind : new String[] {"RSA", "RSASSA-PSS", "EC"}) {
+      TlsFiles files = ownAuthority(kind);
+      NodeTls tls = NodeTls.open(files);
+      assertThat(tls.isNode(shake(tls.forNodes(), tls.toNodes()))).as(kind).isTrue();
+
+      String label = kind.equals("EC") ? "EC PRIVATE KEY" : "RSA PRIVATE KEY";
+      byte[] key = Base64.getMimeDecoder().decode(withoutLabels(files.key()));
+      // Behind tag and length of the whole: a version, the kind, and then the key itself.
+      ByteBuffer content = part(ByteBuffer.wrap(key));
+      part(content);
+      part(content);
+      write(files.key(), label, part(content));
+
+      NodeTls again = NodeTls.open(files);
+      assertThat(again.isNode(shake(again.forNodes(), tls.toNodes()))).as(kind).isTrue();
+    }
+  }
+
+  private static String withoutLabels(Path file) throws IOException {
+    return Files.readString(file).replaceAll("-----.*-----", "");
+  }
+
+  /** The content of the next element (X.690); the buffer is behind it then. */
+  private static ByteBuffer part(ByteBuffer der) {
+    der.get();
+    int length = der.get() & 0xff;
+    if (length > 0x7f) {
+      int bytes = length & 0x7f;
+      length = 0;
+      for (int i = 0; i < bytes; i++) {
+        length = length << 8 | der.get() & 0xff;
+      }
+    }
+    ByteBuffer content = der.slice(der.position(), length);
+    der.position(der.position() + length);
+    return content;
+  }
+
+  /** A certificate that has signed itself, made by the JDK's tool. */
+  private TlsFiles ownAuthority(String kind) throws Exception {
+    Path store = directory.resolve(kind + ".p12");
+    Process tool =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-genkeypair",
+                "-keystore",
+                store.toString(),
+                "-storepass",
+                "secret",
+                "-alias",
+                "node",
+                "-dname",
+                "CN=node",
+                "-keyalg",
+                kind)
+            .redirectErrorStream(true)
+            .start();
+    String said = new String(tool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(tool.waitFor()).as(said).isZero();
+    KeyStore keys = KeyStore.getInstance(store.toFile(), "secret".toCharArray());
+    Path certificate = directory.resolve(kind + ".crt");
+    write(certificate, "CERTIFICATE", ByteBuffer.wrap(keys.getCertificate("node").getEncoded()));
+    Path key = directory.resolve(kind + ".key");
+    write(
+        key,
+        "PRIVATE KEY",
+        ByteBuffer.wrap(keys.getKey("node", "secret".toCharArray()).getEncoded()));
+    return new TlsFiles(certificate, key, certificate);
+  }
+
+  private static void write(Path file, String label, ByteBuffer content) throws IOException {
+    byte[] bytes = new byte[content.remaining()];
+    content.get(bytes);
+    Files.writeString(
+        file,
+        "-----BEGIN "
+            + label
+            + "-----\n"
+            + Base64.getMimeEncoder().encodeToString(bytes)
+            + "\n-----END "
+            + label
+            + "-----\n");
   }
 
   private static void assertRefused(TlsFiles files, String why) {

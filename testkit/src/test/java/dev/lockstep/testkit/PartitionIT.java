@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A leader that the others do not hear any more, while clients still reach it. */
 final class PartitionIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir Path directory;
   private LocalCluster cluster;

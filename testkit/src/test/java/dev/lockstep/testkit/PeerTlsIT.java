@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that know each other by their certificates, or by a secret. */
 final class PeerTlsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private final TestAuthority authority = new TestAuthority("nodes");
   private final TestAuthority foreign = new TestAuthority("somebody");

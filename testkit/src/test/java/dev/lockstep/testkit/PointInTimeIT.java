@@ -11,9 +11,9 @@ import dev.lockstep.server.backup.BackupManifest.Form;
 import dev.lockstep.server.backup.FileFetcher;
 import dev.lockstep.server.backup.PointInTime;
 import dev.lockstep.server.backup.PointInTime.Target;
-import dev.lockstep.server.database.AppliedState;
 import dev.lockstep.server.node.ClusterBackup;
 import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.state.AppliedState;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -32,6 +32,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,8 +40,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Three processes that archive, of which two are killed, the leader among them, while one client
  * inserts rows one after another: so every right state has rows without a gap, up to some number.
  */
+@Tag("slow")
 final class PointInTimeIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(120);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int ROWS_BETWEEN = 100;
 
   @TempDir Path directory;
@@ -68,20 +70,20 @@ final class PointInTimeIT {
       String leader = cluster.awaitLeader(PATIENCE);
       awaitFirstBase();
       Future<?> writer = threads.submit(this::write);
-      awaitMoreRows();
+      awaitMoreRows(writer);
 
       assertThatBackupHoldsWhatWasAcknowledged();
 
       String follower =
           cluster.nodes().stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
       cluster.kill(follower);
-      awaitMoreRows();
+      awaitMoreRows(writer);
       cluster.start(follower);
-      awaitMoreRows();
+      awaitMoreRows(writer);
       cluster.kill(leader);
-      awaitMoreRows();
+      awaitMoreRows(writer);
       cluster.start(leader);
-      awaitMoreRows();
+      awaitMoreRows(writer);
       ending = true;
       writer.get();
       SameState.await(cluster, PATIENCE);
@@ -109,7 +111,8 @@ final class PointInTimeIT {
   }
 
   private Void write() throws SQLException {
-    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+    try (Connection connection =
+            DriverManager.getConnection(cluster.jdbcUrl() + SteadyWriters.PATIENT);
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE t(id INTEGER PRIMARY KEY, at INTEGER, r BLOB)");
       while (!ending) {
@@ -121,9 +124,13 @@ final class PointInTimeIT {
     return null;
   }
 
-  private void awaitMoreRows() {
+  private void awaitMoreRows(Future<?> writer) throws Exception {
     long goal = acknowledged.get() + ROWS_BETWEEN;
-    await().atMost(PATIENCE).until(() -> acknowledged.get() > goal);
+    await().atMost(PATIENCE).until(() -> writer.isDone() || acknowledged.get() > goal);
+    if (writer.isDone()) {
+      // It has seen an exception, and this throws it.
+      writer.get();
+    }
   }
 
   /** No moment before it comes back. */

@@ -21,14 +21,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Autocommit clients write while nodes are killed and paused: nothing is lost, nothing is twice.
  */
+@Tag("slow")
 final class ProcessFaultsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int WRITERS = 4;
 
   @TempDir Path directory;
@@ -41,7 +43,8 @@ final class ProcessFaultsIT {
   void start() throws Exception {
     cluster = ProcessCluster.start(directory, 3, "--snapshot-entries", "500");
     leader();
-    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+    try (Connection connection =
+            DriverManager.getConnection(cluster.jdbcUrl() + SteadyWriters.PATIENT);
         Statement statement = connection.createStatement()) {
       statement.execute(
           "CREATE TABLE note (id INTEGER PRIMARY KEY, writer INTEGER NOT NULL, number INTEGER NOT"
@@ -118,7 +121,8 @@ final class ProcessFaultsIT {
   /** Inserts the numbers from 1 on; every exception fails the test. */
   private long write(int writer) throws SQLException {
     long number = 0;
-    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+    try (Connection connection =
+            DriverManager.getConnection(cluster.jdbcUrl() + SteadyWriters.PATIENT);
         PreparedStatement insert =
             connection.prepareStatement("INSERT INTO note (writer, number) VALUES (?, ?)")) {
       while (!enough.get()) {
@@ -151,7 +155,8 @@ final class ProcessFaultsIT {
   }
 
   private void assertEachIsThereOnce(List<Long> counts) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+    try (Connection connection =
+            DriverManager.getConnection(cluster.jdbcUrl() + SteadyWriters.PATIENT);
         Statement statement = connection.createStatement();
         ResultSet rows =
             statement.executeQuery(

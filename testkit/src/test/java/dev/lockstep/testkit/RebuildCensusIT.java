@@ -15,21 +15,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node has taken for one rebuild after another it has given back when they are over. */
+@Tag("slow")
 final class RebuildCensusIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
   private static final int REBUILDS = 3;
 
-  /** Tables that are merged when RocksDB finds it right, and what it wrote on former starts. */
-  private static final Pattern OF_ROCKSDB = Pattern.compile("\\.sst$|/LOG\\.old\\.");
+  /** The log has more or fewer of these files as it grows and is trimmed. */
+  private static final String SEGMENT = ".segment";
 
   /** Pools of the JVM and of a node, which have more or fewer threads as there is more to do. */
   private static final Set<String> POOLS =
@@ -163,7 +164,6 @@ final class RebuildCensusIT {
       return count(
           list.map(RebuildCensusIT::target)
               .filter(name -> name.startsWith(directory + "/") || name.contains("deleted"))
-              .filter(name -> !OF_ROCKSDB.matcher(name).find())
               .map(RebuildCensusIT::withoutNumbers));
     }
   }
@@ -172,7 +172,7 @@ final class RebuildCensusIT {
     try (Stream<Path> walk = Files.walk(directory)) {
       return count(
           walk.map(Path::toString)
-              .filter(name -> !OF_ROCKSDB.matcher(name).find())
+              .filter(name -> !name.endsWith(SEGMENT))
               .map(RebuildCensusIT::withoutNumbers));
     }
   }

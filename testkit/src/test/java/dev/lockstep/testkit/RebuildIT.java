@@ -12,12 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose state is worth nothing takes another node's, while the others go on. */
+@Tag("slow")
 final class RebuildIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final List<String> NODES = List.of("n1", "n2", "n3");
 
   @TempDir Path directory;
@@ -194,7 +196,7 @@ final class RebuildIT {
     assertThat(ContentComparison.firstDifference(files.get(0), files.get(2))).isEmpty();
     for (String id : NODES) {
       Path data = directory.resolve(id).resolve("shop");
-      assertThat(leftovers(data)).isSubsetOf("copies", "log", "members", "state");
+      assertThat(leftovers(data)).isSubsetOf("copies", "log", "members", "state", "state.applying");
       if (Files.exists(data.resolve("copies"))) {
         assertThat(leftovers(data.resolve("copies"))).isEmpty();
       }

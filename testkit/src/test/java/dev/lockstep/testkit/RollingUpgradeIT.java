@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes of this version, of which one after the other becomes one of the next version. */
+@Tag("slow")
 final class RollingUpgradeIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int OLD = Command.FORMAT_VERSION;
   private static final int NEXT = OLD + 1;
   private static final String[] NODES = {"n1", "n2", "n3"};
@@ -37,6 +39,7 @@ final class RollingUpgradeIT {
             directory,
             NODES.length,
             config -> OtherVersion.reading(config, reads.getOrDefault(config.node(), OLD)))) {
+      await().atMost(PATIENCE).until(() -> agreed(cluster).equals(List.of(OLD, OLD, OLD)));
       String oldLeader = cluster.awaitLeader(PATIENCE);
       List<String> followers = new ArrayList<>(List.of(NODES));
       followers.remove(oldLeader);

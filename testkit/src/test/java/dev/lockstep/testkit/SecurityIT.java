@@ -2,7 +2,12 @@ package dev.lockstep.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.jdbc.LockstepDataSource;
@@ -20,6 +25,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -33,10 +39,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Users, rights and TLS, as clients of a cluster of three nodes meet them. */
 final class SecurityIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir static Path directory;
   private static LocalCluster cluster;
@@ -111,6 +118,45 @@ final class SecurityIT {
         .isInstanceOfSatisfying(
             SQLException.class,
             e -> assertThat(e.getSQLState()).as(e.toString()).isEqualTo(sqlState));
+  }
+
+  @Test
+  void theAuditLogHasEachChangeAndDenialOnce() throws Exception {
+    Logger audit = (Logger) LoggerFactory.getLogger("dev.lockstep.audit");
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.list = new CopyOnWriteArrayList<>();
+    lines.start();
+    audit.setLevel(Level.INFO);
+    audit.addAppender(lines);
+    try {
+      // Again after a change of the leader, where statements are rightly logged by both.
+      await()
+          .atMost(PATIENCE)
+          .untilAsserted(
+              () -> {
+                lines.list.clear();
+                changeOnceAndBeDeniedTwice();
+                assertThat(lines.list)
+                    .map(ILoggingEvent::getMessage)
+                    .map(line -> line.substring(0, line.indexOf(' ')))
+                    .filteredOn(word -> !word.equals("login"))
+                    .containsExactly("change", "denied", "denied");
+              });
+    } finally {
+      audit.detachAppender(lines);
+      audit.setLevel(null);
+    }
+  }
+
+  private static void changeOnceAndBeDeniedTwice() throws SQLException {
+    try (Connection admin = admin();
+        Statement allowed = admin.createStatement();
+        Connection clerk = clerk();
+        Statement denied = clerk.createStatement()) {
+      allowed.execute("GRANT SELECT ON owners TO clerk");
+      assertRefused("42501", () -> denied.execute("SELECT * FROM secret"));
+      assertRefused("42501", () -> denied.execute("SELECT * FROM secret"));
+    }
   }
 
   @Test

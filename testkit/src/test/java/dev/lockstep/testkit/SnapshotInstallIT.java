@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,8 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
  * A node that was away while the others dropped the log that it needs gets a snapshot, slowly; and
  * that is broken off somewhere.
  */
+@Tag("slow")
 final class SnapshotInstallIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(180);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int ROWS = 50;
   private static final int ROW_BYTES = 100_000;
   private static final SnapshotRules RULES = new SnapshotRules(20, 0, 3 << 20);
@@ -200,7 +202,7 @@ final class SnapshotInstallIT {
   }
 
   private Path transferred() {
-    return cluster.databaseDirectory(away).resolve("log/snapshots/temp/state/data.db");
+    return cluster.databaseDirectory(away).resolve("log/snapshots/receiving/state/data.db");
   }
 
   private long leaderIndex() {

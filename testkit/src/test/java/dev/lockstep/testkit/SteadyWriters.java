@@ -8,6 +8,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -18,6 +19,12 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Applications that insert rows all the time, and must see no exception. */
 final class SteadyWriters implements AutoCloseable {
+  /**
+   * For connections that must see no exception while nodes are down: on a busy machine a killed one
+   * may need minutes to be back.
+   */
+  static final String PATIENT = "?failoverTimeout=5m&loginTimeout=5m";
+
   private static final String TABLE = "steady";
 
   private final String url;
@@ -31,7 +38,7 @@ final class SteadyWriters implements AutoCloseable {
   }
 
   static SteadyWriters start(String url, int count) throws SQLException {
-    SteadyWriters steady = new SteadyWriters(url);
+    SteadyWriters steady = new SteadyWriters(url + PATIENT);
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {
       statement.execute(
@@ -60,8 +67,13 @@ final class SteadyWriters implements AutoCloseable {
     return rows;
   }
 
-  /** Rows that were acknowledged so far. */
+  /** Rows that were acknowledged so far; fails if a writer has seen an exception. */
   long written() {
+    for (Future<Long> writer : writers) {
+      if (!ending && writer.isDone()) {
+        assertThat(writer).as("a writer").succeedsWithin(Duration.ZERO);
+      }
+    }
     return written.get();
   }
 
@@ -75,7 +87,7 @@ final class SteadyWriters implements AutoCloseable {
     ending = true;
     long total = 0;
     for (Future<Long> writer : writers) {
-      total += writer.get(60, TimeUnit.SECONDS);
+      total += writer.get(5, TimeUnit.MINUTES);
     }
     try (Connection connection = DriverManager.getConnection(presentUrl);
         Statement statement = connection.createStatement();

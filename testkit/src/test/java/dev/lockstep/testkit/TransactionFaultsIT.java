@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAccumulator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,8 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Transactions while their leaders are killed and paused: the application sees slow calls. {@code
  * -Dlockstep.transfer.kills=N} kills more leaders under the transfers.
  */
+@Tag("slow")
 final class TransactionFaultsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int CLIENTS = 32;
   private static final int ACCOUNTS = 1_000;
   private static final int KILLS = Integer.getInteger("lockstep.transfer.kills", 1);
@@ -71,7 +73,7 @@ final class TransactionFaultsIT {
   }
 
   private Connection connect() throws SQLException {
-    return DriverManager.getConnection(cluster.jdbcUrl());
+    return DriverManager.getConnection(cluster.jdbcUrl() + SteadyWriters.PATIENT);
   }
 
   private String leader() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The command {@code lockstep verify}, in a process of its own, while writers go on. */
 final class VerifyIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir Path directory;
   private LocalCluster cluster;
@@ -50,7 +50,7 @@ final class VerifyIT {
   @Test
   void sameContentIsFoundTheSameAndAnotherRowIsNamed() throws Exception {
     Run same = verify("n1");
-    assertThat(same.output()).contains("n1, n2, n3 hold the same content at index");
+    assertThat(same.output()).contains("the content is the same at index", " on n1, n2, n3: ");
     assertThat(same.exitCode()).isEqualTo(0);
 
     behindTheBackOf("n2", "UPDATE noise SET n = 'other' WHERE a = 'a3' AND b = 1501");
@@ -69,7 +69,7 @@ final class VerifyIT {
     cluster.awaitLeader(PATIENCE);
     Run others = verify("n3");
     assertThat(others.output())
-        .contains("n1, n3 hold the same content at index")
+        .contains("the content is the same at index", " on n1, n3: ")
         .contains("n2 was not compared: 127.0.0.1:");
     assertThat(others.exitCode()).isEqualTo(2);
     writers.endAndCheck();

@@ -38,6 +38,8 @@ public sealed interface ClientMessage extends Message {
           case GET_CONNECTIONS -> GetConnections.decode(in);
           case GET_MEMBERS -> new GetMembers();
           case CHANGE_MEMBER -> ChangeMember.decode(in);
+          case CONFIGURE -> Configure.decode(in);
+          case RESET_CLOCK -> new ResetClock();
           case LOGIN -> Login.decode(in);
           case WELCOME,
               TOPOLOGY,
@@ -296,6 +298,32 @@ public sealed interface ClientMessage extends Message {
           maxStalenessMillis,
           seen,
           calls);
+    }
+  }
+
+  /**
+   * Sets what later requests of this connection run with; it begins with foreign keys. Not while
+   * the connection has a transaction open, whose setting is the one that it began with. Since
+   * version 2 of the protocol. → Done.
+   *
+   * @param foreignKeys whether foreign keys are enforced
+   */
+  record Configure(boolean foreignKeys) implements ClientMessage {
+    /** The first version of the protocol that has it. */
+    public static final int VERSION = 2;
+
+    @Override
+    public MessageType type() {
+      return MessageType.CONFIGURE;
+    }
+
+    @Override
+    public void encode(WireWriter out) {
+      out.writeBoolean(foreignKeys);
+    }
+
+    static Configure decode(WireReader in) {
+      return new Configure(in.readBoolean());
     }
   }
 
@@ -708,6 +736,20 @@ public sealed interface ClientMessage extends Message {
     public int hashCode() {
       return Long.hashCode(fixedIndex) * 31 + Arrays.hashCode(place);
     }
+  }
+
+  /**
+   * Sets the time of the database back to that of the nodes, after a write with a clock that was
+   * ahead; needs no database, and the leader. Since version 2 of the protocol. → Done.
+   */
+  record ResetClock() implements ClientMessage {
+    @Override
+    public MessageType type() {
+      return MessageType.RESET_CLOCK;
+    }
+
+    @Override
+    public void encode(WireWriter out) {}
   }
 
   /** Asks who the members of the cluster are; needs no database. → Members. */

@@ -11,8 +11,11 @@ public record Frame(int requestId, Message message) {
   /** Bytes of type and request id: the shortest content of a frame. */
   public static final int HEADER_BYTES = 5;
 
-  /** The version of the protocol that this code speaks. */
-  public static final int VERSION = 1;
+  /** The newest version of the protocol that this code speaks. */
+  public static final int VERSION = 2;
+
+  /** The oldest one. */
+  public static final int OLDEST_VERSION = 1;
 
   /** The greatest number that a version of the protocol can have. */
   static final int VERSION_MAX = 0xFFFF;
@@ -26,17 +29,41 @@ public record Frame(int requestId, Message message) {
    * @throws ProtocolException if the message is larger than the writer allows; nothing is appended
    */
   public static void encode(WireWriter out, int requestId, Message message) {
+    encode(out, requestId, message, VERSION);
+  }
+
+  /**
+   * Appends the whole frame for a peer that speaks this version of the protocol.
+   *
+   * @throws ProtocolException if the message is larger than the writer or the version allows;
+   *     nothing is appended
+   */
+  public static void encode(WireWriter out, int requestId, Message message, int version) {
     int start = out.size();
     try {
       out.writeInt(0);
       out.writeByte(message.type().code());
       out.writeInt(requestId);
       message.encode(out);
+      checkFits(out.size() - start - LENGTH_BYTES, version);
     } catch (RuntimeException e) {
       out.truncate(start);
       throw e;
     }
     out.setInt(start, out.size() - start - LENGTH_BYTES);
+  }
+
+  private static void checkFits(int length, int version) {
+    if (version < VERSION && length > Limits.frameBytesMax(version)) {
+      throw new ProtocolException(
+          "message of "
+              + length
+              + " bytes; version "
+              + version
+              + " of the protocol allows "
+              + Limits.frameBytesMax(version)
+              + ": upgrade the driver and the nodes");
+    }
   }
 
   /**

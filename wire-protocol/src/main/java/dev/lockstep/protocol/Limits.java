@@ -5,8 +5,17 @@ package dev.lockstep.protocol;
  * bytes that are left in the frame, before memory is taken for it.
  */
 public final class Limits {
-  /** Bytes of a whole frame after its length field: 16 MiB. */
-  public static final int FRAME_BYTES_MAX = 16 << 20;
+  /** Bytes of a text, a BLOB or a whole row that can always be written and read: 32 MiB. */
+  public static final int ROW_BYTES_MAX = 32 << 20;
+
+  /** Bytes of a transaction's statements and parameters: the largest row, and some more. */
+  public static final int SCRIPT_BYTES_MAX = ROW_BYTES_MAX + (1 << 20);
+
+  /** Bytes of a whole frame after its length field: 34 MiB, which hold the largest script. */
+  public static final int FRAME_BYTES_MAX = SCRIPT_BYTES_MAX + (1 << 20);
+
+  /** Bytes of a frame in version 1 of the protocol: 16 MiB. */
+  public static final int VERSION_1_FRAME_BYTES_MAX = 16 << 20;
 
   /** Bytes of the first frame of a connection, before the peer is known: 64 KiB. */
   public static final int HELLO_BYTES_MAX = 64 << 10;
@@ -62,5 +71,23 @@ public final class Limits {
   /** SQLSTATE of a node that speaks TLS only, to a client that came in plain text. */
   public static final String TLS_REQUIRED = "28L01";
 
+  /**
+   * Vendor code of the one failure 54000 that says: the write's entry in the log would be larger
+   * than this node allows, and nothing was done. The same change in smaller writes may go. SQLite
+   * has no such code, and a node that does not know it sends 0.
+   */
+  public static final int ENTRY_TOO_LARGE = 540_001;
+
+  /**
+   * Vendor code of the failure 54000 that says: the rows are more than a transaction that may write
+   * can keep. A read-only one has results of any size.
+   */
+  public static final int RESULT_TOO_LARGE = 540_002;
+
   private Limits() {}
+
+  /** Bytes of a frame, after its length field, that a peer of this protocol version reads. */
+  public static int frameBytesMax(int version) {
+    return version == 1 ? VERSION_1_FRAME_BYTES_MAX : FRAME_BYTES_MAX;
+  }
 }

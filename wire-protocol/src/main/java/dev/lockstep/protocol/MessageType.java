@@ -22,6 +22,8 @@ public enum MessageType {
   RENEW_SESSION(18),
   GET_MEMBERS(20),
   CHANGE_MEMBER(21),
+  CONFIGURE(22),
+  RESET_CLOCK(23),
 
   LOGIN(30),
 

@@ -46,6 +46,13 @@ public final class RowBatch {
     return length;
   }
 
+  /** These rows and those after them. */
+  public RowBatch followedBy(RowBatch next) {
+    byte[] both = Arrays.copyOfRange(buffer, offset, offset + length + next.length);
+    System.arraycopy(next.buffer, next.offset, both, length, next.length);
+    return new RowBatch(rowCount + next.rowCount, both, 0, both.length);
+  }
+
   public WireReader reader() {
     return new WireReader(buffer, offset, length);
   }

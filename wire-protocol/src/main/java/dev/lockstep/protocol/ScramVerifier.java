@@ -23,6 +23,12 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
   /** The name of the mechanism. */
   public static final String MECHANISM = "SCRAM-SHA-256";
 
+  /**
+   * Stands beside the mechanism if the password is the node's own secret, whoever logs in: the node
+   * belongs to one process, and its cluster has no users.
+   */
+  public static final String NODE_SECRET = "NODE-SECRET";
+
   /** What a server may ask for at least; fewer would make guessing cheap. */
   public static final int ITERATIONS_MIN = 4_096;
 

@@ -50,6 +50,8 @@ public sealed interface ServerMessage extends Message {
               GET_CONNECTIONS,
               GET_MEMBERS,
               CHANGE_MEMBER,
+              CONFIGURE,
+              RESET_CLOCK,
               LOGIN ->
               throw new ProtocolException(type + " sent by a node");
         };

@@ -6,7 +6,8 @@ import java.util.List;
 
 /**
  * A statement and the parameters it is run with: once for each row. A statement without parameters
- * has one empty row. The text may hold several statements, if there are no parameters.
+ * has one empty row. The text may hold several statements, if there are no parameters. Of a large
+ * message, the rows stay encoded until they are looked at.
  *
  * @param sql the text as the application gave it
  * @param parameterRows values in the order of the parameters; all rows have the same length. Null,
@@ -18,15 +19,20 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
   /** Bytes that the length of a text takes, where it is no more than allowed. */
   private static final int LENGTH_BYTES_MAX = 3;
 
+  /** Parameters of a message that is no longer than this are decoded with it. */
+  private static final int SMALL_MESSAGE_BYTES = 1 << 10;
+
   public StatementCall {
     if (parameterRows.isEmpty()) {
       throw new IllegalArgumentException("a statement runs at least once");
     }
-    int length = parameterRows.get(0).length;
-    for (Object[] row : parameterRows) {
-      if (row.length != length) {
-        throw new IllegalArgumentException(
-            "rows of " + length + " and of " + row.length + " parameters");
+    if (!(parameterRows instanceof EncodedRows)) {
+      int length = parameterRows.get(0).length;
+      for (Object[] row : parameterRows) {
+        if (row.length != length) {
+          throw new IllegalArgumentException(
+              "rows of " + length + " and of " + row.length + " parameters");
+        }
       }
     }
   }
@@ -36,7 +42,9 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
   }
 
   public int parameterCount() {
-    return parameterRows.get(0).length;
+    return parameterRows instanceof EncodedRows encoded
+        ? encoded.columns()
+        : parameterRows.get(0).length;
   }
 
   /**
@@ -57,6 +65,10 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
     }
     out.writeVarInt(parameterCount());
     out.writeVarInt(parameterRows.size());
+    if (parameterRows instanceof EncodedRows encoded) {
+      encoded.encode(out);
+      return;
+    }
     for (Object[] row : parameterRows) {
       Values.writeRow(out, row);
     }
@@ -79,7 +91,10 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
       throw new ProtocolException(
           (long) parameters * rowCount + " parameters in " + in.remaining() + " bytes");
     }
-    List<Object[]> rows = new ArrayList<>(Math.min(rowCount, 1024));
+    if (in.buffer().length > SMALL_MESSAGE_BYTES) {
+      return new StatementCall(sql, EncodedRows.read(in, parameters, rowCount));
+    }
+    List<Object[]> rows = new ArrayList<>(rowCount);
     for (int i = 0; i < rowCount; i++) {
       rows.add(Values.readRow(in, parameters));
     }

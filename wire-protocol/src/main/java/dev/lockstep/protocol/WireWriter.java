@@ -12,6 +12,15 @@ public final class WireWriter {
   private byte[] buffer;
   private int size;
   private final int bytesMax;
+  private final Growth growth;
+
+  /** Hears of the memory that a writer is about to take. */
+  public interface Growth {
+    /**
+     * @param bytes more than before; throws whatever is to keep the writer from taking them
+     */
+    void take(int bytes);
+  }
 
   /** A writer that refuses to grow beyond a frame. */
   public WireWriter() {
@@ -19,8 +28,15 @@ public final class WireWriter {
   }
 
   public WireWriter(int initialBytes, int bytesMax) {
-    this.buffer = new byte[Math.max(16, initialBytes)];
+    this(initialBytes, bytesMax, bytes -> {});
+  }
+
+  public WireWriter(int initialBytes, int bytesMax, Growth growth) {
+    int bytes = Math.max(16, initialBytes);
+    growth.take(bytes);
+    this.buffer = new byte[bytes];
     this.bytesMax = bytesMax;
+    this.growth = growth;
   }
 
   public int size() {
@@ -156,7 +172,9 @@ public final class WireWriter {
           "message of more than " + bytesMax + " bytes: " + size + " written, " + more + " to add");
     }
     if (more > buffer.length - size) {
-      buffer = Arrays.copyOf(buffer, Math.min(bytesMax, Math.max(buffer.length * 2, size + more)));
+      int bytes = Math.min(bytesMax, Math.max(buffer.length * 2, size + more));
+      growth.take(bytes - buffer.length);
+      buffer = Arrays.copyOf(buffer, bytes);
     }
   }
 }

@@ -131,6 +131,7 @@ final class RoundTripPropertyTest {
         Combinators.combine(Arbitraries.longs(), Arbitraries.longs()).as(ClientMessage.Cancel::new),
         Arbitraries.longs().map(number -> new ClientMessage.EndConnection(number, number > 0)),
         numbers().map(ClientMessage.GetConnections::new),
+        Arbitraries.of(true, false).map(ClientMessage.Configure::new),
         Arbitraries.of(
             new ClientMessage.Ping(), new ClientMessage.GetStatus(), new ClientMessage.Diagnose()),
         resumes(),

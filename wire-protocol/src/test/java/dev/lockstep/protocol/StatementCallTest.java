@@ -3,7 +3,15 @@ package dev.lockstep.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class StatementCallTest {
   @Test
@@ -17,5 +25,99 @@ final class StatementCallTest {
     assertThatThrownBy(() -> longer.encode(new WireWriter()))
         .isInstanceOf(ProtocolException.class)
         .hasMessageContaining("statement of more than 1048576 bytes");
+  }
+
+  /** So a node may take a request of any kind by the size of its message. */
+  @Test
+  void theLargestBatchOfSmallNumbersTakesNoMoreMemoryThanItsMessage() {
+    byte[] message = encoded(numbers(Limits.BATCH_ROWS_MAX));
+    StatementCall.decode(new WireReader(message));
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
+
+    StatementCall.decode(new WireReader(message));
+
+    assertThat(threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - before)
+        .isLessThan(message.length);
+  }
+
+  private static StatementCall numbers(int count) {
+    List<Object[]> rows = new ArrayList<>();
+    for (long i = 0; i < count; i++) {
+      rows.add(new Object[] {i});
+    }
+    return new StatementCall("INSERT INTO t VALUES (?)", rows);
+  }
+
+  private static byte[] encoded(StatementCall call) {
+    WireWriter out = new WireWriter();
+    call.encode(out);
+    return out.toByteArray();
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  void rowsAreTheSameWheneverTheyAreDecoded(long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    int columns = 1 + random.nextInt(20);
+    List<Object[]> rows = new ArrayList<>();
+    for (int i = random.nextInt(500); i >= 0; i--) {
+      rows.add(Stream.generate(() -> value(random)).limit(columns).toArray());
+    }
+    StatementCall call = new StatementCall("INSERT INTO t VALUES (?)", rows);
+    byte[] message = encoded(call);
+
+    StatementCall decoded = StatementCall.decode(new WireReader(message));
+
+    assertThat(decoded).isEqualTo(call).hasSameHashCodeAs(call);
+    assertThat(decoded.parameterCount()).isEqualTo(columns);
+    assertThat(encoded(decoded)).isEqualTo(message);
+    int row = random.nextInt(rows.size());
+    assertThat(decoded.parameterRows().get(row)).isEqualTo(rows.get(row));
+    for (int i = 0; i < 1_000; i++) {
+      byte[] changed = message.clone();
+      changed[random.nextInt(changed.length)] ^= (byte) (1 << random.nextInt(8));
+      readAll(changed);
+    }
+  }
+
+  /** What makes no sense is refused at once, not where the rows are executed. */
+  private static void readAll(byte[] message) {
+    StatementCall decoded;
+    try {
+      decoded = StatementCall.decode(new WireReader(message));
+    } catch (ProtocolException e) {
+      return;
+    }
+    for (Object[] row : decoded.parameterRows()) {
+      assertThat(row).hasSize(decoded.parameterCount());
+    }
+  }
+
+  private static Object value(SplittableRandom random) {
+    return switch (random.nextInt(5)) {
+      case 0 -> null;
+      case 1 -> random.nextLong() >> random.nextInt(64);
+      case 2 -> random.nextDouble();
+      case 3 -> "é".repeat(random.nextInt(200));
+      default -> new byte[random.nextInt(200)];
+    };
+  }
+
+  @Test
+  void rowsThatStayEncodedStandBetweenOtherParts() {
+    WireWriter out = new WireWriter();
+    out.writeString("before");
+    numbers(1_003).encode(out);
+    out.writeString("behind");
+
+    WireReader in = new WireReader(out.toByteArray());
+    in.readString(6, "bytes");
+    List<Object[]> rows = StatementCall.decode(in).parameterRows();
+
+    assertThat(in.readString(6, "bytes")).isEqualTo("behind");
+    assertThat(rows).hasSize(1_003);
+    assertThat(rows.get(1_002)).containsExactly(1_002L);
+    assertThatThrownBy(() -> rows.get(1_003)).isInstanceOf(IndexOutOfBoundsException.class);
   }
 }

@@ -6,75 +6,65 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads comma-separated values as RFC 4180 has them. For one thread. */
+/**
+ * Reads comma-separated values as RFC 4180 has them, with the place of each. An empty line is a row
+ * of its own, since it is one in a file of one column. For one thread.
+ */
 final class CsvReader implements AutoCloseable {
   /** A quote that is never closed would otherwise read the whole file. */
   private static final int FIELD_CHARS_MAX = 64 << 20;
 
-  /** What spreadsheets write into a first line to say what stands between the fields. */
-  private static final String DELIMITER_MARK = "sep=";
-
   private final SourceText in;
-  private char delimiter;
-  private SourcePlace place;
+  private final char delimiter;
+  private final boolean spaced;
 
   /**
-   * @param delimiter what stands between the fields, unless the first line is one like {@code
-   *     sep=;}
+   * @param spaced whether spaces behind a delimiter belong to it
    */
-  CsvReader(Path file, Charset charset, char delimiter) throws IOException, ImportException {
+  CsvReader(Path file, Charset charset, char delimiter, boolean spaced)
+      throws IOException, ImportException {
     this.in = new SourceText(file, charset);
     this.delimiter = delimiter;
+    this.spaced = spaced;
   }
 
-  /** The first row, which names the columns; null if there is none. */
-  List<String> header() throws IOException, ImportException {
-    List<String> first = next();
-    String start = first == null ? null : first.get(0);
-    if (start == null || !start.startsWith(DELIMITER_MARK) || first.size() > 2) {
-      return first;
-    }
-    if (start.length() == DELIMITER_MARK.length() + 1) {
-      delimiter = start.charAt(DELIMITER_MARK.length());
-    }
-    return next();
-  }
-
-  /**
-   * The next row; null at the end.
-   *
-   * @return the fields; null for one that is empty and has no quotes
-   */
-  List<String> next() throws IOException, ImportException {
-    while (in.ahead() == '\n' || in.ahead() == '\r') {
-      in.take();
-    }
+  /** The next row; null at the end. */
+  CsvRow next() throws IOException, ImportException {
     if (in.ahead() < 0) {
       return null;
     }
-    place = in.place();
-    List<String> fields = new ArrayList<>();
-    while (true) {
+    List<CsvField> fields = new ArrayList<>();
+    fields.add(field());
+    while (in.ahead() == delimiter) {
+      in.take();
       fields.add(field());
-      if (in.ahead() != delimiter) {
-        return fields;
-      }
+    }
+    if (in.ahead() == '\r') {
       in.take();
     }
+    if (in.ahead() == '\n') {
+      in.take();
+    }
+    return new CsvRow(fields);
   }
 
-  private String field() throws IOException, ImportException {
-    StringBuilder text = new StringBuilder();
-    if (in.ahead() != '"') {
-      while (in.ahead() >= 0
-          && in.ahead() != delimiter
-          && in.ahead() != '\n'
-          && in.ahead() != '\r') {
-        text.append((char) in.take());
-      }
-      return text.isEmpty() ? null : text.toString();
+  private CsvField field() throws IOException, ImportException {
+    if (spaced) {
+      skipSpaces();
     }
-    SourcePlace quote = in.place();
+    SourcePlace place = in.place();
+    if (in.ahead() == '"') {
+      return new CsvField(quoted(place), true, place);
+    }
+    StringBuilder text = new StringBuilder();
+    while (!isFieldEnd()) {
+      text.append((char) in.take());
+    }
+    return new CsvField(text.isEmpty() ? null : text.toString(), false, place);
+  }
+
+  private String quoted(SourcePlace quote) throws IOException, ImportException {
+    StringBuilder text = new StringBuilder();
     in.take();
     while (true) {
       if (in.ahead() < 0 || text.length() > FIELD_CHARS_MAX) {
@@ -89,7 +79,8 @@ final class CsvReader implements AutoCloseable {
       }
       text.append((char) next);
     }
-    if (in.ahead() >= 0 && in.ahead() != delimiter && in.ahead() != '\n' && in.ahead() != '\r') {
+    skipSpaces();
+    if (!isFieldEnd()) {
       throw new ImportException(
           in.place()
               + ": '"
@@ -99,9 +90,15 @@ final class CsvReader implements AutoCloseable {
     return text.toString();
   }
 
-  /** Where the last row begins. */
-  SourcePlace place() {
-    return place;
+  private void skipSpaces() throws IOException, ImportException {
+    while (in.ahead() == ' ' && delimiter != ' ') {
+      in.take();
+    }
+  }
+
+  private boolean isFieldEnd() {
+    int ahead = in.ahead();
+    return ahead < 0 || ahead == delimiter || ahead == '\n' || ahead == '\r';
   }
 
   /** Characters read so far: about the bytes. */

@@ -6,10 +6,10 @@ import dev.lockstep.server.backup.BackupException;
 import dev.lockstep.server.backup.BackupFile;
 import dev.lockstep.server.cli.NewNodeFlags;
 import dev.lockstep.server.cli.ProgressLine;
-import dev.lockstep.server.database.StateCopy;
 import dev.lockstep.server.node.NewCluster;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.state.StateCopy;
 import dev.lockstep.sql.ForeignFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +22,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Properties;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,11 +36,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "import",
     description = {
-      "Takes in a SQLite file, an SQL file such as sqlite3's .dump writes, or a CSV file.",
+      "Imports a SQLite file, an SQL file such as the output of sqlite3's .dump, or a CSV file.",
       "",
-      "With --data, --cluster, --node and --address a SQLite file becomes the database of a new"
-          + " cluster, as it is: the fastest way, whatever its size. Without them everything goes"
-          + " through the log of a running one."
+      "With --data, --cluster, --node and --address, a SQLite file becomes the database of a new"
+          + " cluster. That is the fastest way. Without them, everything goes through the log of a"
+          + " running cluster."
     },
     footer = {
       "",
@@ -53,13 +54,14 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:everything was imported",
-      "1:not everything; the message says where it ended, and what was imported",
+      "1:the import stopped; the message says where, and what was imported",
       "2:wrong options",
       "4:the data directory is not empty, or in use"
     })
 public final class ImportCommand implements Callable<Integer> {
   private static final int FAILED = 1;
   private static final int DATA_DIRECTORY = 4;
+  private static final long QUIET_NANOS = 2_000_000_000L;
   private static final String SQLITE_HEAD = "SQLite format 3\0";
 
   @Spec private CommandSpec spec;
@@ -81,29 +83,23 @@ public final class ImportCommand implements Callable<Integer> {
   @Option(
       names = "--table",
       paramLabel = "NAME",
-      description = "The table for the rows of a CSV file, whose first row names the columns.")
+      description = "The table for the rows of a CSV file, which names its columns.")
   private String table;
-
-  @Option(
-      names = "--delimiter",
-      paramLabel = "CHAR",
-      description =
-          "What stands between the fields of a CSV file, or tab. Default: what its first line says"
-              + " (sep=;), a tab if its name ends in .tsv, else a comma.")
-  private String delimiter;
 
   @Option(
       names = "--encoding",
       defaultValue = "UTF-8",
       paramLabel = "NAME",
-      description = "Of a CSV or SQL file without a byte-order mark. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Encoding of a CSV or SQL file, unless it is recognised as UTF-16, and of texts in a"
+              + " SQLite file that are not UTF-8. Default: ${DEFAULT-VALUE}.")
   private Charset encoding;
+
+  @Mixin private CsvFlags csv;
 
   @Option(
       names = "--accept-dangling-rows",
-      description =
-          "Found a new cluster although rows refer to others that are not there. Foreign keys are"
-              + " enforced from then on.")
+      description = "Accept rows that violate foreign keys. The keys are enforced from then on.")
   private boolean acceptDanglingRows;
 
   @Mixin private NewNodeFlags node;
@@ -164,9 +160,10 @@ public final class ImportCommand implements Callable<Integer> {
         target -> {
           progress.at("copying " + file, "");
           ForeignFile.copy(file, target);
-          progress.at("looking through the copy", "");
+          progress.at("checking the copy", "");
           BackupFile.checkIntegrity(target);
           check(target);
+          ForeignFile.computeAsNodesDo(target);
         });
     return config.dataDirectory()
         + " is node "
@@ -192,8 +189,7 @@ public final class ImportCommand implements Callable<Integer> {
     if (!dangling.isEmpty() && !acceptDanglingRows) {
       throw new BackupException(
           file
-              + " breaks its own foreign keys, which are enforced here (--accept-dangling-rows"
-              + " takes it nevertheless):\n"
+              + " has rows that violate its foreign keys (--accept-dangling-rows accepts them):\n"
               + "  "
               + String.join("\n  ", dangling));
     }
@@ -201,9 +197,21 @@ public final class ImportCommand implements Callable<Integer> {
 
   private String send(ProgressLine progress) throws IOException, SQLException, ImportException {
     Import source = source();
-    try (Connection connection =
-        DriverManager.getConnection(DatabaseUrl.of(url), login.properties())) {
-      return source.run(connection, progress::at);
+    Properties properties = login.properties();
+    if (csv.rawValues) {
+      // Otherwise the driver refuses numbers of which SQLite keeps a part.
+      properties.setProperty("decimals", "rounded");
+    }
+    try (Connection connection = DriverManager.getConnection(DatabaseUrl.of(url), properties)) {
+      // What is done at once needs no line that tells how far it is.
+      long begin = System.nanoTime();
+      return source.run(
+          connection,
+          (doing, how) -> {
+            if (System.nanoTime() - begin > QUIET_NANOS) {
+              progress.at(doing, how);
+            }
+          });
     }
   }
 
@@ -218,35 +226,27 @@ public final class ImportCommand implements Callable<Integer> {
                 + " is a SQLite file: all its tables would be"
                 + " imported");
       }
-      return new TableImport(file);
+      return new TableImport(file, encoding, acceptDanglingRows);
     }
     if (table != null || name.endsWith(".csv") || name.endsWith(".tsv")) {
+      try {
+        csv.check();
+      } catch (IllegalArgumentException e) {
+        throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+      }
       return new RowImport(
-          file,
-          encoding,
-          delimiter(),
-          table == null ? name.substring(0, name.length() - 4) : table);
+          file, encoding, csv, table == null ? name.substring(0, name.length() - 4) : table);
     }
-    return new StatementImport(file, encoding);
+    return new StatementImport(file, encoding, csv.fromLine, acceptDanglingRows);
   }
 
   private void requireFile() throws BackupException {
+    if (Files.isDirectory(file)) {
+      throw new BackupException(file + " is a directory; name a file in it");
+    }
     if (!Files.isRegularFile(file)) {
       throw new BackupException("there is no file " + file);
     }
-  }
-
-  private Character delimiter() {
-    if (delimiter == null) {
-      return null;
-    }
-    if (delimiter.equals("tab")) {
-      return '\t';
-    }
-    if (delimiter.length() != 1) {
-      throw wrong("--delimiter is one character, or the word tab");
-    }
-    return delimiter.charAt(0);
   }
 
   private boolean isDatabase() throws IOException {

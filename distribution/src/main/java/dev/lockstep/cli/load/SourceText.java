@@ -24,7 +24,7 @@ final class SourceText implements AutoCloseable {
   private long chars;
 
   /**
-   * @param otherwise the encoding of a file that does not begin with a byte-order mark
+   * @param otherwise the encoding of a file that does not show that it is in UTF-16
    */
   SourceText(Path file, Charset otherwise) throws IOException, ImportException {
     this.file = file;
@@ -51,7 +51,13 @@ final class SourceText implements AutoCloseable {
       case 0xFEFF -> StandardCharsets.UTF_16BE;
       case 0xFFFE -> StandardCharsets.UTF_16LE;
       case 0xEFBB -> StandardCharsets.UTF_8;
-      default -> otherwise;
+      // Without a mark every other byte of a text in UTF-16 is 0, as long as its letters are Latin.
+      default ->
+          first == 0
+              ? otherwise
+              : (first & 0xFF) == 0
+                  ? StandardCharsets.UTF_16LE
+                  : first >> 8 == 0 ? StandardCharsets.UTF_16BE : otherwise;
     };
   }
 
@@ -59,12 +65,7 @@ final class SourceText implements AutoCloseable {
     try {
       return in.read();
     } catch (CharacterCodingException e) {
-      throw new ImportException(
-          file
-              + " is not in "
-              + charset
-              + "; name its encoding, such as --encoding windows-1252 or UTF-16LE",
-          e);
+      throw new ImportException(EncodingAdvice.of(file, charset), e);
     }
   }
 
@@ -78,7 +79,7 @@ final class SourceText implements AutoCloseable {
     ahead = read();
     chars++;
     column++;
-    if (taken == '\n') {
+    if (taken == '\n' || taken == '\r' && ahead != '\n') {
       line++;
       column = 1;
     }

@@ -1,8 +1,10 @@
 package dev.lockstep.cli.s3;
 
 import dev.lockstep.server.store.StoreLocation;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
@@ -12,6 +14,7 @@ import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
+import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.S3Configuration;
@@ -27,15 +30,23 @@ final class S3Clients {
 
   private S3Clients() {}
 
-  static S3Client open(StoreLocation location) {
+  /**
+   * @param patient whether to go on for minutes where the store does not answer
+   * @throws IOException if the file with the store's authority cannot be read
+   */
+  static S3Client open(StoreLocation location, boolean patient) throws IOException {
+    PatientRetries retries = patient ? new PatientRetries(location.toString()) : null;
+    TrustManager[] trust = StoreAuthority.trust();
     Region region = regionOf(location);
-    S3Client client = client(location, region, Boolean.TRUE.equals(location.pathStyle()), true);
+    S3Client client =
+        client(location, region, Boolean.TRUE.equals(location.pathStyle()), true, retries, trust);
     if (client.serviceClientConfiguration().endpointOverride().isEmpty()) {
       return client;
     }
     // Others than Amazon seldom have a host name for each bucket, and no other regions to look in.
     client.close();
-    return client(location, region, !Boolean.FALSE.equals(location.pathStyle()), false);
+    return client(
+        location, region, !Boolean.FALSE.equals(location.pathStyle()), false, retries, trust);
   }
 
   private static Region regionOf(StoreLocation location) {
@@ -51,13 +62,22 @@ final class S3Clients {
   }
 
   private static S3Client client(
-      StoreLocation location, Region region, boolean pathStyle, boolean anyRegion) {
+      StoreLocation location,
+      Region region,
+      boolean pathStyle,
+      boolean anyRegion,
+      RetryStrategy retries,
+      TrustManager[] trust) {
+    UrlConnectionHttpClient.Builder http =
+        UrlConnectionHttpClient.builder()
+            .connectionTimeout(CONNECT_PATIENCE)
+            .socketTimeout(ANSWER_PATIENCE);
+    if (trust != null) {
+      http.tlsTrustManagersProvider(() -> trust);
+    }
     S3ClientBuilder builder =
         S3Client.builder()
-            .httpClientBuilder(
-                UrlConnectionHttpClient.builder()
-                    .connectionTimeout(CONNECT_PATIENCE)
-                    .socketTimeout(ANSWER_PATIENCE))
+            .httpClientBuilder(http)
             .credentialsProvider(DefaultCredentialsProvider.builder().build())
             .region(region)
             .crossRegionAccessEnabled(anyRegion)
@@ -68,6 +88,9 @@ final class S3Clients {
                     .chunkedEncodingEnabled(false)
                     .pathStyleAccessEnabled(pathStyle)
                     .build());
+    if (retries != null) {
+      builder.overrideConfiguration(options -> options.retryStrategy(retries));
+    }
     if (!location.endpoint().isEmpty()) {
       builder.endpointOverride(URI.create(location.endpoint()));
     }

@@ -85,7 +85,7 @@ final class S3Download {
       try {
         count = content.read(buffer);
       } catch (IOException e) {
-        LOG.debug("{} comes no further than {} bytes", key, file.position(), e);
+        LOG.debug("the download of {} stopped at {} bytes", key, file.position(), e);
         content.abort();
         return;
       }

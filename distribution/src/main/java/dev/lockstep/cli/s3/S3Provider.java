@@ -6,7 +6,7 @@ import dev.lockstep.server.store.StoreLocation;
 /** Has the server find {@link S3Store}. */
 public final class S3Provider implements ObjectStore.Provider {
   @Override
-  public ObjectStore open(StoreLocation location) {
-    return new S3Store(location);
+  public ObjectStore open(StoreLocation location, boolean patient) {
+    return new S3Store(location, patient);
   }
 }

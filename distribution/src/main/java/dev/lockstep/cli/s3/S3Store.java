@@ -12,6 +12,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 /** Files below one path of a bucket. Safe for use by several threads. */
 final class S3Store implements ObjectStore {
   private final StoreLocation location;
+  private final boolean patient;
 
   /** What stands before the names: empty, or ends in a slash. */
   private final String prefix;
@@ -20,8 +21,9 @@ final class S3Store implements ObjectStore {
   private S3Client client;
   private boolean closed;
 
-  S3Store(StoreLocation location) {
+  S3Store(StoreLocation location, boolean patient) {
     this.location = location;
+    this.patient = patient;
     this.prefix = location.path().isEmpty() ? "" : location.path() + "/";
   }
 
@@ -45,12 +47,12 @@ final class S3Store implements ObjectStore {
 
   @Override
   public void put(String name, Path file) throws IOException {
-    call(
-        location.resolve(name),
-        s3 -> {
-          new S3Upload(s3, location.bucket(), prefix + name, this::isClosed).put(file);
-          return name;
-        });
+    StoreLocation what = location.resolve(name);
+    try {
+      new S3Upload(client(), location.bucket(), prefix + name, this::isClosed).put(file);
+    } catch (SdkException e) {
+      throw new IOException(S3Failure.explainPut(what, e), e);
+    }
   }
 
   @Override
@@ -88,7 +90,7 @@ final class S3Store implements ObjectStore {
       throw new IOException(location + " is not used any more");
     }
     if (client == null) {
-      client = S3Clients.open(location);
+      client = S3Clients.open(location, patient);
     }
     return client;
   }

@@ -22,19 +22,20 @@ final class Commands {
   /** What a user can type. */
   enum Name {
     HELP("\\?", "", "this help"),
-    QUIT("\\q", "", "leave; so does Ctrl-D"),
+    QUIT("\\q", "", "quit; so does Ctrl-D"),
     DESCRIBE("\\d", "[TABLE]", "tables and views; or the columns, indexes and keys of one"),
     TABLES("\\dt", "", "tables"),
     VIEWS("\\dv", "", "views"),
     INDEXES("\\di", "", "indexes"),
     DATABASES("\\l", "", "databases"),
-    NODES("\\nodes", "", "nodes of the cluster: who leads, who lags, who does not answer"),
+    NODES(
+        "\\nodes", "", "nodes of the cluster: the leader, nodes that are behind or do not answer"),
     TIMING("\\timing", "[on|off]", "print how long statements take"),
-    FORMAT("\\format", "table|record|csv|json", "how rows are printed"),
+    FORMAT("\\format", "table|record|csv|spreadsheet|json", "how rows are printed"),
     WIDE("\\x", "", "change between table and record"),
     RUN("\\i", "FILE", "run the statements of a file"),
-    IMPORT("\\import", "FILE TABLE", "put the rows of a CSV file into a table"),
-    EXPORT("\\export", "FILE QUERY", "write the rows of a query into a CSV file");
+    IMPORT("\\import", "FILE TABLE", "import a CSV file into a table"),
+    EXPORT("\\export", "FILE QUERY", "export the rows of a query to a CSV file");
 
     final String text;
     final String arguments;
@@ -139,8 +140,8 @@ final class Commands {
 
   private void help() {
     PrintWriter out = shell.out();
-    out.println("SQL ends with a semicolon and may take several lines. Tab completes names.");
-    out.println("Ctrl-C ends a statement that runs.");
+    out.println("End SQL with a semicolon; it may have several lines. Tab completes names.");
+    out.println("Ctrl-C cancels a running statement.");
     for (Name name : Name.values()) {
       out.printf("  %-32s %s%n", name.text + " " + name.arguments, name.description);
     }
@@ -283,10 +284,12 @@ final class Commands {
 
   private void export(Path file, String query) throws SQLException, CommandException {
     long rows;
+    OutputFormat format =
+        shell.format() == OutputFormat.SPREADSHEET ? OutputFormat.SPREADSHEET : OutputFormat.CSV;
     try (PrintWriter csv = new PrintWriter(Files.newBufferedWriter(file, StandardCharsets.UTF_8))) {
-      rows = shell.copy(query, OutputFormat.CSV.printer(csv));
+      rows = shell.copy(query, format.printer(csv));
       if (csv.checkError()) {
-        throw new CommandException(file + " could not be written whole; is there room?");
+        throw new CommandException(file + " could not be written completely; is the disk full?");
       }
     } catch (IOException e) {
       throw new CommandException("cannot write " + file + ": " + e, e);

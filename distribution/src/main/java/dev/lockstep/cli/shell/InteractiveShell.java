@@ -81,11 +81,11 @@ final class InteractiveShell {
     try {
       if (shell.reconnect()) {
         out.println(
-            "The connection was lost; there is a new one."
-                + (transaction ? " The transaction is gone." : ""));
+            "The connection was lost. There is a new one."
+                + (transaction ? " The transaction is lost." : ""));
       }
     } catch (SQLException e) {
-      out.println("The connection is lost, and there is no new one yet: " + e.getMessage());
+      out.println("The connection is lost, and reconnecting failed: " + e.getMessage());
     }
   }
 

@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An array of objects. Whole and real numbers are numbers, blobs texts in hexadecimal. */
+/** An array of objects. Numbers and booleans are such, blobs texts in hexadecimal. */
 final class JsonPrinter implements RowPrinter {
   private final PrintWriter out;
   private List<String> names = List.of();
@@ -28,6 +28,11 @@ final class JsonPrinter implements RowPrinter {
     }
     out.print((begun ? ",\n" : "") + "{" + String.join(",", members) + "}");
     begun = true;
+  }
+
+  @Override
+  public boolean isTyped() {
+    return true;
   }
 
   @Override

@@ -11,6 +11,8 @@ enum OutputFormat {
   RECORD,
   /** RFC 4180 with a first line of names; NULL is nothing, the empty text is "". */
   CSV,
+  /** The same for spreadsheets: their readers find no formula in it, and the right letters. */
+  SPREADSHEET,
   /** An array of objects, one in each line. */
   JSON;
 
@@ -18,7 +20,8 @@ enum OutputFormat {
     return switch (this) {
       case TABLE -> new TablePrinter(out);
       case RECORD -> new RecordPrinter(out);
-      case CSV -> new CsvPrinter(out);
+      case CSV -> new CsvPrinter(out, false);
+      case SPREADSHEET -> new CsvPrinter(out, true);
       case JSON -> new JsonPrinter(out);
     };
   }

@@ -9,6 +9,11 @@ interface RowPrinter {
 
   void row(List<Object> values);
 
+  /** Whether readers tell numbers and booleans from texts. */
+  default boolean isTyped() {
+    return false;
+  }
+
   /** Comes last, also if there was no row; not if the result was cut off by an error. */
   void end();
 }

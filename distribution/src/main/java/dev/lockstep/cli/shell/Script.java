@@ -34,6 +34,7 @@ final class Script implements Closeable {
   /** What was read and belongs to no whole statement yet. */
   private final StringBuilder open = new StringBuilder();
 
+  private OpenText state = new OpenText();
   private int openLine = 1;
   private int line;
 
@@ -50,22 +51,28 @@ final class Script implements Closeable {
         return ready.poll();
       }
       line++;
-      if (read.stripLeading().startsWith("\\") && isBetweenStatements()) {
+      if (read.stripLeading().startsWith("\\") && state.isBetweenStatements()) {
         open.setLength(0);
         openLine = line + 1;
         return new Item(read.strip(), line);
       }
       open.append(read).append('\n');
-      if (read.indexOf(';') >= 0) {
-        take(StatementSplitter.endedLength(open.toString()));
+      if (state.read(read + "\n")) {
+        takeEnded();
       }
     }
     return ready.poll();
   }
 
-  /** Not within a comment either: what followed would belong to it. */
-  private boolean isBetweenStatements() {
-    return StatementSplitter.split(open + "x").equals(List.of("x"));
+  private void takeEnded() {
+    int length = StatementSplitter.endedLength(open.toString());
+    if (length == 0) {
+      state.goesOn();
+      return;
+    }
+    take(length);
+    state = new OpenText();
+    state.read(open);
   }
 
   private String readLine() throws IOException {
@@ -80,10 +87,11 @@ final class Script implements Closeable {
   private void take(int length) {
     String text = open.substring(0, length);
     List<String> statements = StatementSplitter.split(text);
+    List<Integer> starts = StatementSplitter.startsOf(text);
     int counted = 0;
     int at = openLine;
     for (int i = 0; i < statements.size(); i++) {
-      int start = StatementSplitter.startOf(text, i);
+      int start = starts.get(i);
       at += lines(text, counted, start);
       counted = start;
       ready.add(new Item(statements.get(i), at));

@@ -4,6 +4,7 @@ import dev.lockstep.cli.load.Import;
 import dev.lockstep.cli.load.ImportException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * A connection, and what its user has chosen. For one thread, but for {@link #cancel}.
@@ -28,6 +30,8 @@ final class Shell implements AutoCloseable {
   private static final int NOTICE_SECONDS = 3;
 
   private static final String CANCELLED = "57014";
+
+  private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?");
 
   private final String url;
   private final Properties properties;
@@ -243,7 +247,8 @@ final class Shell implements AutoCloseable {
       }
       List<Object> values = new ArrayList<>(width);
       for (int i = 0; i < width; i++) {
-        values.add(value(rows, i + 1, types[i]));
+        values.add(
+            printer.isTyped() ? typedValue(rows, i + 1, types[i]) : value(rows, i + 1, types[i]));
       }
       printer.row(values);
       count++;
@@ -258,6 +263,20 @@ final class Shell implements AutoCloseable {
       case Types.DATE, Types.TIME, Types.TIMESTAMP, Types.BOOLEAN -> rows.getString(column);
       default -> rows.getObject(column);
     };
+  }
+
+  /** The same, but for booleans and for numbers in columns of dates, which are no texts. */
+  private static Object typedValue(ResultSet rows, int column, int type) throws SQLException {
+    if (type == Types.BOOLEAN) {
+      return rows.getObject(column);
+    }
+    Object value = value(rows, column, type);
+    // SQLite keeps no text in such a column that could be a number.
+    boolean number =
+        (type == Types.DATE || type == Types.TIME || type == Types.TIMESTAMP)
+            && value != null
+            && NUMBER.matcher((String) value).matches();
+    return number ? new BigDecimal((String) value) : value;
   }
 
   private static String outcome(String sql, long count) {

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.StringReader;
-import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -27,14 +27,14 @@ import picocli.CommandLine.Spec;
     name = "sql",
     description = {
       "Runs SQL: typed at a prompt, given with -c, from files with -f, or from the standard input.",
-      "All but the prompt end at the first statement that fails."
+      "Scripts end at the first statement that fails."
     },
     mixinStandardHelpOptions = true,
     sortOptions = false,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:all statements are done",
-      "1:one has failed; the message says which, and those after it were not run",
+      "0:all statements succeeded",
+      "1:a statement failed; the following ones were not run",
       "2:wrong options or values",
       "3:no node could be reached, or the connection was lost; the message says what is known of"
           + " the statement"
@@ -82,11 +82,19 @@ public final class SqlCommand implements Callable<Integer> {
       description = "How rows are printed: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
   private OutputFormat format;
 
+  @Option(
+      names = "--for-spreadsheets",
+      description =
+          "Print CSV for spreadsheets. Texts that would become formulas get an apostrophe. The same"
+              + " as --format spreadsheet.")
+  private boolean forSpreadsheets;
+
   @Mixin private LoginFlags login;
 
   @Override
   public Integer call() {
     String database = DatabaseUrl.of(url);
+    format = forSpreadsheets ? OutputFormat.SPREADSHEET : format;
     try {
       Properties properties = login.properties();
       if (commands.isEmpty() && files.isEmpty() && isTyped()) {
@@ -151,11 +159,20 @@ public final class SqlCommand implements Callable<Integer> {
       }
     }
     if (commands.isEmpty() && files.isEmpty()) {
-      exitCode = run(shell, new InputStreamReader(System.in, Charset.defaultCharset()), "");
+      exitCode = runInput(shell);
     }
     return exitCode == OK && shell.inTransaction()
-        ? failed("the end came before a COMMIT: the transaction is rolled back", FAILED)
+        ? failed("the script ends without a COMMIT: the transaction is rolled back", FAILED)
         : exitCode;
+  }
+
+  /** What is no UTF-8 ends it: a decoder that is not told so would store other characters. */
+  private int runInput(Shell shell) throws SQLException, IOException {
+    try {
+      return run(shell, new InputStreamReader(System.in, StandardCharsets.UTF_8.newDecoder()), "");
+    } catch (IOException e) {
+      throw new IOException("cannot read the standard input: " + e.getMessage(), e);
+    }
   }
 
   private int run(Shell shell, Reader text, String where) throws SQLException, IOException {
@@ -185,7 +202,7 @@ public final class SqlCommand implements Callable<Integer> {
             + " (SQLSTATE "
             + state
             + ")"
-            + (lost ? "; 'lockstep status HOST:PORT' says how the nodes are" : ""),
+            + (lost ? "; 'lockstep status HOST:PORT' shows the state of the nodes" : ""),
         lost ? NO_CONNECTION : FAILED);
   }
 

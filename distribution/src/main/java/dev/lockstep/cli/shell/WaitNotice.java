@@ -23,8 +23,8 @@ final class WaitNotice implements AutoCloseable {
               try {
                 if (!over.await(after, unit)) {
                   err.println(
-                      "lockstep: no node takes the connection yet; waiting"
-                          + " ('lockstep status HOST:PORT' says how the nodes are)");
+                      "lockstep: no node accepts the connection yet; waiting"
+                          + " ('lockstep status HOST:PORT' shows the state of the nodes)");
                 }
               } catch (InterruptedException e) {
                 // Nobody interrupts this thread but the JVM's end.

@@ -3,19 +3,12 @@ package dev.lockstep.cli.load;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.server.cli.Main;
-import dev.lockstep.testkit.LocalCluster;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
 
 /** What is imported, and what is said when it cannot be. */
 final class ImportCommandIT {
@@ -42,14 +34,13 @@ final class ImportCommandIT {
               + " WHERE id = new.album; END");
 
   @TempDir static Path shared;
-  private static LocalCluster cluster;
+  private static ImportCluster cluster;
 
   @TempDir Path directory;
 
   @BeforeAll
   static void start() throws Exception {
-    cluster = LocalCluster.start(shared, 1);
-    cluster.awaitLeader(Duration.ofSeconds(60));
+    cluster = new ImportCluster(shared);
   }
 
   @AfterAll
@@ -58,44 +49,12 @@ final class ImportCommandIT {
   }
 
   @Test
-  void sqliteFileIsCopiedIntoARunningCluster() throws Exception {
-    Path file = database("shop.db", SHOP);
-
-    Run run = run("import", file.toString(), cluster.jdbcUrl());
-
-    assertThat(run.exitCode()).as(run.err()).isZero();
-    assertThat(run.out()).contains("2 tables with 4 rows were imported");
-    assertThat(query("SELECT upper || album FROM track ORDER BY id"))
-        .isEqualTo("A2|B -- NO COMMENT1");
-    assertThat(query("SELECT title || hex(cover) FROM album WHERE id = 1"))
-        .isEqualTo("One; two00FF");
-    assertThat(query("SELECT count(*) FROM names")).isEqualTo("2");
-
-    Run again = run("import", file.toString(), cluster.jdbcUrl());
-    assertThat(again.exitCode()).isEqualTo(1);
-    assertThat(again.err()).contains("the database has a track already; nothing was imported");
-    drop("DROP VIEW names", "DROP TABLE track", "DROP TABLE album");
-  }
-
-  @Test
-  void oneTableOfASqliteFileCannotBeChosen() throws Exception {
-    Path file = database("one.db", List.of("CREATE TABLE one(a)", "CREATE TABLE two(a)"));
-
-    Run run = run("import", file.toString(), cluster.jdbcUrl(), "--table", "one");
-
-    assertThat(run.err()).contains("--table is for CSV files");
-    assertThat(run.exitCode()).isEqualTo(2);
-    assertThat(query("SELECT count(*) FROM sqlite_schema WHERE name IN ('one', 'two')"))
-        .isEqualTo("0");
-  }
-
-  @Test
   void missingFileIsTold() {
     String[] node = {"--data=" + directory, "--cluster=c", "--node=n1", "--address=h:1:2"};
 
-    assertThat(run("import", "nowhere.db", node[0], node[1], node[2], node[3]).err())
+    assertThat(ImportCluster.run("import", "nowhere.db", node[0], node[1], node[2], node[3]).err())
         .isEqualTo("lockstep: there is no file nowhere.db" + System.lineSeparator());
-    assertThat(run("import", "nowhere.db", cluster.jdbcUrl()).err())
+    assertThat(ImportCluster.run("import", "nowhere.db", cluster.jdbcUrl()).err())
         .isEqualTo("lockstep: there is no file nowhere.db" + System.lineSeparator());
   }
 
@@ -107,11 +66,11 @@ final class ImportCommandIT {
       "import", file.toString(), cluster.jdbcUrl(), "--user=ann", "--password-file=" + password
     };
 
-    assertThat(run(args).err()).contains("there is no file " + password);
+    assertThat(ImportCluster.run(args).err()).contains("there is no file " + password);
 
     Files.writeString(password, "secret\n");
     // The cluster has no users yet, and lets in everybody.
-    assertThat(run(args).exitCode()).isZero();
+    assertThat(ImportCluster.run(args).exitCode()).isZero();
   }
 
   @Test
@@ -130,68 +89,35 @@ final class ImportCommandIT {
 
       Thread.interrupted();
     } finally {
-      drop("DROP TABLE many");
+      cluster.execute("DROP TABLE many");
     }
   }
 
   @Test
-  void sqlFileIsExecutedUpToItsFirstError() throws Exception {
-    Path file = directory.resolve("dump.sql");
-    Files.writeString(
-        file,
-        """
-        PRAGMA foreign_keys=OFF;
-        BEGIN TRANSACTION;
-        /* a; comment */
-        CREATE TABLE d(a INTEGER PRIMARY KEY, b TEXT);
-        INSERT INTO d VALUES(1,'x;y'); -- one
-        INSERT INTO d VALUES(2,'it''s
-        two lines');
-        CREATE TRIGGER dt AFTER DELETE ON d BEGIN SELECT 1; SELECT 2; END;
-        INSERT INTO d VALUES(3,'c');
-          INSERT INTO d VALUES(2,'twice');
-        COMMIT;
-        """);
-
-    Run run = run("import", file.toString(), cluster.jdbcUrl());
-
-    assertThat(run.exitCode()).isEqualTo(1);
-    assertThat(run.err())
-        .contains(
-            "dump.sql:10:3: ",
-            "UNIQUE constraint failed: d.a",
-            "the first 4 statements were imported, the others were not");
-    assertThat(query("SELECT a FROM d ORDER BY a")).isEqualTo("1|2");
-
-    Files.writeString(file, "CREATE TABLE e(a);\nINSERT INTO e VALUES ('cut off");
-    assertThat(run("import", file.toString(), cluster.jdbcUrl()).err())
-        .contains("dump.sql:2:1: the statement that begins here has no end");
-    drop("DROP TABLE d", "DROP TABLE e");
-  }
-
-  @Test
   void csvIsImportedWithQuotesAndItsErrorsHaveAPlace() throws Exception {
-    drop("CREATE TABLE c(id INTEGER PRIMARY KEY, name TEXT, price REAL CHECK (price >= 0))");
+    cluster.execute(
+        "CREATE TABLE c(id INTEGER PRIMARY KEY, name TEXT, price REAL CHECK (price >= 0))");
     Path file = directory.resolve("c.csv");
     Files.writeString(file, "id,name,price\r\n1,\"a, \"\"b\"\"\nc\",1.5\r\n2,,\n3,\"\",2\n");
 
-    Run run = run("import", file.toString(), cluster.jdbcUrl());
+    ImportCluster.Run run = ImportCluster.run("import", file.toString(), cluster.jdbcUrl());
 
     assertThat(run.exitCode()).as(run.err()).isZero();
     assertThat(run.out()).contains("3 rows were imported into c");
-    assertThat(query("SELECT quote(name) || quote(price) FROM c ORDER BY id"))
+    assertThat(cluster.query("SELECT quote(name) || quote(price) FROM c ORDER BY id"))
         .isEqualTo("'a, \"b\"\nc'1.5|NULLNULL|''2.0");
 
     Files.writeString(file, "id,price\n4,1\n5,-1\n6,1\n");
-    assertThat(run("import", file.toString(), cluster.jdbcUrl()).err())
+    assertThat(ImportCluster.run("import", file.toString(), cluster.jdbcUrl()).err())
         .contains("c.csv:3:1: ", "CHECK constraint failed", "nothing was imported");
     Files.writeString(file, "id,price\n4,1\n5\n");
-    assertThat(run("import", file.toString(), cluster.jdbcUrl()).err())
-        .contains("c.csv:3:1: 1 fields, where the first row names 2", "the first 1 rows were");
+    assertThat(ImportCluster.run("import", file.toString(), cluster.jdbcUrl()).err())
+        .contains("c.csv:3:1: 1 fields, where line 1 names 2");
+    assertThat(cluster.query("SELECT count(*) FROM c")).isEqualTo("3");
     Files.writeString(file, "id,name\n7,\"open\n");
-    assertThat(run("import", file.toString(), cluster.jdbcUrl()).err())
+    assertThat(ImportCluster.run("import", file.toString(), cluster.jdbcUrl()).err())
         .contains("c.csv:2:3: the quote that begins here is not closed");
-    drop("DROP TABLE c");
+    cluster.execute("DROP TABLE c");
   }
 
   /** Spreadsheets write files in many ways, and say in some of them which it is. */
@@ -205,6 +131,7 @@ final class ImportCommandIT {
         "s.csv UTF-8 ID,<SPACE>Name<SPACE><CR>1,é<CR>",
         "s.csv UTF-8 sep=;<LF>id;name<LF>1;é<LF>",
         "s.tsv UTF-8 id<TAB>name<LF>1<TAB>é<LF>",
+        "s.csv UTF-8 id;name<LF>1;é<LF>",
         "s.csv UTF-8 id;name<LF>1;é<LF> --delimiter=;",
         "s.csv UTF-8 id<TAB>name<LF>1<TAB>é<LF> --delimiter=tab",
         "s.csv windows-1252 id,name<LF>1,é<LF> --encoding=windows-1252",
@@ -215,7 +142,7 @@ final class ImportCommandIT {
     String encoding = arguments.getString(1);
     String text = arguments.getString(2);
     String option = arguments.size() > 3 ? arguments.getString(3) : null;
-    drop("CREATE TABLE s(id INTEGER PRIMARY KEY, name TEXT)");
+    cluster.execute("CREATE TABLE s(id INTEGER PRIMARY KEY, name TEXT)");
     Path file = directory.resolve(name);
     String written =
         text.replace("<BOM>", "\uFEFF")
@@ -225,32 +152,102 @@ final class ImportCommandIT {
             .replace("<SPACE>", " ");
     Files.write(file, written.getBytes(encoding));
 
-    Run run =
+    ImportCluster.Run run =
         option == null
-            ? run("import", file.toString(), cluster.jdbcUrl())
-            : run("import", option, file.toString(), cluster.jdbcUrl());
+            ? ImportCluster.run("import", file.toString(), cluster.jdbcUrl())
+            : ImportCluster.run("import", option, file.toString(), cluster.jdbcUrl());
 
     assertThat(run.exitCode()).as(run.err()).isZero();
-    assertThat(query("SELECT id || name FROM s")).isEqualTo("1é");
-    drop("DROP TABLE s");
+    assertThat(cluster.query("SELECT id || name FROM s")).isEqualTo("1é");
+    cluster.execute("DROP TABLE s");
   }
 
   @Test
   void textThatIsReadWronglyIsRefusedWithAdvice() throws Exception {
-    drop("CREATE TABLE s(id INTEGER PRIMARY KEY, name TEXT)");
+    cluster.execute("CREATE TABLE s(id INTEGER PRIMARY KEY, name TEXT)");
     Path file = directory.resolve("s.csv");
     Files.write(file, "id,name\n1,é\n".getBytes(StandardCharsets.ISO_8859_1));
-    assertThat(run("import", file.toString(), cluster.jdbcUrl()).err())
-        .contains("s.csv is not in UTF-8; name its encoding, such as --encoding windows-1252");
-    Files.writeString(file, "id;name\n1;é\n");
-    assertThat(run("import", file.toString(), cluster.jdbcUrl()).err())
-        .contains("s has no column 'id;name'", "say --delimiter ';'");
-    drop("DROP TABLE s");
+    assertThat(ImportCluster.run("import", file.toString(), cluster.jdbcUrl()).err())
+        .contains(
+            "s.csv:2: this line is not in UTF-8; name its encoding, such as --encoding"
+                + " windows-1252");
+    assertThat(ImportCluster.run("import", file.toString(), cluster.jdbcUrl(), "--decimal=x").err())
+        .contains("--decimal is '.' or ','");
+    cluster.execute("DROP TABLE s");
+  }
+
+  @Test
+  void valuesOfASpreadsheetGetTheirColumnsTypes() throws Exception {
+    cluster.execute(
+        "CREATE TABLE v(id INTEGER PRIMARY KEY, price DECIMAL(10,2), born DATE, active BOOLEAN)");
+    Path file = directory.resolve("v.csv");
+    Files.writeString(
+        file, "Prices;;;\nid;price;born;active\n1;1.234,56;31.12.2025;ja\n2;99,90;1.2.2026;nein\n");
+
+    ImportCluster.Run run = ImportCluster.run("import", file.toString(), cluster.jdbcUrl());
+
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    assertThat(run.out()).contains("2 rows were imported into v (line 2 names the columns)");
+    assertThat(cluster.query("SELECT sum(price) FROM v WHERE born > '2025-12-30'"))
+        .isEqualTo("1334.46");
+    assertThat(cluster.query("SELECT id FROM v WHERE active")).isEqualTo("1");
+
+    Files.writeString(file, "id,price\n3,1\n4,$n/a\n");
+    run = ImportCluster.run("import", file.toString(), cluster.jdbcUrl());
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.err())
+        .contains("v.csv:3:3: '$n/a' for column price (DECIMAL(10,2)) is not a number");
+    assertThat(cluster.query("SELECT count(*) FROM v")).isEqualTo("2");
+    run = ImportCluster.run("import", file.toString(), cluster.jdbcUrl(), "--raw-values");
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    assertThat(cluster.query("SELECT price FROM v WHERE id = 4")).isEqualTo("$n/a");
+    cluster.execute("DROP TABLE v");
+  }
+
+  @Test
+  void numberWithMoreDigitsThanItsColumnKeepsIsRefusedBeforeAnyRow() throws Exception {
+    cluster.execute("CREATE TABLE n(price DECIMAL(30,20))");
+    Path file = directory.resolve("n.csv");
+    Files.writeString(file, "price\n" + "1\n".repeat(6_000) + "0.12345678901234567890\n");
+
+    assertThat(ImportCluster.run("import", file.toString(), cluster.jdbcUrl()).err())
+        .contains("n.csv:6002:1: ", "has more digits than SQLite keeps", "--raw-values");
+    assertThat(cluster.query("SELECT count(*) FROM n")).isEqualTo("0");
+    ImportCluster.Run run =
+        ImportCluster.run("import", file.toString(), cluster.jdbcUrl(), "--raw-values");
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    assertThat(cluster.query("SELECT count(*) FROM n WHERE price < 1")).isEqualTo("1");
+    cluster.execute("DROP TABLE n");
+  }
+
+  @Test
+  void importIntoATableWithRowsSaysWhereItCanGoOn() throws Exception {
+    cluster.execute("CREATE TABLE r(n INTEGER CHECK (n < 9000))");
+    Path file = directory.resolve("r.csv");
+    StringBuilder text = new StringBuilder("n\n");
+    for (int i = 0; i < 10_000; i++) {
+      text.append(i).append('\n');
+    }
+    Files.writeString(file, text);
+
+    assertThat(ImportCluster.run("import", file.toString(), cluster.jdbcUrl()).err())
+        .contains(
+            "r.csv:9002:1: ",
+            "the first 5000 rows were imported, the others were not",
+            "'lockstep import --from-line 5002' continues");
+
+    ImportCluster.Run rest =
+        ImportCluster.run(
+            "import", file.toString(), cluster.jdbcUrl(), "--from-line=5002", "--to-line=9001");
+    assertThat(rest.exitCode()).as(rest.err()).isZero();
+    assertThat(cluster.query("SELECT count(*) || ' ' || count(DISTINCT n) FROM r"))
+        .isEqualTo("9000 9000");
+    cluster.execute("DROP TABLE r");
   }
 
   @Test
   void sqliteFileBecomesANewClusterUnlessItCannotBeReplicated() throws Exception {
-    Path file = database("shop.db", SHOP);
+    Path file = ImportCluster.database(directory.resolve("shop.db"), SHOP);
     Path data = directory.resolve("data");
     String[] node = {
       "--data=" + data, "--cluster=new", "--node=n1", "--address=127.0.0.1:7411:7401"
@@ -260,66 +257,27 @@ final class ImportCommandIT {
     assertThat(data.resolve("node.properties")).exists();
 
     Path dangling =
-        database("dangling.db", List.of(SHOP.get(0), SHOP.get(1), SHOP.get(2), SHOP.get(4)));
+        ImportCluster.database(
+            directory.resolve("dangling.db"),
+            List.of(SHOP.get(0), SHOP.get(1), SHOP.get(2), SHOP.get(4)));
     node[0] = "--data=" + directory.resolve("data2");
     assertThat(found(dangling, node).err())
-        .contains("breaks its own foreign keys", "table track: 2 rows refer to rows of album");
+        .contains(
+            "rows that violate its foreign keys", "table track: 2 rows refer to rows of album");
     assertThat(directory.resolve("data2/shop")).doesNotExist();
-    Path refused = database("refused.db", List.of("CREATE TABLE x(a UNIQUE ON CONFLICT ROLLBACK)"));
+    Path refused =
+        ImportCluster.database(
+            directory.resolve("refused.db"),
+            List.of("CREATE TABLE x(a UNIQUE ON CONFLICT ROLLBACK)"));
     assertThat(found(refused, node).err())
         .contains("cannot be replicated as it is", "CREATE TABLE x(a UNIQUE ON CONFLICT ROLLBACK)");
   }
 
-  private static Run found(Path file, String[] node) {
+  private static ImportCluster.Run found(Path file, String[] node) {
     String[] args = new String[node.length + 2];
     args[0] = "import";
     args[1] = file.toString();
     System.arraycopy(node, 0, args, 2, node.length);
-    return run(args);
-  }
-
-  private Path database(String name, List<String> statements) throws SQLException {
-    Path file = directory.resolve(name);
-    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
-        Statement statement = connection.createStatement()) {
-      for (String sql : statements) {
-        statement.execute(sql);
-      }
-    }
-    return file;
-  }
-
-  private static void drop(String... statements) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
-        Statement statement = connection.createStatement()) {
-      for (String sql : statements) {
-        statement.execute(sql);
-      }
-    }
-  }
-
-  private static String query(String sql) throws SQLException {
-    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
-        Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery(sql)) {
-      StringBuilder text = new StringBuilder();
-      while (rows.next()) {
-        text.append(text.isEmpty() ? "" : "|").append(rows.getString(1));
-      }
-      return text.toString();
-    }
-  }
-
-  private record Run(int exitCode, String out, String err) {}
-
-  private static Run run(String... args) {
-    StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
-    CommandLine command =
-        Main.commandLine(ImportCommand.class)
-            .setOut(new PrintWriter(out))
-            .setErr(new PrintWriter(err));
-    int exitCode = command.execute(args);
-    return new Run(exitCode, out.toString(), err.toString());
+    return ImportCluster.run(args);
   }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node that archives into a bucket, which is away for a while, and is killed meanwhile. */
 final class ArchiveInBucketIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(180);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String NODE = "n1";
   private static final int ROWS = 40;
 

@@ -60,7 +60,7 @@ final class BackupInBucketIT {
       CommandRun again = CommandRun.of("backup", node, url("shop", "weekly/monday.db"));
       assertThat(again.exitCode()).isEqualTo(1);
       assertThat(again.err())
-          .contains("s3://shop/weekly/monday.db exists; a backup replaces nothing");
+          .contains("s3://shop/weekly/monday.db already exists; a backup never overwrites files");
 
       CommandRun verified = CommandRun.of("restore", url("shop", "weekly/monday.db"), "--verify");
       assertThat(verified.exitCode()).as(verified.err()).isZero();
@@ -136,7 +136,7 @@ final class BackupInBucketIT {
 
       CommandRun verified = CommandRun.of("restore", url("shop", "earlier.db"), "--verify");
       assertThat(verified.exitCode()).as(verified.err()).isZero();
-      assertFails(1, "earlier.db exists", "backup", node, url("shop", "earlier.db"));
+      assertFails(1, "earlier.db already exists", "backup", node, url("shop", "earlier.db"));
     }
   }
 
@@ -163,7 +163,7 @@ final class BackupInBucketIT {
           url("shop", "empty"),
           "--verify");
       assertFails(2, "add the file's name", "backup", node, "s3://shop");
-      assertFails(2, "'gs://…' is no store that is known", "backup", node, "gs://shop/a.db");
+      assertFails(2, "'gs://…' is not a known store", "backup", node, "gs://shop/a.db");
     }
     try (Credentials wrong = new Credentials(S3Server.KEY, "wrong")) {
       assertFails(1, "refuses these credentials", "backup", node, url("shop", "a.db"));

@@ -8,8 +8,12 @@ final class Credentials implements AutoCloseable {
   private static final String SECRET = "aws.secretAccessKey";
   private static final String REGION = "aws.region";
 
+  /** Else the library could ask at the address where machines of a cloud tell their role. */
+  private static final String NO_METADATA = "aws.disableEc2Metadata";
+
   Credentials(String key, String secret) {
-    Map.of(KEY, key, SECRET, secret, REGION, "us-east-1").forEach(System::setProperty);
+    Map.of(KEY, key, SECRET, secret, REGION, "us-east-1", NO_METADATA, "true")
+        .forEach(System::setProperty);
   }
 
   @Override

@@ -1,10 +1,12 @@
 package dev.lockstep.cli.s3;
 
+import static org.awaitility.Awaitility.await;
+
+import dev.lockstep.testkit.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +23,7 @@ final class S3Server implements AutoCloseable {
   static final String KEY = "test-key";
   static final String SECRET = "test-secret";
   private static final Path PROGRAM = Path.of("target", "s3proxy", "s3proxy.jar");
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private final Path directory;
   private final int port;
@@ -38,7 +40,7 @@ final class S3Server implements AutoCloseable {
     if (!Files.exists(PROGRAM)) {
       throw new IOException("there is no " + PROGRAM + ": mvn package brings it");
     }
-    int port = freePort();
+    int port = FreePorts.find(1).get(0);
     Path objects = Files.createDirectories(directory.resolve("objects"));
     for (String bucket : buckets) {
       Files.createDirectory(objects.resolve(bucket));
@@ -77,19 +79,11 @@ final class S3Server implements AutoCloseable {
     }
   }
 
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
-  }
-
-  private void awaitAnswer() throws Exception {
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    while (!answers()) {
-      if (!process.isAlive() || System.nanoTime() > end) {
-        throw new IOException("S3Proxy does not answer; its log is beside " + directory);
-      }
-      Thread.sleep(100);
+  private void awaitAnswer() throws IOException {
+    String log = "its log is beside " + directory;
+    await("S3Proxy answers; " + log).atMost(PATIENCE).until(() -> !process.isAlive() || answers());
+    if (!process.isAlive()) {
+      throw new IOException("S3Proxy has ended; " + log);
     }
   }
 
@@ -123,7 +117,9 @@ final class S3Server implements AutoCloseable {
         "AWS_SECRET_ACCESS_KEY",
         SECRET,
         "AWS_REGION",
-        "us-east-1");
+        "us-east-1",
+        "AWS_EC2_METADATA_DISABLED",
+        "true");
   }
 
   @Override

@@ -3,12 +3,18 @@ package dev.lockstep.cli.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.lockstep.server.store.ObjectStore;
 import dev.lockstep.server.store.StoreLocation;
+import dev.lockstep.testkit.FreePorts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -90,9 +96,9 @@ final class S3StoreIT {
 
   @Test
   void storeThatIsNotReachedIsSaidToBeSo() throws Exception {
-    // Nobody may listen at port 1.
+    int free = FreePorts.find(1).get(0);
     try (Credentials right = new Credentials(S3Server.KEY, S3Server.SECRET);
-        ObjectStore store = open("shop/path", "http://127.0.0.1:1")) {
+        ObjectStore store = open("shop/path", "http://127.0.0.1:" + free)) {
       assertThatThrownBy(() -> store.list(""))
           .isInstanceOf(IOException.class)
           .hasMessageContaining("s3://shop/path: the store cannot be reached")
@@ -120,6 +126,36 @@ final class S3StoreIT {
       store.get("a", directory.resolve("a"));
 
       assertThat(directory.resolve("a")).hasContent(BreakingServer.CONTENT);
+    }
+  }
+
+  /** The library gives up after the fourth answer, within a second. */
+  @Test
+  void storeThatHasTooMuchToDoIsAskedAgainWhereWorkTakesLong() throws Exception {
+    AtomicInteger asked = new AtomicInteger();
+    HttpServer busy =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    busy.createContext(
+        "/",
+        exchange -> {
+          boolean refuses = asked.incrementAndGet() <= 4;
+          String answer =
+              refuses
+                  ? "<Error><Code>SlowDown</Code><Message>Reduce your request"
+                      + " rate.</Message></Error>"
+                  : "<ListBucketResult><IsTruncated>false</IsTruncated></ListBucketResult>";
+          exchange.sendResponseHeaders(refuses ? 503 : 200, answer.length());
+          exchange.getResponseBody().write(answer.getBytes(StandardCharsets.US_ASCII));
+          exchange.close();
+        });
+    busy.start();
+    String url = "s3://shop/path?endpoint=http://127.0.0.1:" + busy.getAddress().getPort();
+    try (Credentials right = new Credentials(S3Server.KEY, S3Server.SECRET);
+        ObjectStore store = ObjectStore.openPatiently(StoreLocation.parse(url))) {
+      assertThat(store.list("")).isEmpty();
+      assertThat(asked).hasValue(5);
+    } finally {
+      busy.stop(0);
     }
   }
 

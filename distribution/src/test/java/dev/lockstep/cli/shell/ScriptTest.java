@@ -2,11 +2,16 @@ package dev.lockstep.cli.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.sql.StatementSplitter;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ScriptTest {
   @Test
@@ -52,6 +57,28 @@ final class ScriptTest {
   void commentsHaveNoCommands() throws IOException {
     assertThat(items("/* Not now:\n  \\i other.sql\n*/\n\\q\n"))
         .containsExactly(new Script.Item("\\q", 4));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {1, 2, 3, 4, 5})
+  void textIsCutAlikeLineByLineAndAsAWhole(long seed) throws IOException {
+    List<String> pieces =
+        List.of(
+            "a ", "END ", "end", ";", ";", "; ", "\n", "\n", "'", "''", "\"", "[", "]", "/*", "*/",
+            "--", "-");
+    SplittableRandom random = new SplittableRandom(seed);
+    for (int i = 0; i < 5_000; i++) {
+      StringBuilder text = new StringBuilder(random.nextBoolean() ? "CREATE TRIGGER t BEGIN " : "");
+      for (int j = random.nextInt(30); j > 0; j--) {
+        text.append(pieces.get(random.nextInt(pieces.size())));
+      }
+
+      assertThat(items(text.toString()).stream().map(Script.Item::text))
+          .as("of '%s'", text)
+          .isEqualTo(
+              StatementSplitter.split(
+                  text.toString().lines().map(line -> line + "\n").collect(Collectors.joining())));
+    }
   }
 
   @Test

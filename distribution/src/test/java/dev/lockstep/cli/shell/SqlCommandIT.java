@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SqlCommandIT {
   private record Run(int exitCode, String out, String err) {}
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir private static Path directory;
   private static LocalCluster cluster;
@@ -85,6 +85,22 @@ final class SqlCommandIT {
     assertThat(sql("--format", "csv", "-c", "SELECT count(*) AS n FROM open").out())
         .isEqualTo(lines("n", "0"));
     assertThat(sql("-c", "BEGIN", "-c", "INSERT INTO open VALUES (1); COMMIT").exitCode()).isZero();
+  }
+
+  @Test
+  void jsonTellsBooleansAndNumbersFromTexts() {
+    sql(
+        "-c",
+        "CREATE TABLE typed (paid BOOLEAN, at TIMESTAMP, day DATE, note TEXT);"
+            + " INSERT INTO typed VALUES (0, 1767225600, '2026-01-01', '7'), (1, 2460000.5, NULL,"
+            + " 'x'), (2, 'soon', '', NULL)");
+
+    assertThat(sql("--format", "json", "-c", "SELECT * FROM typed").out())
+        .isEqualTo(
+            lines(
+                "[{\"paid\":false,\"at\":1767225600,\"day\":\"2026-01-01\",\"note\":\"7\"},",
+                "{\"paid\":true,\"at\":2460000.5,\"day\":null,\"note\":\"x\"},",
+                "{\"paid\":2,\"at\":\"soon\",\"day\":\"\",\"note\":null}]"));
   }
 
   @Test
@@ -149,12 +165,10 @@ final class SqlCommandIT {
     sql("-c", "CREATE TABLE strict (id INTEGER PRIMARY KEY, name TEXT NOT NULL)");
 
     assertImportFails("id,name\n1,a\n2,\n", ":3:1: ", "NOT NULL", "nothing was imported");
-    assertImportFails(
-        "id,name\n1,a\n2\n", ":3:1: 1 fields, where the first row names 2", "the first 1 rows");
+    assertImportFails("id,name\n1,a\n2\n", ":3:1: 1 fields, where line 1 names 2");
     assertImportFails("id,nam\n1,a\n", ":1:1: strict has no column 'nam'");
     assertThat(sql("-c", "\\import /nowhere.csv strict").err()).contains("/nowhere.csv");
-    // The row before the one of the wrong length.
-    assertThat(sql("-c", "SELECT * FROM strict").out()).contains("(1 row)");
+    assertThat(sql("-c", "SELECT * FROM strict").out()).contains("(0 rows)");
   }
 
   private static void assertImportFails(String content, String... told) throws IOException {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Who waits for a connection is told, and nobody else. */
 final class WaitNoticeTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private final ByteArrayOutputStream text = new ByteArrayOutputStream();
   private final PrintStream err = new PrintStream(text, true, StandardCharsets.UTF_8);
@@ -26,7 +26,7 @@ final class WaitNoticeTest {
           .until(
               () ->
                   text.toString(StandardCharsets.UTF_8)
-                      .contains("no node takes the connection yet"));
+                      .contains("no node accepts the connection yet"));
     }
   }
 

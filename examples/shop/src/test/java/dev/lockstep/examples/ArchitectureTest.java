@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -73,6 +74,26 @@ final class ArchitectureTest {
   }
 
   @Test
+  void onlyOneModuleKnowsCalcite() {
+    noClasses()
+        .that(not("dev.lockstep.calcite.."))
+        .should()
+        .dependOnClassesThat(resideInAnyPackage("org.apache.calcite..", "dev.lockstep.calcite.."))
+        .because("a node can do without it")
+        .check(CLASSES);
+  }
+
+  @Test
+  void onlyOnePackageKnowsRocksDb() {
+    noClasses()
+        .that(not("dev.lockstep.server.log.rocksdb"))
+        .should()
+        .dependOnClassesThat(resideInAPackage("org.rocksdb.."))
+        .because("a running node does not have it")
+        .check(CLASSES);
+  }
+
+  @Test
   void serverKnowsNoLibraryForMetrics() {
     noClasses()
         .that(resideInAPackage("dev.lockstep.server.."))
@@ -90,6 +111,48 @@ final class ArchitectureTest {
         .beFreeOfCycles()
         .allowEmptyShould(true)
         .check(CLASSES);
+  }
+
+  /** The server's packages from the ground up: each may use those before it. */
+  @Test
+  void packagesOfTheServerUseOnlyLowerOnes() {
+    String[] floors = {
+      "tls",
+      "log",
+      "access",
+      "command",
+      "state",
+      "compare",
+      "execute",
+      "transaction",
+      "apply",
+      "store",
+      "backup",
+      "metrics",
+      "request",
+      "query",
+      "write",
+      "step",
+      "client",
+      "net",
+      "log.jraft",
+      "node",
+      "monitor",
+      "cli"
+    };
+    for (int i = 0; i < floors.length; i++) {
+      String[] higher =
+          Arrays.stream(floors, i + 1, floors.length)
+              .map("dev.lockstep.server."::concat)
+              .toArray(String[]::new);
+      if (higher.length > 0) {
+        noClasses()
+            .that(resideInAPackage("dev.lockstep.server." + floors[i]))
+            .should()
+            .dependOnClassesThat(resideInAnyPackage(higher))
+            .check(CLASSES);
+      }
+    }
   }
 
   private static ArchRule onlyTheJdkAnd(String... packages) {

@@ -12,14 +12,13 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * The table of docs/COMPATIBILITY.md says what the reports of this build's tests say: the version
- * that was on their class path, and that they passed. A test that did not run in this build says
- * nothing. {@code -Dlockstep.compatibility.write=true} writes the table anew, from the reports of a
- * whole build.
+ * The table of docs/FRAMEWORKS.md says what the reports of this build's tests say: the version that
+ * was on their class path, and that they passed. A test that did not run in this build says
+ * nothing. {@code -Drenew=true} writes the table anew, from the reports of a whole build.
  */
 final class CompatibilityIT {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent().getParent();
-  private static final Path DOCUMENT = ROOT.resolve("docs/COMPATIBILITY.md");
+  private static final Path DOCUMENT = ROOT.resolve("docs/FRAMEWORKS.md");
   private static final String HEAD = "| library | version | test |\n|---|---|---|\n";
 
   private static final Pattern SUITE =
@@ -32,6 +31,7 @@ final class CompatibilityIT {
 
   private static final String TESTKIT = "testkit/target/failsafe-reports";
   private static final String SPRING = "spring-boot/target/failsafe-reports";
+  private static final String LIBRARIES = "libraries/target/failsafe-reports";
 
   private static final List<Tested> ALL =
       List.of(
@@ -46,6 +46,20 @@ final class CompatibilityIT {
           new Tested("Spring Framework", "spring-jdbc", SPRING, "SpringBootIT"),
           new Tested("Spring Data JDBC", "spring-data-jdbc", SPRING, "SpringBootIT"),
           new Tested("Spring Data JPA", "spring-data-jpa", SPRING, "SpringBootIT"),
+          new Tested("Spring Batch", "spring-batch-core", LIBRARIES, "SpringLibrariesIT"),
+          new Tested(
+              "Spring Integration", "spring-integration-jdbc", LIBRARIES, "SpringLibrariesIT"),
+          new Tested("Spring Session", "spring-session-jdbc", LIBRARIES, "SpringLibrariesIT"),
+          new Tested("Spring Security", "spring-security-core", LIBRARIES, "SpringLibrariesIT"),
+          new Tested(
+              "Spring Modulith", "spring-modulith-events-jdbc", LIBRARIES, "SpringLibrariesIT"),
+          new Tested("Quartz", "quartz", LIBRARIES, "SpringLibrariesIT"),
+          new Tested("db-scheduler", "db-scheduler", LIBRARIES, "JobLibrariesIT"),
+          new Tested("JobRunr", "jobrunr", LIBRARIES, "JobLibrariesIT"),
+          new Tested("ShedLock", "shedlock-core", LIBRARIES, "JobLibrariesIT"),
+          new Tested("Axon", "axon-messaging", LIBRARIES, "ProcessLibrariesIT"),
+          new Tested("Camel", "camel-sql", LIBRARIES, "ProcessLibrariesIT"),
+          new Tested("Flowable", "flowable-engine", LIBRARIES, "ProcessLibrariesIT"),
           new Tested("jOOQ", "jooq", TESTKIT, "JooqIT"),
           new Tested("Jdbi", "jdbi3-core", TESTKIT, "JdbiIT"),
           new Tested("MyBatis", "mybatis", TESTKIT, "MyBatisIT"),
@@ -67,7 +81,7 @@ final class CompatibilityIT {
         rows.add(row(tested, Files.readString(report)));
       }
     }
-    if (Boolean.getBoolean("lockstep.compatibility.write")) {
+    if (Boolean.getBoolean("renew")) {
       assertThat(rows).as("reports of a whole build").hasSameSizeAs(ALL);
       String document = Files.readString(DOCUMENT);
       String before = document.substring(0, document.indexOf(HEAD) + HEAD.length());
@@ -75,7 +89,10 @@ final class CompatibilityIT {
     }
     List<String> table =
         Files.readAllLines(DOCUMENT).stream().filter(line -> line.endsWith("IT` |")).toList();
-    assertThat(table).hasSameSizeAs(ALL).containsAll(rows);
+    assertThat(table)
+        .as("%s; after a whole build -Drenew=true writes the table", DOCUMENT)
+        .hasSameSizeAs(ALL)
+        .containsAll(rows);
   }
 
   /** Null if the test has not run. */

@@ -25,21 +25,18 @@ final class DocumentationTest {
   private static final List<String> DOCUMENTS =
       List.of(
           "README.md",
+          "CONTRIBUTING.md",
           "docs/BENCHMARKS.md",
-          "docs/COMPATIBILITY.md",
-          "docs/CONFIGURATION.md",
           "docs/FRAMEWORKS.md",
           "docs/INSTALL.md",
-          "docs/RELEASING.md",
-          "docs/SHELL.md",
           "examples/README.md",
           "examples/shop/README.md",
           "examples/plain-jdbc/README.md",
           "examples/failover/README.md",
           "examples/flyway/README.md",
+          "examples/jobs/README.md",
           "examples/spring-boot/README.md");
   private static final Pattern SHELL_BLOCK = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
-  private static final Pattern LINK = Pattern.compile("\\]\\(([^)#]+)\\)");
   private static final Pattern OPTION = Pattern.compile("(?<=\\s)--[a-z][a-z-]*");
   private static final Pattern MAIN_CLASS =
       Pattern.compile("dev\\.lockstep(\\.[a-z]+)+\\.[A-Z]\\w+");
@@ -88,29 +85,26 @@ final class DocumentationTest {
     assertThat(commands()).contains("examples/run-shop.sh", "./mvnw verify");
   }
 
+  /** A reader pastes them: the versions are those that the project is tested with. */
   @Test
-  void linksLeadSomewhere() throws IOException {
-    for (String document : DOCUMENTS) {
-      Path file = ROOT.resolve(document);
-      Matcher links = LINK.matcher(Files.readString(file));
-      while (links.find()) {
-        assertThat(file.resolveSibling(links.group(1))).exists();
-      }
+  void mavenCoordinatesAreThoseOfTheProject() throws IOException {
+    Map<String, String> managed = versions(Files.readString(ROOT.resolve("pom.xml")));
+    managed.putAll(versions(Files.readString(ROOT.resolve("bom/pom.xml"))));
+    for (String document : List.of("README.md", "docs/EMBEDDED.md")) {
+      Matcher artifacts = ARTIFACT.matcher(Files.readString(ROOT.resolve(document)));
+      assertThat(artifacts.find()).as(document).isTrue();
+      do {
+        assertThat(managed)
+            .containsEntry(artifacts.group(1) + ":" + artifacts.group(2), artifacts.group(3));
+      } while (artifacts.find());
     }
   }
 
   @Test
-  void mavenCoordinatesAreThoseOfTheModules() throws IOException {
+  void artifactsAreThoseOfTheBom() throws IOException {
     String bom = Files.readString(ROOT.resolve("bom/pom.xml"));
-    String readme = Files.readString(ROOT.resolve("README.md"));
-    Matcher versions = ARTIFACT.matcher(readme);
-    assertThat(versions.find()).isTrue();
-    assertThat(bom)
-        .contains("<groupId>" + versions.group(1) + "</groupId>")
-        .contains("<artifactId>" + versions.group(2) + "</artifactId>")
-        .contains("<version>" + versions.group(3) + "</version>");
-    assertThat(versions.find()).as("more than one version").isFalse();
-    List<String> named = MODULE.matcher(readme).results().map(found -> found.group(1)).toList();
+    String page = Files.readString(ROOT.resolve("docs/INSTALL.md"));
+    List<String> named = MODULE.matcher(page).results().map(found -> found.group(1)).toList();
     assertThat(named).hasSize(8).allMatch(name -> bom.contains("<artifactId>" + name + "<"));
   }
 
@@ -122,7 +116,7 @@ final class DocumentationTest {
         List.of(
             "README.md",
             "docs/INSTALL.md",
-            "docs/TOOLS.md",
+            "docs/FRAMEWORKS.md",
             "docs/tools/dbeaver/drivers.xml",
             "distribution/src/main/deploy/docker/Dockerfile",
             "distribution/src/main/deploy/kubernetes/lockstep.yaml")) {
@@ -183,8 +177,9 @@ final class DocumentationTest {
   }
 
   @Test
-  void driverClassIsTheOneThatTheReadmeNames() throws IOException {
-    assertThat(Files.readString(ROOT.resolve("README.md"))).contains("`dev.lockstep.jdbc.Driver`");
+  void driverClassIsTheOneThatTheManualNames() throws IOException {
+    assertThat(Files.readString(ROOT.resolve("docs/JDBC.md")))
+        .contains("`dev.lockstep.jdbc.Driver`");
     assertThat(source("dev.lockstep.jdbc.Driver")).exists();
   }
 

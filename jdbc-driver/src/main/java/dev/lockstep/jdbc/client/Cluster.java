@@ -50,7 +50,7 @@ final class Cluster {
   /** The greatest log index that an answer to any of the connections came from. */
   private final AtomicLong appliedIndex = new AtomicLong();
 
-  /** Whether a node was met that speaks TLS only: plain text need not be tried then. */
+  /** Whether the node met last speaks TLS only: plain text need not be tried first then. */
   private volatile boolean speaksTls;
 
   private record BackOff(long nanos, long until) {}
@@ -63,8 +63,8 @@ final class Cluster {
     return speaksTls;
   }
 
-  void seenTls() {
-    speaksTls = true;
+  void speaksTls(boolean speaks) {
+    speaksTls = speaks;
   }
 
   ReentrantLock search() {

@@ -2,6 +2,7 @@ package dev.lockstep.jdbc.client;
 
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Described;
@@ -112,30 +113,61 @@ public final class ClusterClient implements AutoCloseable {
     try {
       checkOpen();
       if (state.transaction == null) {
-        state.transaction = new Transaction(state, options, request.readOnly());
+        boolean readOnly = request.readOnly() || state.expectsLargeResult(request);
+        state.transaction = new Transaction(state, options, readOnly);
       }
       Transaction transaction = state.transaction;
-      Exchange.Answer answer =
-          exchange(
-              new TransactionStep(state, transaction, request, options, RowsSeen.NONE),
-              request.timeoutMillis(),
-              follower && transaction.isReadOnly());
-      Execution execution =
-          new Execution(
-              request,
-              executed(answer).results(),
-              transaction.isReadOnly() ? transaction : null,
-              answer.link());
-      if (answer.message() instanceof Stepped step) {
-        transaction.took(request, step, execution.cursors());
+      transaction.checkNotEnded();
+      try {
+        return executeStep(transaction, request, follower);
+      } catch (SQLException e) {
+        if (e.getErrorCode() != Limits.RESULT_TOO_LARGE || !transaction.becomeReadOnly(request)) {
+          throw e;
+        }
       }
-      return execution;
+      return executeStep(transaction, request, follower);
     } finally {
       lock.unlock();
     }
   }
 
-  /** Commits; without a step since the last commit, nothing happens. */
+  private Execution executeStep(Transaction transaction, Request wanted, boolean follower)
+      throws SQLException {
+    boolean becameReadOnly = transaction.isReadOnly() && !wanted.readOnly();
+    Request request = becameReadOnly ? wanted.forReading() : wanted;
+    Exchange.Answer answer;
+    try {
+      answer =
+          exchange(
+              new TransactionStep(state, transaction, request, options, RowsSeen.NONE),
+              request.timeoutMillis(),
+              follower && transaction.isReadOnly());
+    } catch (SQLException e) {
+      if (becameReadOnly && SqlState.READ_ONLY.code().equals(e.getSQLState())) {
+        SQLException reason = transaction.cannotWrite(e);
+        if (state.transaction == null) {
+          giveUp(transaction);
+        }
+        throw reason;
+      }
+      throw e;
+    }
+    Execution execution =
+        new Execution(
+            request,
+            executed(answer).results(),
+            transaction.isReadOnly() ? transaction : null,
+            answer.link());
+    if (answer.message() instanceof Stepped step) {
+      transaction.took(request, step, execution.cursors());
+    }
+    return execution;
+  }
+
+  /**
+   * Commits; without a step since the last commit, nothing happens. Whatever comes of it, the
+   * transaction is over.
+   */
   public void commit() throws SQLException {
     lock.lock();
     try {
@@ -144,19 +176,55 @@ public final class ClusterClient implements AutoCloseable {
       if (transaction == null) {
         return;
       }
+      transaction.checkNotEnded();
       if (transaction.isReadOnly() || transaction.isEmpty()) {
         // There is nothing to be made sure of.
         giveUp(transaction);
         return;
       }
-      ServerMessage answer =
-          exchange(new CommitTransaction(state, transaction), 0, false).message();
+      ServerMessage answer = commit(transaction);
       if (!(answer instanceof Done done)) {
         throw unexpected(answer);
       }
       state.applied(done.appliedIndex());
     } finally {
       state.transaction = null;
+      lock.unlock();
+    }
+  }
+
+  private ServerMessage commit(Transaction transaction) throws SQLException {
+    try {
+      return exchange(new CommitTransaction(state, transaction), 0, false).message();
+    } catch (SQLException e) {
+      try {
+        if (!isClosed()) {
+          // A node may hold it still, and with it what others wait for: the commit was cancelled.
+          giveUp(transaction);
+        }
+      } catch (SQLException silence) {
+        e.addSuppressed(silence);
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Rolls back, and lets nothing take the transaction's place before the application has called
+   * {@link #rollback} or {@link #commit}, which fails.
+   *
+   * @param reason why only a part of what the application wanted is in the transaction
+   */
+  public void endTransaction(SQLException reason) throws SQLException {
+    lock.lock();
+    try {
+      Transaction transaction = state.transaction;
+      if (transaction != null) {
+        Link link = transaction.link();
+        transaction.endedBy(reason);
+        rollback(transaction, link);
+      }
+    } finally {
       lock.unlock();
     }
   }
@@ -176,7 +244,15 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private void giveUp(Transaction transaction) throws SQLException {
-    Link link = transaction.link();
+    rollback(transaction, transaction.link());
+  }
+
+  /**
+   * Tells the node that holds the transaction, if any.
+   *
+   * @param link to that node, or null
+   */
+  private void rollback(Transaction transaction, Link link) throws SQLException {
     if (link == null) {
       return;
     }
@@ -193,11 +269,63 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Whether a transaction has begun. */
+  /** Whether statements run with foreign keys. */
+  public boolean foreignKeys() {
+    lock.lock();
+    try {
+      return state.transaction != null ? state.transaction.foreignKeys() : state.foreignKeys;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Switches foreign keys for what begins next; a transaction in progress goes on as it began.
+   *
+   * @throws SQLException 25001 if they are to be off in a transaction that has written with them;
+   *     0AL01 if the nodes do not offer it
+   */
+  public void setForeignKeys(boolean enforced) throws SQLException {
+    lock.lock();
+    try {
+      checkOpen();
+      if (enforced || !state.foreignKeys) {
+        state.foreignKeys = enforced;
+        return;
+      }
+      Transaction transaction = state.transaction;
+      boolean leaves = transaction != null && transaction.foreignKeys();
+      if (leaves && !transaction.canLeaveForeignKeys()) {
+        throw SqlState.WRONG_TRANSACTION_STATE.exception(
+            "PRAGMA foreign_keys = OFF must come before a transaction writes: commit or roll back"
+                + " first");
+      }
+      exchange(new SwitchForeignKeysOff(), 0, false);
+      // Not before: where the nodes refuse it, the transaction goes on as it is.
+      if (leaves) {
+        transaction.leaveForeignKeys();
+      }
+      state.foreignKeys = false;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Whether a transaction has begun that the application has not ended. */
   public boolean isInTransaction() {
     lock.lock();
     try {
       return state.transaction != null;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Whether there is a transaction that can go on. */
+  public boolean isTransactionAlive() {
+    lock.lock();
+    try {
+      return state.transaction != null && !state.transaction.isEnded();
     } finally {
       lock.unlock();
     }
@@ -302,13 +430,16 @@ public final class ClusterClient implements AutoCloseable {
     checkOpen();
     if (!cursor.canMove()) {
       throw SqlState.TRANSACTION_LOST.exception(
-          "the rest of the result was lost with the node that held it, and it was one of several"
-              + " results of one text; the text may be run again");
+          "the node with the rest of the result was lost, and a text with several results cannot"
+              + " continue elsewhere; run it again");
     }
     Request again = cursor.request().again(fetchSize);
     RowsSeen seen = cursor.seen();
     Transaction transaction = cursor.transaction();
     boolean inTransaction = transaction != null && transaction == state.transaction;
+    if (inTransaction) {
+      transaction.checkNotEnded();
+    }
     Exchange.Answer answer =
         exchange(
             inTransaction
@@ -320,7 +451,7 @@ public final class ClusterClient implements AutoCloseable {
     RowSet rows = results.size() == 1 ? results.get(0).rows() : null;
     if (rows == null || !rows.columns().equals(cursor.columns())) {
       throw SqlState.TRANSACTION_LOST.exception(
-          "the columns of the result have changed since its node was lost");
+          "the node of the result was lost, and the result has other columns now");
     }
     cursor.movedTo(answer.link(), rows.cursor());
     return new Rows(rows.batch(), rows.cursor() == 0);

@@ -8,56 +8,50 @@ import java.sql.SQLException;
  * A commit. One that was sent without an answer is asked for at the leader: if it was applied, that
  * is the answer; if not, the transaction is carried over and committed again under the same
  * sequence, so that the session makes the two commits one. If it cannot be carried over, the first
- * commit may still be on its way: the leader is told to decide.
+ * commit may still be on its way: the leader is told to decide, as of any {@link Write}.
  */
-final class CommitTransaction extends Operation {
-  /** What was sent last. */
+final class CommitTransaction extends Write {
+  /** What was sent last, until the leader is told to decide. */
   private enum Phase {
     RESUME,
     COMMIT,
     /** Outcome, which may answer that the commit was not applied so far. */
-    ASK,
-    /** Outcome that decides. */
-    DECIDE
+    ASK
   }
 
   private final ClientState state;
   private final Transaction transaction;
-  private final long sequence;
   private Phase phase = Phase.COMMIT;
-  private boolean mayBeApplied;
 
   /** Whether the leader has said, since the last commit was lost, that it is not applied so far. */
   private boolean notAppliedSoFar;
 
-  /** Why the transaction cannot be committed again; then the leader is to decide. */
-  private SQLException notResumable;
-
   CommitTransaction(ClientState state, Transaction transaction) {
+    super(state);
     this.state = state;
     this.transaction = transaction;
-    this.sequence = ++state.lastSequence;
   }
 
   @Override
-  ClientMessage message(Link link, int timeoutMillis) throws SQLException {
-    if (mayBeApplied && notResumable == null && !transaction.isKept()) {
-      notResumable = transaction.notKept();
+  ClientMessage attempt(Link link, int timeoutMillis) throws SQLException {
+    if (mayBeApplied() && !transaction.isKept()) {
+      throw transaction.notKept();
     }
-    if (notResumable != null) {
-      phase = Phase.DECIDE;
-      return new ClientMessage.Outcome(state.session, sequence, true);
-    }
-    if (mayBeApplied && !notAppliedSoFar) {
+    if (mayBeApplied() && !notAppliedSoFar) {
       phase = Phase.ASK;
-      return new ClientMessage.Outcome(state.session, sequence, false);
+      return new ClientMessage.Outcome(state.session, sequence(), false);
     }
     if (!transaction.livesAt(link)) {
       phase = Phase.RESUME;
       return transaction.resume(0);
     }
     phase = Phase.COMMIT;
-    return new ClientMessage.Commit(state.session, sequence, transaction.number());
+    return new ClientMessage.Commit(state.session, sequence(), transaction.number());
+  }
+
+  @Override
+  boolean foreignKeys(Link link) {
+    return isAsking() ? link.foreignKeys() : transaction.foreignKeys();
   }
 
   @Override
@@ -67,7 +61,7 @@ final class CommitTransaction extends Operation {
 
   @Override
   boolean answered(Link link, ServerMessage answer) {
-    if (phase == Phase.RESUME) {
+    if (phase == Phase.RESUME && !isAsking()) {
       transaction.livesAtNow(link);
       DriverLog.fine("the transaction is committed at %s", link.address());
       return false;
@@ -76,46 +70,30 @@ final class CommitTransaction extends Operation {
   }
 
   @Override
-  void failed(Link link, NodeFailure reason) throws SQLException {
-    switch (phase) {
-      case ASK -> {
-        if (reason.isTransactionLost()) {
-          throw reason.toSqlException();
-        }
-        notAppliedSoFar = reason.isNotApplied();
-        if (!notAppliedSoFar) {
-          checkCancelled(reason);
-        }
-      }
-      case RESUME, COMMIT -> {
-        if (!mayBeApplied) {
-          throw reason.toSqlException();
-        }
-        // Said of this attempt; the one before may be applied nevertheless.
-        notResumable = reason.toSqlException();
-      }
-      case DECIDE -> {
-        if (reason.isTransactionLost()) {
-          throw notResumable;
-        }
-        checkCancelled(reason);
-      }
+  void refused(NodeFailure reason) throws SQLException {
+    if (phase == Phase.ASK && reason.isNotApplied()) {
+      notAppliedSoFar = true;
+      return;
     }
+    if (phase == Phase.ASK && !reason.isOfTheQuestion()) {
+      throw reason.toSqlException();
+    }
+    if (reason.isTransactionLost()) {
+      transaction.leave();
+    }
+    // Said of this attempt; the one before may be applied nevertheless.
+    giveUp(reason.toSqlException());
   }
 
-  /** To cancel a commit that may be applied does not end it: the question is asked again. */
-  private static void checkCancelled(NodeFailure reason) throws SQLException {
-    if (!reason.isCancelled()) {
-      throw SqlState.OUTCOME_UNKNOWN.exception(
-          "it is not known whether the transaction was committed: " + reason.getMessage(), reason);
-    }
+  @Override
+  boolean isAttempted() {
+    return phase == Phase.COMMIT;
   }
 
   @Override
   void lost() {
     if (phase == Phase.COMMIT) {
-      // Without a session nothing is ever written.
-      mayBeApplied |= !state.session.isNone();
+      mayHaveArrived();
       notAppliedSoFar = false;
       transaction.leave();
     }
@@ -131,15 +109,7 @@ final class CommitTransaction extends Operation {
 
   @Override
   void sessionUnknown(Exception reason) throws SQLException {
-    if (mayBeApplied) {
-      throw SqlState.OUTCOME_UNKNOWN.exception(
-          "it is not known whether the transaction was committed: its session is gone", reason);
-    }
+    super.sessionUnknown(reason);
     transaction.leave();
-  }
-
-  @Override
-  boolean mayBeApplied() {
-    return mayBeApplied;
   }
 }

@@ -25,6 +25,7 @@ public final class Cursor {
   private Link link;
   private long id;
   private boolean complete;
+  private long bytesRead;
 
   /**
    * @param result its place among the results of the request
@@ -72,7 +73,12 @@ public final class Cursor {
 
   void received(RowBatch batch, boolean last) {
     received.add(batch);
+    bytesRead += batch.byteCount();
     complete = last;
+  }
+
+  long bytesRead() {
+    return bytesRead;
   }
 
   RowsSeen seen() {

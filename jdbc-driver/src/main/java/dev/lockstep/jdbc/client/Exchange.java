@@ -1,6 +1,8 @@
 package dev.lockstep.jdbc.client;
 
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ClientMessage.Configure;
+import dev.lockstep.protocol.ClientMessage.OpenSession;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage;
@@ -27,6 +29,9 @@ final class Exchange {
   /** Whether a session is to be opened first. */
   private boolean opens;
 
+  /** What was sent last to prepare the node for the operation; null if that was its own message. */
+  private ClientMessage preparation;
+
   private volatile boolean cancelled;
 
   /** An answer, and where it came from. */
@@ -49,15 +54,12 @@ final class Exchange {
     try {
       while (true) {
         Link link = link();
-        // A new one with each attempt: one that was sent before might be opened late, and be closed
-        // again, or not be; under an id that is used once only, no write can be taken for another.
-        SessionId opening = opens ? SessionId.random() : SessionId.NONE;
-        ServerMessage answer = attempt(link, opening);
+        preparation = preparation(link);
+        ServerMessage answer = attempt(link);
         if (answer instanceof Failure failure) {
           recover(link, failure);
-        } else if (answer != null && opens) {
-          state.session = opening;
-          opens = false;
+        } else if (answer != null && preparation != null) {
+          prepared(link);
         } else if (answer != null && operation.answered(link, answer)) {
           return new Answer(answer, link);
         }
@@ -73,31 +75,79 @@ final class Exchange {
   private Link link() throws SQLException, InterruptedException {
     Link wanted = operation.link();
     long deadline = retry.searchDeadline();
-    Optional<Link> link =
-        wanted != null
-            ? Optional.of(wanted)
-            : follower
-                ? links.toReader(deadline, this::isUnwanted)
-                : links.toLeader(deadline, this::isUnwanted);
+    Optional<Link> link = wanted != null ? Optional.of(wanted) : search(deadline);
     checkNotAborted(null);
-    checkNotCancelled();
-    return link.orElseThrow(retry::over);
+    if (cancelled) {
+      operation.giveUp(SqlState.CANCELED.exception("the statement was cancelled"));
+    } else if (retry.isStatementOver()) {
+      operation.giveUp(retry.timeout());
+    }
+    if (link.isEmpty() || retry.isQuestionOver()) {
+      throw retry.over();
+    }
+    return link.get();
+  }
+
+  private Optional<Link> search(long deadline) throws SQLException, InterruptedException {
+    try {
+      return follower
+          ? links.toReader(deadline, this::isUnwanted)
+          : links.toLeader(deadline, this::isUnwanted);
+    } catch (SQLException e) {
+      if (operation.mayBeApplied()) {
+        // The nodes do not let the user in any more, for one.
+        throw SqlState.OUTCOME_UNKNOWN.exception(
+            "it is not known whether the write was applied: " + e.getMessage(), e);
+      }
+      throw e;
+    }
+  }
+
+  /** What the node must be told before the operation's own message, or null. */
+  private ClientMessage preparation(Link link) throws SQLException {
+    if (opens) {
+      // A new one with each attempt: one that was sent before might be opened late, and be closed
+      // again, or not be; under an id that is used once only, no write can be taken for another.
+      return new OpenSession(SessionId.random());
+    }
+    if (operation.foreignKeys(link) == link.foreignKeys()) {
+      return null;
+    }
+    if (link.welcome().version() < Configure.VERSION) {
+      operation.giveUp(
+          SqlState.NOT_SUPPORTED.exception(
+              link.address()
+                  + " runs Lockstep "
+                  + link.welcome().productVersion()
+                  + ", which cannot switch foreign keys off: upgrade the nodes"));
+      return null;
+    }
+    return new Configure(operation.foreignKeys(link));
+  }
+
+  private void prepared(Link link) {
+    if (preparation instanceof OpenSession opened) {
+      state.session = opened.session();
+      opens = false;
+    } else if (preparation instanceof Configure configured) {
+      link.configured(configured);
+    }
   }
 
   /** Sends once; null if there was no answer and it is to be sent again. */
-  private ServerMessage attempt(Link link, SessionId opening) throws SQLException {
+  private ServerMessage attempt(Link link) throws SQLException {
     ClientMessage message =
-        opens
-            ? new ClientMessage.OpenSession(opening)
-            : operation.message(link, retry.timeoutMillisLeft());
+        preparation != null ? preparation : operation.message(link, retry.timeoutMillisLeft());
     try {
       return links.call(link, message, retry.answerDeadline());
     } catch (ProtocolException e) {
-      throw SqlState.TOO_LARGE.exception(
-          "the statement with its parameters is too large: " + e.getMessage(), e);
+      operation.giveUp(
+          SqlState.TOO_LARGE.exception(
+              "the statement with its parameters is too large: " + e.getMessage(), e));
+      return null;
     } catch (SilenceException e) {
       links.abort();
-      if (!opens) {
+      if (preparation == null) {
         operation.lost();
       }
       SqlState code =
@@ -106,7 +156,7 @@ final class Exchange {
           "the connection is closed, its network timeout is over: " + e.getMessage(), e);
     } catch (IOException e) {
       links.lost(link);
-      if (opens) {
+      if (preparation != null) {
         operation.notDone();
       } else {
         operation.lost();
@@ -124,7 +174,7 @@ final class Exchange {
       case STATEMENT, TRANSACTION_LOST, NOT_APPLIED -> operation.failed(link, reason);
       case PROTOCOL -> {
         links.lost(link);
-        throw reason.toSqlException();
+        operation.failed(link, reason);
       }
       case SESSION_REQUIRED -> {
         follower = false;
@@ -136,12 +186,11 @@ final class Exchange {
         opens = true;
       }
       case BUSY -> {
-        if (reason.isDiskFull() && !operation.mayBeApplied()) {
-          // That may take hours: the application is told at once. A write that may be in the log
-          // is asked for until its time is over.
-          throw reason.toSqlException();
+        if (reason.isDiskFull()) {
+          // That may take hours: the application is told at once, if nothing was done before.
+          operation.giveUp(reason.toSqlException());
         }
-        if (!opens) {
+        if (preparation == null) {
           operation.busy();
         }
         retry.failed(reason);
@@ -151,7 +200,7 @@ final class Exchange {
         links.leave(link);
         follower = false;
         retry.failed(reason);
-        if (failure.kind() == FailureKind.OUTCOME_UNKNOWN && !opens) {
+        if (failure.kind() == FailureKind.OUTCOME_UNKNOWN && preparation == null) {
           operation.lost();
         } else {
           operation.notDone();
@@ -163,15 +212,9 @@ final class Exchange {
     }
   }
 
-  /** A write that may be applied is seen through: what became of it is to be told. */
+  /** Of a write that may be applied it is to be told what became of it. */
   private boolean isUnwanted() {
     return cancelled && !operation.mayBeApplied();
-  }
-
-  private void checkNotCancelled() throws SQLException {
-    if (isUnwanted()) {
-      throw SqlState.CANCELED.exception("the statement was cancelled");
-    }
   }
 
   private void checkNotAborted(Exception cause) throws SQLException {

@@ -2,12 +2,16 @@ package dev.lockstep.jdbc.client;
 
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.StatementResult.RowSet;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** What an executed request gave. */
 public final class Execution {
+  private static final StatementResult NOTHING = StatementResult.ofCounts(0);
+
   private final List<StatementResult> results;
 
   /** By their numbers at the node that has executed; of the results that did not come whole. */
@@ -27,9 +31,22 @@ public final class Execution {
     }
   }
 
+  private Execution(List<StatementResult> results, Map<Long, Cursor> cursors) {
+    this.results = results;
+    this.cursors.putAll(cursors);
+  }
+
+  /** The same with results of statements that changed no row, before and after the others. */
+  public Execution between(int before, int after) {
+    List<StatementResult> all = new ArrayList<>(Collections.nCopies(before, NOTHING));
+    all.addAll(results);
+    all.addAll(Collections.nCopies(after, NOTHING));
+    return new Execution(all, cursors);
+  }
+
   /** What needed no node: a statement that changed no row. */
   public static Execution ofNothing(Request request) {
-    return new Execution(request, List.of(StatementResult.ofCounts(0)), null, null);
+    return new Execution(request, List.of(NOTHING), null, null);
   }
 
   public List<StatementResult> results() {

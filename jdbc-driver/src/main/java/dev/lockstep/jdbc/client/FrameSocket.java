@@ -15,6 +15,8 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 
 /**
@@ -26,6 +28,12 @@ final class FrameSocket implements Closeable {
 
   /** A writer that grew beyond this is not kept. */
   private static final int KEPT_WRITER_BYTES_MAX = 1 << 20;
+
+  /** Bytes that the buffers of a connection take even if the node reads nothing. */
+  private static final int PART_BYTES = 64 << 10;
+
+  /** Time after which a node that takes no further part of a frame is given up. */
+  private static final int PART_SECONDS_MAX = 5;
 
   private final Socket socket;
 
@@ -89,14 +97,50 @@ final class FrameSocket implements Closeable {
   /**
    * Sends a frame.
    *
+   * @param version of the protocol that the node speaks
    * @throws ProtocolException if the message is too large; nothing was sent
    */
-  void send(int requestId, Message message) throws IOException {
+  void send(int requestId, Message message, int version) throws IOException {
     writer.reset();
-    Frame.encode(writer, requestId, message);
-    out.write(writer.buffer(), 0, writer.size());
-    if (writer.buffer().length > KEPT_WRITER_BYTES_MAX) {
-      writer = new WireWriter();
+    try {
+      Frame.encode(writer, requestId, message, version);
+      write(writer.buffer(), writer.size());
+    } finally {
+      if (writer.buffer().length > KEPT_WRITER_BYTES_MAX) {
+        writer = new WireWriter();
+      }
+    }
+  }
+
+  /**
+   * A socket has no timeout for writing, and would wait for a dead node as long as TCP does. So a
+   * large frame goes in parts, and the JDK's timer closes the socket if one of them is stuck.
+   */
+  private void write(byte[] frame, int length) throws IOException {
+    if (length <= PART_BYTES) {
+      out.write(frame, 0, length);
+      return;
+    }
+    for (int sent = 0; sent < length; sent += PART_BYTES) {
+      CompletableFuture<Boolean> stuck = new CompletableFuture<>();
+      var unused =
+          stuck
+              .completeOnTimeout(true, PART_SECONDS_MAX, TimeUnit.SECONDS)
+              .thenAccept(
+                  isStuck -> {
+                    if (isStuck) {
+                      close();
+                    }
+                  });
+      try {
+        out.write(frame, sent, Math.min(PART_BYTES, length - sent));
+      } catch (IOException e) {
+        throw stuck.isDone()
+            ? new IOException("the node does not take the rest of a request", e)
+            : e;
+      } finally {
+        stuck.complete(false);
+      }
     }
   }
 

@@ -7,7 +7,6 @@ import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ScramClient;
-import dev.lockstep.protocol.ScramPassword;
 import dev.lockstep.protocol.ScramVerifier;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Challenge;
@@ -41,6 +40,9 @@ final class Link implements Closeable {
   private int lastRequestId;
   private volatile boolean open = true;
 
+  /** Whether the node runs the statements of this connection with foreign keys. */
+  private boolean foreignKeys = true;
+
   /**
    * Connects, greets, and logs in if the node asks for it.
    *
@@ -51,7 +53,7 @@ final class Link implements Closeable {
   Link(
       NodeAddress address,
       Hello hello,
-      ScramPassword password,
+      Credentials credentials,
       TlsClient tls,
       int timeoutMillis,
       boolean keepAlive,
@@ -65,18 +67,21 @@ final class Link implements Closeable {
       ServerMessage answer = call(hello, timeoutMillis, deadline);
       ScramClient login = null;
       if (answer instanceof Challenge challenge) {
-        login = new ScramClient(password, socket.channelBinding());
-        answer = logIn(challenge, login, hello.user(), timeoutMillis, deadline);
+        List<String> offer = List.of(challenge.text().split(","));
+        login = new ScramClient(credentials.askedFor(offer), socket.channelBinding());
+        answer = logIn(offer, login, timeoutMillis, deadline);
       }
       if (answer instanceof Failure failure) {
         topologyListener.accept(failure.topology());
         throw new RefusedException(address, failure);
       }
       if (!(answer instanceof Welcome greeting)) {
-        throw new IOException(address + " answered the greeting with " + answer.type());
+        throw new IOException(
+            address + " sent an unexpected answer to the greeting: " + answer.type());
       }
       if (login != null && !login.isProof(greeting.proof())) {
-        throw refusal("28000", "whoever answers does not know the user, and is not the node");
+        throw refusal(
+            "28000", "the server does not know the password, so it is not a node of this cluster");
       }
       if (greeting.version() < hello.versionMin() || greeting.version() > hello.versionMax()) {
         throw new RefusedException(
@@ -95,7 +100,7 @@ final class Link implements Closeable {
     } catch (EOFException e) {
       close();
       throw new IOException(
-          address + " closes the connection without an answer; is it a port for clients?", e);
+          address + " closed the connection without an answer. Is this the port for clients?", e);
     } catch (IOException | RuntimeException e) {
       close();
       throw e;
@@ -103,10 +108,12 @@ final class Link implements Closeable {
   }
 
   private ServerMessage logIn(
-      Challenge offer, ScramClient login, String user, int timeoutMillis, long deadline)
-      throws IOException {
-    if (!List.of(offer.text().split(",")).contains(ScramVerifier.MECHANISM)) {
-      throw refusal("28000", "the node asks for a login by " + offer.text());
+      List<String> offer, ScramClient login, int timeoutMillis, long deadline) throws IOException {
+    if (!offer.contains(ScramVerifier.MECHANISM)) {
+      throw refusal(
+          "28000",
+          "the node asks for a login that this driver does not support: "
+              + String.join(",", offer));
     }
     ServerMessage answer = call(new Login(login.first()), timeoutMillis, deadline);
     if (!(answer instanceof Challenge challenge)) {
@@ -115,7 +122,7 @@ final class Link implements Closeable {
     try {
       return call(new Login(login.answer(challenge.text())), timeoutMillis, deadline);
     } catch (ProtocolException e) {
-      throw refusal("28000", "login of " + user + ": " + e.getMessage());
+      throw refusal("28000", "the login failed: " + e.getMessage());
     }
   }
 
@@ -133,6 +140,15 @@ final class Link implements Closeable {
 
   boolean isOpen() {
     return open;
+  }
+
+  boolean foreignKeys() {
+    return foreignKeys;
+  }
+
+  /** The node has taken over the connection's settings. */
+  void configured(ClientMessage.Configure settings) {
+    foreignKeys = settings.foreignKeys();
   }
 
   /** Whether the node said of itself, when it was greeted, that it leads. */
@@ -174,7 +190,7 @@ final class Link implements Closeable {
         send(new ClientMessage.Ping());
         asked = now;
       } else if (asked != 0 && now - asked >= SIGN_NANOS) {
-        throw new IOException(address + " gives no sign of life");
+        throw new IOException(address + " does not respond");
       }
     }
   }
@@ -182,7 +198,7 @@ final class Link implements Closeable {
   /** Sends a request whose answer does not matter. */
   int send(ClientMessage message) throws IOException {
     lastRequestId = lastRequestId == Integer.MAX_VALUE ? 1 : lastRequestId + 1;
-    socket.send(lastRequestId, message);
+    socket.send(lastRequestId, message, welcome == null ? Frame.OLDEST_VERSION : welcome.version());
     return lastRequestId;
   }
 

@@ -69,7 +69,7 @@ final class Links {
             : finder.openAny(deadline, false);
     if (link.isEmpty()) {
       throw SqlState.CONNECTION_NOT_ESTABLISHED.exception(
-          "no node that leads was found in " + options.loginTimeoutMillis() + " ms");
+          "no leader was found in " + options.loginTimeoutMillis() + " ms");
     }
     if (link.get().isGreetedByLeader()) {
       leader = kept(link.get());

@@ -7,6 +7,7 @@ import dev.lockstep.protocol.Limits;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLException;
 
 /**
  * Opens links to the leader, or to a node that may serve a read. Of all connections to a cluster
@@ -39,7 +41,11 @@ final class NodeFinder {
     this.options = options;
     this.hello =
         new Hello(
-            Frame.VERSION, Frame.VERSION, options.database(), options.user(), options.properties());
+            Frame.OLDEST_VERSION,
+            Frame.VERSION,
+            options.database(),
+            options.user(),
+            options.properties());
   }
 
   /**
@@ -131,17 +137,29 @@ final class NodeFinder {
 
   private Link connect(NodeAddress address, int timeoutMillis) throws IOException {
     TlsClient tls = options.credentials().tls();
-    if (tls.isRequired() || (tls.isAllowed() && cluster.speaksTls())) {
+    if (tls.isRequired()) {
       return connect(address, tls, timeoutMillis);
     }
+    if (tls.isAllowed() && cluster.speaksTls()) {
+      try {
+        return connect(address, tls, timeoutMillis);
+      } catch (IOException e) {
+        if (!(e.getCause() instanceof SSLException)) {
+          throw e;
+        }
+        DriverLog.fine("a node that spoke TLS before may speak plain text now", e);
+      }
+    }
     try {
-      return connect(address, null, timeoutMillis);
+      Link link = connect(address, null, timeoutMillis);
+      cluster.speaksTls(false);
+      return link;
     } catch (RefusedException e) {
       if (!tls.isAllowed() || !e.failure().sqlState().equals(Limits.TLS_REQUIRED)) {
         throw e;
       }
       Link link = connect(address, tls, timeoutMillis);
-      cluster.seenTls();
+      cluster.speaksTls(true);
       return link;
     }
   }
@@ -150,7 +168,7 @@ final class NodeFinder {
     return new Link(
         address,
         hello,
-        options.credentials().password(),
+        options.credentials(),
         tls,
         timeoutMillis,
         options.keepAlive(),
@@ -194,7 +212,7 @@ final class NodeFinder {
       if (link.isEmpty()) {
         boolean allFailed = failures.keySet().containsAll(candidates);
         throwIfFinal(failures.values(), allFailed);
-        if (!patient && allFailed) {
+        if (!patient && allFailed && !mayPass(failures.values())) {
           throw notEstablished(failures.values());
         }
       }
@@ -202,6 +220,23 @@ final class NodeFinder {
     } finally {
       search.unlock();
     }
+  }
+
+  /**
+   * Whether the leader may only have been slow: some nodes run and do not serve yet, because they
+   * join or stop, and the others did not answer.
+   */
+  static boolean mayPass(Collection<IOException> failures) {
+    boolean unavailable = false;
+    boolean silent = false;
+    for (IOException failure : failures) {
+      if (failure instanceof RefusedException refused) {
+        unavailable |= refused.failure().sqlState().equals("57P03");
+      } else {
+        silent = true;
+      }
+    }
+    return unavailable && silent;
   }
 
   private boolean leads(Link link) {

@@ -23,6 +23,11 @@ abstract class Operation {
    */
   abstract ClientMessage message(Link link, int timeoutMillis) throws SQLException;
 
+  /** Whether the next message must run with foreign keys; by default as the node has it. */
+  boolean foreignKeys(Link link) {
+    return link.foreignKeys();
+  }
+
   /**
    * The last message was answered, not by a failure.
    *
@@ -35,12 +40,21 @@ abstract class Operation {
 
   /**
    * The last message was answered by a failure that another attempt would not change: of kind
-   * STATEMENT, TRANSACTION_LOST or NOT_APPLIED.
+   * STATEMENT, TRANSACTION_LOST, NOT_APPLIED or PROTOCOL.
    *
    * @throws SQLException the failure, unless the operation goes on in another way
    */
   void failed(Link link, NodeFailure reason) throws SQLException {
     throw reason.toSqlException();
+  }
+
+  /**
+   * The application does not want to wait any longer, or the driver cannot send what it wants.
+   *
+   * @throws SQLException the reason, unless it is to be found out first whether that is the outcome
+   */
+  void giveUp(SQLException reason) throws SQLException {
+    throw reason;
   }
 
   /** The last message had no effect; it, or what takes its place, is sent to another node. */
@@ -61,6 +75,11 @@ abstract class Operation {
 
   /** Whether something that was sent may have changed the database, or may do so later. */
   boolean mayBeApplied() {
+    return false;
+  }
+
+  /** Whether it was given up, and only its outcome is asked for. */
+  boolean isAsking() {
     return false;
   }
 }

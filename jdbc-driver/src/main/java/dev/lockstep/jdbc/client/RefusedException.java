@@ -3,7 +3,7 @@ package dev.lockstep.jdbc.client;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import java.io.IOException;
 
-/** A node answered the greeting with a failure. */
+/** A node sent an unexpected answer to the greeting: a failure. */
 final class RefusedException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -7,6 +7,8 @@ import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.TransactionOptions;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * What the application wants to be executed.
@@ -24,7 +26,12 @@ public record Request(
     long maxRows,
     int timeoutMillis,
     List<StatementCall> calls) {
-  private static final String SELECT = "SELECT";
+  /** One of these is in each WITH that writes. */
+  private static final List<String> WRITING = List.of("INSERT", "REPLACE", "UPDATE", "DELETE");
+
+  private static final Pattern LOCKS_ROWS =
+      Pattern.compile("\\bFOR\\s+(NO\\s+KEY\\s+)?(UPDATE|SHARE|KEY)\\b", Pattern.CASE_INSENSITIVE);
+
   private static final String LOCK = "lockstep_lock";
   private static final int UNDERSCORE = LOCK.indexOf('_');
 
@@ -88,10 +95,12 @@ public record Request(
 
   /** Another statement may follow any semicolon but the last. */
   private static boolean isSelect(String sql) {
-    String text = sql.strip();
+    String text = sql.strip().toUpperCase(Locale.ROOT);
     int semicolon = text.indexOf(';');
-    return text.regionMatches(true, 0, SELECT, 0, SELECT.length())
-        && (semicolon < 0 || semicolon == text.length() - 1);
+    boolean single = semicolon < 0 || semicolon == text.length() - 1;
+    return single
+        && (text.startsWith("SELECT")
+            || text.startsWith("WITH") && WRITING.stream().noneMatch(text::contains));
   }
 
   /** Whether it may ask for a named lock. */
@@ -111,6 +120,28 @@ public record Request(
       }
     }
     return false;
+  }
+
+  /** The same with another text, without parameters. */
+  public Request with(String sql) {
+    return new Request(
+        readOnly,
+        expectation,
+        keys,
+        fetchSize,
+        maxRows,
+        timeoutMillis,
+        List.of(new StatementCall(sql)));
+  }
+
+  /** The same, and a write is refused. */
+  Request forReading() {
+    return new Request(true, expectation, keys, fetchSize, maxRows, timeoutMillis, calls);
+  }
+
+  /** Whether it may take rows for its transaction. */
+  boolean locksRows() {
+    return calls.stream().anyMatch(call -> LOCKS_ROWS.matcher(call.sql()).find());
   }
 
   /** The same with another number of rows in the first batch, and without a limit of time. */

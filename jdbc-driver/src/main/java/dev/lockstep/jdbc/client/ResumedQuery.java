@@ -10,16 +10,19 @@ final class ResumedQuery extends Operation {
   private final ClientOptions options;
   private final RowsSeen seen;
 
+  /** Of no write: a node answers the last one again when its number comes again. */
+  private final long sequence;
+
   ResumedQuery(ClientState state, Request request, ClientOptions options, RowsSeen seen) {
     this.state = state;
     this.request = request;
     this.options = options;
     this.seen = seen;
+    this.sequence = ++state.lastSequence;
   }
 
   @Override
   ClientMessage message(Link link, int timeoutMillis) {
-    // It writes nothing, so it needs no number of its own.
-    return request.message(state, state.lastSequence, timeoutMillis, options, seen);
+    return request.message(state, sequence, timeoutMillis, options, seen);
   }
 }

@@ -21,6 +21,10 @@ final class Retry {
   private final int timeoutMillis;
   private final long begun = System.nanoTime();
   private long failoverDeadline;
+
+  /** When to stop asking for the outcome of an operation that was given up; 0 before that. */
+  private long questionDeadline;
+
   private long pause = PAUSE_NANOS_MIN;
   private Exception lastFailure;
 
@@ -38,6 +42,9 @@ final class Retry {
     if (lastFailure == null) {
       failed(null);
     }
+    if (operation.isAsking()) {
+      return questionDeadline();
+    }
     long statement = statementDeadline();
     return timeoutMillis == 0 || operation.mayBeApplied() || failoverDeadline - statement < 0
         ? failoverDeadline
@@ -46,6 +53,9 @@ final class Retry {
 
   /** When to stop waiting for an answer that was promised earlier; 0 for never. */
   long answerDeadline() {
+    if (operation.isAsking()) {
+      return questionDeadline();
+    }
     return timeoutMillis == 0 ? 0 : Math.max(System.nanoTime(), statementDeadline()) + GRACE_NANOS;
   }
 
@@ -54,6 +64,24 @@ final class Retry {
     return timeoutMillis == 0
         ? 0
         : (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(statementDeadline() - System.nanoTime()));
+  }
+
+  /** Whether the statement's own limit is over. */
+  boolean isStatementOver() {
+    return timeoutMillis > 0 && System.nanoTime() - statementDeadline() >= 0;
+  }
+
+  /** Whether the outcome of an operation was asked for in vain. */
+  boolean isQuestionOver() {
+    return operation.isAsking() && System.nanoTime() - questionDeadline() >= 0;
+  }
+
+  /** The limits so far were for the operation; what became of it is worth a time of its own. */
+  private long questionDeadline() {
+    if (questionDeadline == 0) {
+      questionDeadline = System.nanoTime() + failoverNanos;
+    }
+    return questionDeadline;
   }
 
   /** Something went wrong that may be better later. */
@@ -92,15 +120,21 @@ final class Retry {
           "it is not known whether the write was applied: no answer for " + seconds + last,
           lastFailure);
     }
-    if (timeoutMillis > 0 && System.nanoTime() - statementDeadline() >= 0) {
-      return SqlState.timeout(
-          "the statement's time limit of " + timeoutMillis + " ms is over" + last, lastFailure);
+    if (isStatementOver()) {
+      return timeout();
     }
     if (lastFailure instanceof NodeFailure failure && failure.isBusy()) {
       return failure.toSqlException();
     }
     return SqlState.CONNECTION_FAILED.exception(
         "no leader for " + seconds + "; nothing was changed" + last, lastFailure);
+  }
+
+  /** The exception for a statement whose own limit is over. */
+  SQLException timeout() {
+    String last = lastFailure == null ? "" : "; at last: " + lastFailure.getMessage();
+    return SqlState.timeout(
+        "the statement's time limit of " + timeoutMillis + " ms is over" + last, lastFailure);
   }
 
   private long statementDeadline() {

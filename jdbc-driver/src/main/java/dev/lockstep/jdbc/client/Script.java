@@ -57,6 +57,24 @@ final class Script {
     }
   }
 
+  /** Takes the last step back, if it was this very request: the same may have come before. */
+  @SuppressWarnings("ReferenceEquality")
+  void forget(Request request) {
+    int last = steps.size() - 1;
+    if (last >= 0 && steps.get(last).request() == request) {
+      steps.remove(last);
+    }
+  }
+
+  /** Bytes of the largest result that did not come at once, as far as it was read. */
+  long bytesRead() {
+    return steps.stream()
+        .flatMap(step -> step.cursors().stream())
+        .mapToLong(Cursor::bytesRead)
+        .max()
+        .orElse(0);
+  }
+
   /** Whether no step was taken. */
   boolean isEmpty() {
     return kept && steps.isEmpty();

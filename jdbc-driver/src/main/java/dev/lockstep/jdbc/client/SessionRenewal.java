@@ -45,7 +45,7 @@ final class SessionRenewal {
         try (Link open = link.get()) {
           renewOn(open, left, deadline);
         } catch (IOException e) {
-          DriverLog.fine("the renewal of sessions goes on at another node", e);
+          DriverLog.fine("sessions are renewed at another node", e);
           cluster.notLeading(link.get().address());
         }
       }
@@ -68,7 +68,7 @@ final class SessionRenewal {
           if (failure.kind() != FailureKind.SESSION_UNKNOWN) {
             throw new IOException(failure.message());
           }
-          DriverLog.fine("the session %s is gone, and its locks with it", session);
+          DriverLog.fine("session %s has expired, and its locks are released", session);
           client.lockSessionLost(session);
         }
       }

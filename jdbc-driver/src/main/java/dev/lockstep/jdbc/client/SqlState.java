@@ -46,6 +46,8 @@ public enum SqlState {
   NO_CURRENT_ROW("24000"),
   /** The call is not allowed while a transaction is open, or only then. */
   WRONG_TRANSACTION_STATE("25001"),
+  /** A write where only reads are allowed. */
+  READ_ONLY("25006"),
   /** There is no transaction: the connection is in autocommit mode. */
   NO_TRANSACTION("25P01"),
   /** The transaction was rolled back, and its end is awaited. */

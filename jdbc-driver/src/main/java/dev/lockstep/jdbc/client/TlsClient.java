@@ -2,6 +2,7 @@ package dev.lockstep.jdbc.client;
 
 import dev.lockstep.protocol.CertificateFailure;
 import java.io.FileInputStream;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -52,9 +53,13 @@ public final class TlsClient {
           TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
       factory.init(rootCertificate.isEmpty() ? null : authorities(rootCertificate));
       return new TlsClient(mode, context(factory.getTrustManagers()));
+    } catch (FileNotFoundException e) {
+      // Its message has the value of the property.
+      throw SqlState.INVALID_ARGUMENT.exception(
+          "property sslrootcert: there is no such file, or it may not be read");
     } catch (IOException | GeneralSecurityException e) {
       throw SqlState.INVALID_ARGUMENT.exception(
-          "property sslrootcert: " + rootCertificate + " cannot be used: " + e.getMessage(), e);
+          "property sslrootcert: the file cannot be used: " + e.getMessage(), e);
     }
   }
 

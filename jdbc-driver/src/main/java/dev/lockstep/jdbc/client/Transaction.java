@@ -11,13 +11,28 @@ import java.util.List;
  * by its script. Guarded by the client's lock.
  */
 final class Transaction {
+  /** Bytes of a result that a transaction which may write can show. */
+  static final int RESULT_BYTES_MAX = 15 << 20;
+
   private final ClientState state;
   private final ClientOptions options;
-  private final boolean readOnly;
+  private boolean readOnly;
   private final Script script;
+  private boolean foreignKeys;
+
+  /** Whether its steps so far have certainly written nothing. */
+  private boolean onlyRead = true;
+
+  private boolean locksRows;
+
+  /** Whether it is a read-only one since a result was too large. */
+  private boolean hadLargeResult;
 
   /** Where it lives, if the link is open; null before a node has answered. */
   private Link link;
+
+  /** Why the cluster has ended it, and the application must do so too; null if it has not. */
+  private SQLException end;
 
   /** Its number there, and before that the one it was last begun with. */
   private long number;
@@ -30,11 +45,74 @@ final class Transaction {
     this.state = state;
     this.options = options;
     this.readOnly = readOnly;
+    this.foreignKeys = state.foreignKeys;
     this.script = new Script(options.failoverScriptBytesMax());
   }
 
   boolean isReadOnly() {
     return readOnly;
+  }
+
+  /** Whether it runs with foreign keys. */
+  boolean foreignKeys() {
+    return foreignKeys;
+  }
+
+  /** Whether what its steps did is the same without foreign keys, and can be done again. */
+  boolean canLeaveForeignKeys() {
+    return onlyRead && script.isKept();
+  }
+
+  /**
+   * Goes on without foreign keys. SQLite switches them before a transaction only, so its steps are
+   * taken again in one that begins without them.
+   */
+  void leaveForeignKeys() {
+    foreignKeys = false;
+    leave();
+  }
+
+  /**
+   * Goes on as a read-only one, where results may have any size, if it has done nothing but read
+   * and the application has set no limit itself.
+   *
+   * @param refused the request whose result was too large: no step
+   * @return false if it cannot: then it goes on as before
+   */
+  boolean becomeReadOnly(Request refused) {
+    if (readOnly
+        || !onlyRead
+        || locksRows
+        || !refused.onlyReads()
+        || refused.locksRows()
+        || !script.isKept()
+        || !state.mayStream(options)) {
+      return false;
+    }
+    script.forget(refused);
+    state.hadLargeResult(refused);
+    hadLargeResult = true;
+    readOnly = true;
+    leave();
+    return true;
+  }
+
+  /**
+   * Why a write is refused since it has become a read-only one.
+   *
+   * @return 40001 if its result was not large after all: run again, it may write
+   */
+  SQLException cannotWrite(SQLException refusal) {
+    if (hadLargeResult || script.bytesRead() >= RESULT_BYTES_MAX) {
+      return SqlState.READ_ONLY.exception(
+          "the transaction has read a result that is too large to be compared when it commits: it"
+              + " cannot write any more; commit or roll back first",
+          refusal);
+    }
+    state.forgetLargeResults();
+    state.end(this);
+    return SqlState.TRANSACTION_LOST.exception(
+        "the transaction was begun for a large result, and cannot write: run it again", refusal);
   }
 
   /** Whether it has shown or changed nothing so far, so that losing it loses nothing. */
@@ -76,11 +154,38 @@ final class Transaction {
     link = null;
   }
 
+  /** It is rolled back, and nothing may take its place before the application has noticed. */
+  void endedBy(SQLException reason) {
+    leave();
+    end = reason;
+  }
+
+  boolean isEnded() {
+    return end != null;
+  }
+
+  /**
+   * To be called before anything is done in it.
+   *
+   * @throws SQLException 25P02 if it was ended
+   */
+  void checkNotEnded() throws SQLException {
+    if (end != null) {
+      throw SqlState.TRANSACTION_ABORTED.exception(
+          "the transaction was ended and nothing of it is stored; call rollback() before the next"
+              + " one. It was ended because "
+              + end.getMessage(),
+          end);
+    }
+  }
+
   /** A step was taken. */
   void took(Request request, Stepped step, List<Cursor> cursors) {
     Receipt receipt = step.receipt();
     clockMillis = receipt.clockMillis();
     seed = receipt.seed();
+    onlyRead &= request.onlyReads();
+    locksRows |= request.locksRows();
     script.add(request, receipt.seen(), cursors);
   }
 
@@ -109,9 +214,9 @@ final class Transaction {
 
   SQLException notKept() {
     return SqlState.TRANSACTION_LOST.exception(
-        "the transaction was rolled back with the node that held it: its statements take more than"
-            + " failoverScriptSizeMax, "
+        "the leader was lost, and the transaction cannot continue elsewhere because its SQL is"
+            + " larger than failoverScriptSizeMax, "
             + script.bytesMax()
-            + " bytes; it may be run again");
+            + " bytes; run it again");
   }
 }

@@ -53,6 +53,11 @@ final class TransactionStep extends Operation {
   }
 
   @Override
+  boolean foreignKeys(Link link) {
+    return transaction.isReadOnly() ? link.foreignKeys() : transaction.foreignKeys();
+  }
+
+  @Override
   Link link() {
     return transaction.link();
   }
@@ -75,13 +80,18 @@ final class TransactionStep extends Operation {
 
   @Override
   void failed(Link link, NodeFailure reason) throws SQLException {
+    SQLException error = reason.toSqlException();
     if (reason.isTransactionLost()) {
-      state.end(transaction);
+      if (reason.isConflict() || transaction.isEmpty()) {
+        state.end(transaction);
+      } else {
+        transaction.endedBy(error);
+      }
     } else if (!resuming) {
       // The node has refused the statement and holds the transaction.
       transaction.livesAtNow(link);
     }
-    throw reason.toSqlException();
+    throw error;
   }
 
   @Override

@@ -469,7 +469,12 @@ abstract class DatabaseFacts implements DatabaseMetaData {
 
   @Override
   public final int getMaxRowSize() {
-    return 0;
+    return Limits.ROW_BYTES_MAX;
+  }
+
+  @Override
+  public final long getMaxLogicalLobSize() {
+    return Limits.ROW_BYTES_MAX;
   }
 
   @Override

@@ -13,11 +13,14 @@ import java.util.regex.Pattern;
  * affinity of that text; what tools and mappers expect of it follows the names' usual meaning.
  *
  * @param jdbcType a constant of {@link Types}
- * @param name the declared name without its length, or SQLite's storage class if none is declared
+ * @param name the declared name without its length, or {@code ANY} if none is declared
  * @param precision digits or characters, 0 where unknown
  * @param scale digits after the point, 0 where unknown
  */
 public record DeclaredType(int jdbcType, String name, int precision, int scale) {
+  /** SQLite's word for a column that takes all values. */
+  private static final String ANY = "ANY";
+
   private static final String ANY_CLASS = "java.lang.Object";
 
   private static final Pattern DECLARATION =
@@ -91,7 +94,7 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
     Matcher matcher = DECLARATION.matcher(declaration.strip());
     if (declaration.isBlank() || !matcher.matches()) {
       // No affinity: anything may be stored.
-      return new DeclaredType(Types.VARCHAR, "", 0, 0);
+      return new DeclaredType(Types.VARCHAR, ANY, 0, 0);
     }
     String name = matcher.group(1).strip().replaceAll("\\s+", " ");
     String upper = name.toUpperCase(Locale.ROOT);
@@ -101,22 +104,16 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
     return new DeclaredType(known != null ? known : byAffinity(upper), name, precision, scale);
   }
 
-  /** SQLite's own rules, in their order (https://sqlite.org/datatype3.html, section 3.1). */
   private static int byAffinity(String upper) {
-    if (upper.contains("INT")) {
-      return Types.INTEGER;
-    }
-    if (upper.contains("CHAR") || upper.contains("CLOB") || upper.contains("TEXT")) {
-      return Types.VARCHAR;
-    }
-    if (upper.contains("BLOB")) {
-      return Types.BLOB;
-    }
-    if (upper.contains("REAL") || upper.contains("FLOA") || upper.contains("DOUB")) {
-      return Types.DOUBLE;
-    }
-    // JSON, UUID and the like have NUMERIC affinity, which keeps texts as they are.
-    return upper.startsWith("NUM") || upper.startsWith("DEC") ? Types.NUMERIC : Types.VARCHAR;
+    return switch (Affinity.of(upper)) {
+      case INTEGER -> Types.INTEGER;
+      case TEXT -> Types.VARCHAR;
+      case NONE -> Types.BLOB;
+      case REAL -> Types.DOUBLE;
+      // JSON, UUID and the like have NUMERIC affinity, which keeps texts as they are.
+      case NUMERIC ->
+          upper.startsWith("NUM") || upper.startsWith("DEC") ? Types.NUMERIC : Types.VARCHAR;
+    };
   }
 
   private static int number(String digits) {
@@ -163,6 +160,19 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
     };
   }
 
+  /** The name, of texts with the length that is declared. */
+  String fullName() {
+    return isText() && precision > 0 ? name + "(" + precision + ")" : name;
+  }
+
+  /** Whether values are dates or times. */
+  public boolean isMoment() {
+    return switch (jdbcType) {
+      case Types.DATE, Types.TIME, Types.TIMESTAMP, Types.TIMESTAMP_WITH_TIMEZONE -> true;
+      default -> false;
+    };
+  }
+
   /** Whether values are texts. */
   public boolean isText() {
     return switch (jdbcType) {
@@ -205,6 +215,6 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
 
   /** Whether values of all kinds are to be expected. */
   public boolean isAny() {
-    return name.isEmpty() || name.equalsIgnoreCase("ANY");
+    return name.equalsIgnoreCase(ANY);
   }
 }

@@ -177,7 +177,7 @@ public final class LockstepDatabaseMetaData extends DatabaseFacts {
     return result(ResultShape.COLUMNS, rows);
   }
 
-  private static Object[] columnRow(String schema, Catalog.TableColumn column) {
+  private Object[] columnRow(String schema, Catalog.TableColumn column) {
     DeclaredType type = column.type();
     boolean notNull = column.notNull() || column.rowid();
     return row(
@@ -186,7 +186,7 @@ public final class LockstepDatabaseMetaData extends DatabaseFacts {
         column.table(),
         column.name(),
         (long) type.jdbcType(),
-        type.name(),
+        source.namesLengths() ? type.fullName() : type.name(),
         (long) type.size(),
         null,
         digits(type),
@@ -526,7 +526,8 @@ public final class LockstepDatabaseMetaData extends DatabaseFacts {
         i++;
         regex.append(Pattern.quote(String.valueOf(pattern.charAt(i))));
       } else if (c == '%') {
-        regex.append(".*");
+        // One does what many do, in a time that does not grow with their number.
+        regex.append(regex.indexOf(".*", regex.length() - 2) < 0 ? ".*" : "");
       } else if (c == '_') {
         regex.append('.');
       } else {

@@ -21,6 +21,9 @@ public interface MetaDataSource {
    */
   String productName();
 
+  /** Whether the names of types in {@code getColumns} have their lengths. */
+  boolean namesLengths();
+
   /** Version of the nodes' SQLite, such as 3.54.1. */
   String sqliteVersion();
 

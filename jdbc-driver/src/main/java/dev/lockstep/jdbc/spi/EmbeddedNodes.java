@@ -20,6 +20,18 @@ public interface EmbeddedNodes {
    * Where a node is reached.
    *
    * @param database the database that it keeps
+   * @param secret which the node asks of its clients while it has no users; empty if it asks none
    */
-  record Address(String host, int port, String database) {}
+  record Address(String host, int port, String database, String secret) {
+    /** Of a node that asks for no secret. */
+    public Address(String host, int port, String database) {
+      this(host, port, database, "");
+    }
+
+    /** Without the secret. */
+    @Override
+    public String toString() {
+      return host + ":" + port + "/" + database;
+    }
+  }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** The driver keeps the sessions of connections that may have named locks. */
 final class LockLeasesIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private static final int PERIOD_MILLIS = 20;
 

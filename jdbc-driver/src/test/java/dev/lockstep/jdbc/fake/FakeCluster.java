@@ -17,6 +17,7 @@ import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.DescribedColumn;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Fingerprint;
+import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.Nullability;
 import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.RowBatch;
@@ -71,6 +72,7 @@ public final class FakeCluster implements AutoCloseable {
   private Function<ClientMessage, Reaction> interceptor = message -> null;
   private final Map<FakeNode, ServerMessage> greetings = new HashMap<>();
   private FakeNode leader;
+  private int version = Frame.VERSION;
   private long clock = 1_000;
   private long term = 1;
   private long lastCursor;
@@ -116,6 +118,11 @@ public final class FakeCluster implements AutoCloseable {
    */
   public synchronized void intercept(Function<ClientMessage, Reaction> function) {
     interceptor = function;
+  }
+
+  /** The nodes speak no newer version of the protocol. */
+  public synchronized void speak(int newestVersion) {
+    version = newestVersion;
   }
 
   /** A node answers all greetings like this from now on. */
@@ -188,7 +195,7 @@ public final class FakeCluster implements AutoCloseable {
       return new Failure(FailureKind.UNAVAILABLE, "3D000", "no database " + hello.database());
     }
     return new Welcome(
-        1,
+        Math.min(version, hello.versionMax()),
         client.node().id(),
         "c-1",
         "0.1.0",
@@ -443,6 +450,19 @@ public final class FakeCluster implements AutoCloseable {
         }
       }
       event.run();
+      client.cut();
+      return null;
+    };
+  }
+
+  /** The same of a write without a transaction. */
+  public Reaction proposeWriteAndCut() {
+    return (client, requestId, normal) -> {
+      synchronized (this) {
+        List<Execute> writes = received(Execute.class);
+        Execute write = writes.get(writes.size() - 1);
+        proposed.add(() -> apply(write.session(), write.sequence(), () -> write(write)));
+      }
       client.cut();
       return null;
     };

@@ -86,4 +86,11 @@ final class DeclarationsTest {
     assertThat(TableDeclaration.of(sql).foreignKeys()).isEmpty();
     assertThat(IndexDeclaration.of(sql).condition()).isNull();
   }
+
+  @Test
+  void aColumnWithoutATypeTakesAnyValue() {
+    assertThat(DeclaredType.of("").name()).isEqualTo("ANY");
+    assertThat(DeclaredType.of("").isAny()).isTrue();
+    assertThat(DeclaredType.of("NVARCHAR(200)").fullName()).isEqualTo("NVARCHAR(200)");
+  }
 }

@@ -1,6 +1,11 @@
 package dev.lockstep.server.access;
 
-import java.util.LinkedHashMap;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -21,32 +26,46 @@ public final class LoginDelays {
   /** Wrong passwords since an attempt began after which it is not looked at any more. */
   private static final int FAILURES_MEANWHILE_MAX = 5;
 
-  private record Key(String address, String user) {}
-
   /**
    * @param failures since the last login that succeeded
    * @param next {@link System#nanoTime} before which no attempt is answered
    */
-  private record Failures(int failures, long next) {}
+  private record Failures(int failures, long next) {
+    boolean areForgiven(long nanoTime) {
+      return nanoTime - next > FORGIVEN_NANOS;
+    }
+  }
 
-  private final Map<Key, Failures> known =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
+  /** By a hash of address and user: strangers choose the names, and how long they are. */
+  private final Map<Long, Failures> known = new HashMap<>();
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Key, Failures> eldest) {
-          return size() > KEYS_MAX;
-        }
-      };
+  /** So that nobody finds two names with the same hash. */
+  private final byte[] salt = new byte[16];
+
+  public LoginDelays() {
+    new SecureRandom().nextBytes(salt);
+  }
+
+  private Long key(String address, String user) {
+    try {
+      MessageDigest hash = MessageDigest.getInstance("SHA-256");
+      hash.update(salt);
+      hash.update(address.getBytes(StandardCharsets.UTF_8));
+      hash.update((byte) 0);
+      return ByteBuffer.wrap(hash.digest(user.getBytes(StandardCharsets.UTF_8))).getLong();
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+  }
 
   /** Milliseconds that an attempt has to wait; takes its place in the row. */
   public synchronized long begin(String address, String user, long nanoTime) {
-    Key key = new Key(address, user);
+    Long key = key(address, user);
     Failures failures = known.get(key);
     if (failures == null) {
       return 0;
     }
-    if (nanoTime - failures.next() > FORGIVEN_NANOS) {
+    if (failures.areForgiven(nanoTime)) {
       known.remove(key);
       return 0;
     }
@@ -61,7 +80,7 @@ public final class LoginDelays {
 
   /** Wrong passwords since the last login that succeeded. */
   public synchronized int failures(String address, String user) {
-    Failures failures = known.get(new Key(address, user));
+    Failures failures = known.get(key(address, user));
     return failures == null ? 0 : failures.failures();
   }
 
@@ -76,8 +95,11 @@ public final class LoginDelays {
   }
 
   public synchronized void failed(String address, String user, long nanoTime) {
-    Key key = new Key(address, user);
-    Failures before = known.remove(key);
+    Long key = key(address, user);
+    Failures before = known.get(key);
+    if (before == null && known.size() >= KEYS_MAX) {
+      makeRoom(nanoTime);
+    }
     int failures = before == null ? 1 : before.failures() + 1;
     long next = nanoTime + nanosAfter(failures);
     known.put(
@@ -85,8 +107,25 @@ public final class LoginDelays {
         new Failures(failures, before == null || next - before.next() > 0 ? next : before.next()));
   }
 
+  /**
+   * Forgets those with the fewest failures. Whoever tries many names, so that the one that he
+   * guesses at is forgotten, has to fail with each of them as often.
+   */
+  private void makeRoom(long nanoTime) {
+    known.values().removeIf(each -> each.areForgiven(nanoTime));
+    for (int few = 1; known.size() > KEYS_MAX / 2; few *= 2) {
+      int failuresMax = few;
+      known.values().removeIf(each -> each.failures() <= failuresMax);
+    }
+  }
+
+  /** How many are remembered. */
+  synchronized int size() {
+    return known.size();
+  }
+
   public synchronized void succeeded(String address, String user) {
-    known.remove(new Key(address, user));
+    known.remove(key(address, user));
   }
 
   private static long nanosAfter(int failures) {

@@ -1,8 +1,8 @@
 package dev.lockstep.server.backup;
 
-import dev.lockstep.server.database.Replica;
+import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.log.CommittedEntry;
-import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.log.ForwardingStateMachine;
 import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.store.DirectoryStore;
 import dev.lockstep.server.store.ObjectStore;
@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Iterator;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -125,7 +124,11 @@ public final class Archive implements AutoCloseable {
   }
 
   /** The replica, with the archive looking on. */
-  private final class Watched implements StateMachine {
+  private final class Watched extends ForwardingStateMachine {
+    Watched() {
+      super(replica);
+    }
+
     @Override
     public void apply(Iterator<CommittedEntry> batch) {
       replica.apply(
@@ -163,55 +166,10 @@ public final class Archive implements AutoCloseable {
     }
 
     @Override
-    public void checkSnapshot(Path snapshot) throws Exception {
-      replica.checkSnapshot(snapshot);
-    }
-
-    @Override
     public void loadSnapshot(Path snapshot, long index, long term)
         throws IOException, SQLException {
       entries.skipTo(Replica.lastCommandOf(snapshot));
       replica.loadSnapshot(snapshot, index, term);
-    }
-
-    @Override
-    public long stateBytes() {
-      return replica.stateBytes();
-    }
-
-    @Override
-    public void leadershipGained(long term) {
-      replica.leadershipGained(term);
-    }
-
-    @Override
-    public void leadershipLost(LogStatus status) {
-      replica.leadershipLost(status);
-    }
-
-    @Override
-    public void leaderChanged(String leader, long term) {
-      replica.leaderChanged(leader, term);
-    }
-
-    @Override
-    public boolean hasRoom() {
-      return replica.hasRoom();
-    }
-
-    @Override
-    public boolean isTrusted() {
-      return replica.isTrusted();
-    }
-
-    @Override
-    public Optional<String> refusal(byte[] entry) {
-      return replica.refusal(entry);
-    }
-
-    @Override
-    public long appliedIndex() {
-      return replica.appliedIndex();
     }
 
     @Override
@@ -224,11 +182,6 @@ public final class Archive implements AutoCloseable {
     public void closing() {
       entries.logCloses(true);
       replica.closing();
-    }
-
-    @Override
-    public void stopped(String reason) {
-      replica.stopped(reason);
     }
   }
 }

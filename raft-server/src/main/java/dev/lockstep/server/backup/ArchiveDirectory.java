@@ -12,9 +12,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -99,15 +97,11 @@ final class ArchiveDirectory {
     }
   }
 
-  /** The files with entries, the oldest first; of several that begin alike only the longest. */
+  /** The files with entries, the oldest first, without those that another one covers. */
   static List<Path> segments(Path directory) throws IOException {
-    Map<Long, Path> segments = new TreeMap<>();
-    for (Path file : files(directory)) {
-      if (Segment.previousOf(file) >= 0) {
-        segments.put(Segment.previousOf(file), file);
-      }
-    }
-    return List.copyOf(segments.values());
+    List<String> names =
+        files(directory).stream().map(file -> file.getFileName().toString()).toList();
+    return Segment.uncovered(names).stream().map(directory::resolve).toList();
   }
 
   /** The directories of nodes in an archive, or the given one if it is that of a node. */
@@ -132,7 +126,7 @@ final class ArchiveDirectory {
           @Override
           public FileVisitResult visitFileFailed(Path path, IOException e) {
             // A volume's lost+found is root's; and a node that runs removes files.
-            LOG.debug("{} is passed over", path, e);
+            LOG.debug("{} is ignored", path, e);
             return FileVisitResult.CONTINUE;
           }
         });
@@ -193,7 +187,7 @@ final class ArchiveDirectory {
   /** Others may be alike in two logs. */
   private static boolean hasSession(Segment.Entry entry) {
     return switch (Command.decode(entry.entry().command()).type()) {
-      case CHECKPOINT, FIX_CONTENT, SET_MEMBERS, RAISE_FORMAT -> false;
+      case CHECKPOINT, FIX_CONTENT, SET_MEMBERS, RAISE_FORMAT, SET_CLOCK -> false;
       case OPEN_SESSION, RENEW_SESSION, CLOSE_SESSION, EXECUTE, TRANSACTION -> true;
     };
   }

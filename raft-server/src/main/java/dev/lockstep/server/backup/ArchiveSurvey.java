@@ -1,7 +1,7 @@
 package dev.lockstep.server.backup;
 
 import dev.lockstep.server.command.Command;
-import dev.lockstep.server.database.AppliedState;
+import dev.lockstep.server.state.AppliedState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -56,7 +56,7 @@ public final class ArchiveSurvey {
       try {
         Segment.Entry entry = entries.next();
         while (entry != null && entries.last() < next) {
-          clock = Math.max(clock, Command.decode(entry.entry().command()).clockMillis());
+          clock = Command.decode(entry.entry().command()).clockAfter(clock);
           entry = entries.next();
         }
       } catch (MissingEntriesException e) {
@@ -72,7 +72,7 @@ public final class ArchiveSurvey {
         + " to "
         + last
         + ", "
-        + Instant.ofEpochMilli(base.clockMillis())
+        + (base.clockMillis() == 0 ? "the beginning" : Instant.ofEpochMilli(base.clockMillis()))
         + " to "
         + Instant.ofEpochMilli(clock)
         + end;

@@ -74,9 +74,9 @@ final class ArchivedEntries implements AutoCloseable {
     if (!complete && nextFile < files.size()) {
       throw new BackupException(
           files.get(nextFile - 1)
-              + " is cut off after index "
+              + " ends early, after index "
               + last
-              + ": it has no end, though others follow it");
+              + ", although newer files follow it");
     }
   }
 

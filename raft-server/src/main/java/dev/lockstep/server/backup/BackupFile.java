@@ -1,14 +1,11 @@
 package dev.lockstep.server.backup;
 
+import dev.lockstep.sql.FileIntegrity;
+import dev.lockstep.sql.FileIntegrity.Functions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -35,8 +32,8 @@ public record BackupFile(Path file, BackupManifest manifest) {
           file
               + " has no manifest ("
               + manifest.getFileName()
-              + ") beside it, so nobody knows whether it is whole; 'lockstep import' takes any"
-              + " SQLite file");
+              + ") beside it, so nobody can check whether it is complete; 'lockstep import' takes"
+              + " any SQLite file");
     }
     return new BackupFile(file, BackupManifest.read(manifest));
   }
@@ -48,34 +45,38 @@ public record BackupFile(Path file, BackupManifest manifest) {
    */
   public void verify() throws IOException {
     manifest.check(file);
-    checkIntegrity(file);
+    if (manifest.form() == BackupManifest.Form.PLAIN) {
+      checkIntegrity(file);
+    } else {
+      check(file, problems(file, Functions.OF_A_NODE));
+    }
   }
 
   /**
-   * Has SQLite look through a database file, which nobody else writes.
+   * Has SQLite look through a database file that is not a state of a node, and which nobody else
+   * writes.
    *
    * @throws BackupException if something is wrong with it
    */
   public static void checkIntegrity(Path file) throws IOException {
-    List<String> problems = new ArrayList<>();
-    // Immutable: nothing is written beside the file, which may lie on a disk that is read-only.
-    try (Connection connection =
-            DriverManager.getConnection(
-                "jdbc:sqlite:file:" + uriPath(file) + "?mode=ro&immutable=1");
-        Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery("PRAGMA integrity_check(" + PROBLEMS_MAX + ")")) {
-      while (rows.next()) {
-        problems.add(rows.getString(1));
-      }
-    } catch (SQLException e) {
-      throw new BackupException(file + " cannot be read by SQLite: " + e.getMessage(), e);
-    }
-    if (!problems.equals(List.of("ok"))) {
-      throw new BackupException(file + " is damaged: " + String.join("; ", problems));
+    List<String> problems = problems(file, Functions.OF_SQLITE);
+    // Earlier versions have made plain files with the indexes of a node.
+    if (!problems.isEmpty() && !problems(file, Functions.OF_A_NODE).isEmpty()) {
+      check(file, problems);
     }
   }
 
-  private static String uriPath(Path file) {
-    return file.toAbsolutePath().toUri().getRawPath();
+  private static List<String> problems(Path file, Functions functions) throws IOException {
+    try {
+      return FileIntegrity.problems(file, functions, PROBLEMS_MAX);
+    } catch (SQLException e) {
+      throw new BackupException(file + " cannot be read by SQLite: " + e.getMessage(), e);
+    }
+  }
+
+  private static void check(Path file, List<String> problems) throws BackupException {
+    if (!problems.isEmpty()) {
+      throw new BackupException(file + " is damaged: " + String.join("; ", problems));
+    }
   }
 }

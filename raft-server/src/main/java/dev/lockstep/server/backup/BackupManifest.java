@@ -1,7 +1,7 @@
 package dev.lockstep.server.backup;
 
 import dev.lockstep.server.command.Digest;
-import dev.lockstep.server.database.AppliedState;
+import dev.lockstep.server.state.AppliedState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -123,7 +123,7 @@ public record BackupManifest(
       }
     }
     if (!missing.isEmpty()) {
-      throw new BackupException(manifest + " is damaged: it does not say " + missing);
+      throw new BackupException(manifest + " is damaged: it lacks " + missing);
     }
     if (!values.get("format").equals(FORMAT_VERSION)) {
       throw new BackupException(

@@ -36,7 +36,7 @@ public final class BackupSource implements FileFetcher, AutoCloseable {
     }
     StoreLocation location = StoreLocation.parse(place);
     if (location.name().isEmpty()) {
-      throw new IllegalArgumentException(place + " has no file's name behind the bucket");
+      throw new IllegalArgumentException(place + " names a bucket only: add the file's name");
     }
     StoreMirror mirror = StoreMirror.open(location.parent(), room);
     try {

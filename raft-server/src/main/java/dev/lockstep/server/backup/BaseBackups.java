@@ -1,10 +1,10 @@
 package dev.lockstep.server.backup;
 
+import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.backup.BackupManifest.Form;
-import dev.lockstep.server.database.DiskRoom;
-import dev.lockstep.server.database.PrivateFiles;
-import dev.lockstep.server.database.Replica;
-import dev.lockstep.server.database.StateCopy;
+import dev.lockstep.server.state.DiskRoom;
+import dev.lockstep.server.state.PrivateFiles;
+import dev.lockstep.server.state.StateCopy;
 import dev.lockstep.server.store.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +34,9 @@ final class BaseBackups implements AutoCloseable {
   /** How often it looks, at least, whether the newest one is still there. */
   private static final long LOOK_AGAIN_MILLIS = 600_000;
 
-  private static final long END_MILLIS_MAX = 10_000;
+  /** Docker kills a node 10 s after it was told to end; a store that hangs must not use them up. */
+  private static final long END_MILLIS_MAX = 3_000;
+
   private static final String UNFINISHED = "base.unfinished";
   private static final String READ = "base.read";
 
@@ -46,6 +49,9 @@ final class BaseBackups implements AutoCloseable {
 
   /** Index of the last command that was applied when the node was started. */
   private final long startIndex;
+
+  /** Entries that an operator has this node skip, until they are marked. Of the one thread. */
+  private Set<Long> skipped;
 
   // All below is guarded by this object.
   private long indexMin;
@@ -70,6 +76,7 @@ final class BaseBackups implements AutoCloseable {
     this.replica = replica;
     this.options = options;
     this.startIndex = replica.appliedIndex();
+    this.skipped = replica.skipsAhead();
     this.thread = new Thread(this::run, "lockstep-base-backup-" + origin.database());
     thread.setDaemon(true);
   }
@@ -109,6 +116,7 @@ final class BaseBackups implements AutoCloseable {
         if (!looked) {
           PrivateFiles.createDirectories(directory);
           StateCopy.remove(directory.resolve(UNFINISHED));
+          markSkipped();
           List<BackupManifest> bases = bases(store.list(""));
           made(bases.isEmpty() ? null : bases.get(bases.size() - 1));
           require(GapMarkers.newest(directory));
@@ -152,6 +160,14 @@ final class BaseBackups implements AutoCloseable {
       // Which ones there are is not known before the store has answered.
       GapMarkers.put(directory, (base == null ? replica.appliedIndex() : base.state().index()) + 1);
     }
+  }
+
+  /** A restore would run them: has another base backup made behind them, for it to begin there. */
+  private void markSkipped() throws IOException {
+    for (long index : skipped) {
+      GapMarkers.put(directory, index);
+    }
+    skipped = Set.of();
   }
 
   private boolean isLongAgo(long nanos) {
@@ -267,7 +283,7 @@ final class BaseBackups implements AutoCloseable {
             bases.add(found);
           } catch (BackupException e) {
             // It must not keep others from being made.
-            LOG.warn("{} in {} is damaged, and does not count", name, store, e);
+            LOG.warn("{} in {} is damaged and ignored", name, store, e);
           }
         }
       }
@@ -296,8 +312,9 @@ final class BaseBackups implements AutoCloseable {
     }
     List<String> segments = names.stream().filter(name -> Segment.previousOf(name) >= 0).toList();
     for (int i = 0; i + 1 < segments.size(); i++) {
-      // All its entries come before the next file.
-      if (Segment.previousOf(segments.get(i + 1)) <= oldest) {
+      // One whose name does not say how far it goes ends where the next one begins.
+      long last = Segment.lastOf(segments.get(i));
+      if ((last < 0 ? Segment.previousOf(segments.get(i + 1)) : last) <= oldest) {
         store.remove(segments.get(i));
       }
     }

@@ -1,8 +1,8 @@
 package dev.lockstep.server.backup;
 
-import dev.lockstep.server.database.DiskRoom;
-import dev.lockstep.server.database.PrivateFiles;
 import dev.lockstep.server.log.CommittedEntry;
+import dev.lockstep.server.state.DiskRoom;
+import dev.lockstep.server.state.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -354,7 +354,8 @@ final class EntryArchive implements AutoCloseable {
       }
       if (bytes > kind.bytesMax) {
         throw new IOException(
-            bytes + " bytes of log entries wait to be carried to the archive's store; no more do");
+            bytes
+                + " bytes of log entries are waiting for the archive's store, which is the limit");
       }
     }
   }

@@ -21,9 +21,9 @@ final class MissingEntriesException extends IOException {
             + firstThere
             + " ("
             + how
-            + "): go back to "
+            + "): restore index "
             + last
-            + " at most, or to a base backup after them at least");
+            + " or an earlier one, or start from a base backup after the gap");
     this.firstThere = firstThere;
   }
 

@@ -1,12 +1,13 @@
 package dev.lockstep.server.backup;
 
+import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.Command;
-import dev.lockstep.server.database.AppliedState;
-import dev.lockstep.server.database.Replica;
-import dev.lockstep.server.database.ReplicaOptions;
-import dev.lockstep.server.database.StateCopy;
-import dev.lockstep.server.database.TransactionOptions;
+import dev.lockstep.server.command.SetClock;
 import dev.lockstep.server.log.CommittedEntry;
+import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.StateCopy;
+import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.server.transaction.TransactionOptions;
 import dev.lockstep.sql.SqliteWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,9 @@ public final class PointInTime {
   private static final Logger LOG = LoggerFactory.getLogger(PointInTime.class);
   private static final int ENTRIES_TOGETHER_MAX = 1_000;
   private static final long BYTES_TOGETHER_MAX = 4L << 20;
+
+  /** More than a leader's clock can be ahead without being noticed. */
+  private static final long LEAP_MILLIS = 240_000;
 
   private final Path archive;
   private final FileFetcher fetcher;
@@ -247,8 +251,8 @@ public final class PointInTime {
       Path result;
       try (Replica replica =
           Replica.open(
-              new ReplicaOptions(
-                  work, manifest.cluster(), manifest.database(), TransactionOptions.DEFAULT))) {
+              new StateOptions(work, manifest.cluster(), manifest.database()),
+              TransactionOptions.DEFAULT)) {
         if (!replica.applied().equals(manifest.state())) {
           throw new BackupException(
               base.file()
@@ -259,6 +263,7 @@ public final class PointInTime {
         }
         replay(base.file().getParent(), replica);
         state = replica.applied();
+        requireBegun(base.file().getParent(), state);
         result = replica.currentFile();
       }
       // Whoever closed the replica's file last may have been a reader, who leaves a WAL.
@@ -272,8 +277,57 @@ public final class PointInTime {
     }
   }
 
+  /** A database has no time before its first write, and would seem older than any moment. */
+  private void requireBegun(Path directory, AppliedState state) throws IOException {
+    if (state.clockMillis() > 0) {
+      return;
+    }
+    List<BackupFile> bases = ArchiveDirectory.bases(directory, damage -> {});
+    if (!bases.isEmpty() && !wasThere(bases)) {
+      throw new BackupException(
+          "the archive in "
+              + directory
+              + " begins at "
+              + bases.get(0).manifest().time()
+              + ", after "
+              + target.time());
+    }
+  }
+
   private void replay(Path directory, Replica replica) throws IOException {
+    long leap = replay(directory, replica, 0);
+    while (leap > 0) {
+      long corrected = correctionAfter(directory, leap);
+      leap = corrected > 0 ? replay(directory, replica, corrected) : 0;
+    }
+  }
+
+  /**
+   * Looks whether the clock of the database was set back after it had been ahead, and before the
+   * moment: then the entries up to there are of before, whatever time they have.
+   *
+   * @return index of the entry that has set it; 0 if none has
+   */
+  private long correctionAfter(Path directory, long leap) {
+    try (ArchivedEntries entries = ArchivedEntries.after(directory, leap, fetcher)) {
+      for (Segment.Entry next = entries.next(); next != null; next = entries.next()) {
+        if (Command.decode(next.entry().command()) instanceof SetClock set) {
+          return target.includes(next.index(), set.clockMillis()) ? next.index() : 0;
+        }
+      }
+    } catch (IOException e) {
+      LOG.warn("it is not known whether the clock was wrong at index {}", leap, e);
+    }
+    return 0;
+  }
+
+  /**
+   * @param beforeIndex entries up to this index are of before the target's time
+   * @return index of an entry that is left out, though the clock may have been wrong; 0 for none
+   */
+  private long replay(Path directory, Replica replica, long beforeIndex) throws IOException {
     long clock = replica.lastClockMillis();
+    long leap = 0;
     // Before the entries are read: a node may go on archiving meanwhile.
     List<BackupFile> bases = ArchiveDirectory.bases(directory, damage -> {});
     try (ArchivedEntries entries =
@@ -282,8 +336,10 @@ public final class PointInTime {
       long bytes = 0;
       Segment.Entry next = next(entries);
       while (next != null) {
-        clock = Math.max(clock, Command.decode(next.entry().command()).clockMillis());
-        if (!target.includes(next.index(), clock)) {
+        long former = clock;
+        clock = Command.decode(next.entry().command()).clockAfter(clock);
+        if (next.index() > beforeIndex && !target.includes(next.index(), clock)) {
+          leap = clock - former > LEAP_MILLIS ? next.index() : 0;
           break;
         }
         together.add(next.entry());
@@ -299,6 +355,7 @@ public final class PointInTime {
         requireEnd(directory, bases, entries.last());
       }
     }
+    return leap;
   }
 
   /** What follows the target may be missing or damaged, and is not looked at. */

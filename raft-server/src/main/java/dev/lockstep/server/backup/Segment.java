@@ -9,7 +9,11 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.zip.CRC32C;
 
@@ -75,12 +79,44 @@ final class Segment {
 
   /** The name in a store, where nothing can be appended: says also how far the file goes. */
   static String storedName(long previous, long last) {
-    return storedNames(previous) + String.format(Locale.ROOT, "%019d%s", last, SUFFIX);
+    return String.format(Locale.ROOT, "%019d-%019d%s", previous, last, SUFFIX);
   }
 
-  /** How all names in a store begin of files that begin after this index. */
-  static String storedNames(long previous) {
-    return String.format(Locale.ROOT, "%019d-", previous);
+  /** The last index in a file's name; -1 if it does not say how far the file goes. */
+  static long lastOf(String name) {
+    return name.matches("[0-9]{19}-[0-9]{19}\\.entries")
+        ? Long.parseLong(name.substring(20, 39))
+        : -1;
+  }
+
+  /** Whether a file in a store has all the entries of another one. */
+  static boolean covers(String name, String other) {
+    return lastOf(name) >= 0
+        && lastOf(other) >= 0
+        && previousOf(name) <= previousOf(other)
+        && lastOf(name) >= lastOf(other);
+  }
+
+  /**
+   * The names of files with entries, in their order, without those that another one covers: files
+   * in a store are joined, and the parts removed afterwards.
+   */
+  static List<String> uncovered(Collection<String> names) {
+    List<String> sorted = new ArrayList<>(names);
+    sorted.removeIf(name -> previousOf(name) < 0);
+    sorted.sort(
+        Comparator.comparing((String name) -> previousOf(name))
+            .thenComparing(name -> -lastOf(name)));
+    List<String> left = new ArrayList<>();
+    long covered = -1;
+    for (String name : sorted) {
+      long last = lastOf(name);
+      if (last < 0 || last > covered) {
+        left.add(name);
+        covered = Math.max(covered, last);
+      }
+    }
+    return left;
   }
 
   static byte[] head(String cluster, String database) {

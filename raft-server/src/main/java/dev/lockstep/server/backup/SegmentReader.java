@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /** Reads the entries of one file, and notices whatever is wrong with it. For one thread. */
 final class SegmentReader implements AutoCloseable {
@@ -43,7 +45,7 @@ final class SegmentReader implements AutoCloseable {
       this.cluster = text();
       this.database = text();
     } catch (EOFException e) {
-      throw new BackupException(file + " is damaged: it ends in its head", e);
+      throw new BackupException(file + " is damaged: its header is incomplete", e);
     }
     this.position = Segment.head(cluster, database).length;
     this.lastIndex = Segment.previousOf(file);
@@ -70,6 +72,17 @@ final class SegmentReader implements AutoCloseable {
       in.close();
       throw e;
     }
+  }
+
+  /** Where each entry of a file ends, by its index; the first one is that before the file. */
+  static NavigableMap<Long, Long> ends(Path file) throws IOException {
+    NavigableMap<Long, Long> ends = new TreeMap<>();
+    try (SegmentReader reader = open(file)) {
+      do {
+        ends.put(reader.lastIndex(), reader.position());
+      } while (reader.next() != null);
+    }
+    return ends;
   }
 
   String cluster() {

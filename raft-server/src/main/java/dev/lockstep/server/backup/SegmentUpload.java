@@ -1,16 +1,17 @@
 package dev.lockstep.server.backup;
 
-import dev.lockstep.server.database.PrivateFiles;
-import dev.lockstep.server.database.StateCopy;
+import dev.lockstep.server.state.PrivateFiles;
+import dev.lockstep.server.state.StateCopy;
 import dev.lockstep.server.store.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.NavigableMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,10 +19,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Carries the files with log entries from the node's own disk into a store, on a thread of its own.
  *
- * <p>The file that is being written is carried again when it has grown, under a name that says how
- * far it goes, and the shorter one is removed then: so a name always has the same content, however
- * late a request arrives. What needs to be known after a restart is in the names and on the disk.
- * Safe for use by several threads.
+ * <p>Nothing can be appended there, so what is new becomes a file of its own. Together with it
+ * those before are carried again that are not larger, and are removed then: so there are few files,
+ * and each entry is carried a few times only, which counts where a store keeps what was removed. A
+ * name says which entries are in the file, and always has the same content, however late a request
+ * arrives. What needs to be known after a restart is in the names and on the disk. Safe for use by
+ * several threads.
  */
 final class SegmentUpload implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentUpload.class);
@@ -29,7 +32,9 @@ final class SegmentUpload implements AutoCloseable {
   /** Entries wait for others that long: each upload costs a request. */
   private static final long GATHER_MILLIS = 5_000;
 
-  private static final long END_MILLIS_MAX = 10_000;
+  /** Docker kills a node 10 s after it was told to end; a store that hangs must not use them up. */
+  private static final long END_MILLIS_MAX = 3_000;
+
   private static final String COPIES = "upload";
 
   private final Path spool;
@@ -40,10 +45,11 @@ final class SegmentUpload implements AutoCloseable {
   /** Length of each file when it was carried. */
   private final Map<Path, Long> carried = new HashMap<>();
 
-  /** The names in the store that begin like the file which is carried now. */
-  private final TreeSet<String> stored = new TreeSet<>();
-
-  private long storedPrevious = -1;
+  /**
+   * The names in the store of files with entries, those that others cover left out; null while that
+   * is not known.
+   */
+  private List<String> stored;
 
   // All below is guarded by this object.
   /** Index of the last entry in the store; -1 until that is known. */
@@ -135,25 +141,49 @@ final class SegmentUpload implements AutoCloseable {
       if (last == previous) {
         return false;
       }
-      if (previous != storedPrevious) {
-        stored.clear();
-        stored.addAll(store.list(Segment.storedNames(previous)));
-        storedPrevious = previous;
+      if (stored == null) {
+        stored = Segment.uncovered(store.list(""));
       }
-      String name = Segment.storedName(previous, last);
-      if (stored.isEmpty() || stored.last().compareTo(name) < 0) {
-        store.put(name, copy);
-        stored.add(name);
-      }
-      uploaded(last);
-      while (stored.size() > 1) {
-        store.remove(stored.first());
-        stored.pollFirst();
-      }
+      put(copy, previous, last);
       return true;
     } finally {
       StateCopy.remove(copies);
     }
+  }
+
+  /** Puts what is new there, and what is to be joined with it. */
+  private void put(Path file, long previous, long last) throws IOException {
+    List<String> parts = stored.stream().filter(name -> Segment.lastOf(name) > previous).toList();
+    long from = parts.isEmpty() ? previous : Segment.lastOf(parts.get(parts.size() - 1));
+    if (from >= last) {
+      uploaded(last);
+      return;
+    }
+    NavigableMap<Long, Long> ends = SegmentReader.ends(file);
+    int kept = parts.size();
+    while (kept > 0
+        && Segment.previousOf(parts.get(kept - 1)) >= previous
+        && bytes(ends, Segment.previousOf(parts.get(kept - 1)), from) <= bytes(ends, from, last)) {
+      kept--;
+      from = Segment.previousOf(parts.get(kept));
+    }
+    String name = Segment.storedName(from, last);
+    Path part = file.resolveSibling(name);
+    SegmentWriter.copyAfter(from, file, part);
+    store.put(name, part);
+    uploaded(last);
+    List<String> joined = parts.subList(kept, parts.size());
+    stored = new ArrayList<>(stored);
+    stored.removeAll(joined);
+    stored.add(name);
+    for (String former : joined) {
+      store.remove(former);
+    }
+  }
+
+  /** Bytes of the entries after one index up to another. */
+  private static long bytes(NavigableMap<Long, Long> ends, long from, long to) {
+    return ends.floorEntry(to).getValue() - ends.floorEntry(from).getValue();
   }
 
   private synchronized void uploaded(long last) {
@@ -167,9 +197,9 @@ final class SegmentUpload implements AutoCloseable {
   }
 
   private synchronized void failed(Throwable cause) {
-    storedPrevious = -1;
+    stored = null;
     if (failure.isEmpty() && !closed) {
-      LOG.error("log entries are not carried to {}", store, cause);
+      LOG.error("log entries are not uploaded to {}", store, cause);
     }
     failure = cause.getMessage() == null ? cause.toString() : cause.getMessage();
   }

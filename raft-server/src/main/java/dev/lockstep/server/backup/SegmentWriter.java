@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +41,11 @@ final class SegmentWriter implements AutoCloseable {
    */
   static SegmentWriter create(Path directory, long previous, String cluster, String database)
       throws IOException {
-    Path file = Segment.fileAfter(directory, previous);
+    return create(Segment.fileAfter(directory, previous), cluster, database);
+  }
+
+  private static SegmentWriter create(Path file, String cluster, String database)
+      throws IOException {
     // One may be there without any entry: begun when the disk had no room.
     FileChannel channel =
         FileChannel.open(
@@ -51,13 +56,29 @@ final class SegmentWriter implements AutoCloseable {
     try {
       SegmentWriter writer = new SegmentWriter(file, channel, 0, 0);
       writer.write(ByteBuffer.wrap(Segment.head(cluster, database)));
-      try (FileChannel parent = FileChannel.open(directory, StandardOpenOption.READ)) {
+      try (FileChannel parent =
+          FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
         parent.force(true);
       }
       return writer;
     } catch (IOException | RuntimeException e) {
       channel.close();
       throw e;
+    }
+  }
+
+  /** Writes the entries after an index of one file into another one, which is complete then. */
+  static void copyAfter(long index, Path whole, Path part) throws IOException {
+    try (SegmentReader reader = SegmentReader.open(whole);
+        SegmentWriter writer = create(part, reader.cluster(), reader.database())) {
+      List<Segment.Entry> entries = new ArrayList<>();
+      for (Segment.Entry entry = reader.next(); entry != null; entry = reader.next()) {
+        if (entry.index() > index) {
+          entries.add(entry);
+        }
+      }
+      writer.append(entries);
+      writer.finish();
     }
   }
 
@@ -108,7 +129,7 @@ final class SegmentWriter implements AutoCloseable {
         // Read to the end.
       }
     } catch (BackupException e) {
-      LOG.warn("{} is cut off after index {}", file, reader.lastIndex(), e);
+      LOG.warn("{} ends early, after index {}", file, reader.lastIndex(), e);
     }
   }
 

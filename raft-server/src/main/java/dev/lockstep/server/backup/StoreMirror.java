@@ -1,6 +1,6 @@
 package dev.lockstep.server.backup;
 
-import dev.lockstep.server.database.StateCopy;
+import dev.lockstep.server.state.StateCopy;
 import dev.lockstep.server.store.ObjectStore;
 import dev.lockstep.server.store.StoreLocation;
 import java.io.IOException;
@@ -35,7 +35,7 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
    * @param parent where to make it: needs room for the largest file
    */
   public static StoreMirror open(StoreLocation location, Path parent) throws IOException {
-    return open(location, ObjectStore.open(location), parent);
+    return open(location, ObjectStore.openPatiently(location), parent);
   }
 
   /**
@@ -102,35 +102,44 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
   }
 
   /**
-   * A node that archives meanwhile puts the newest file with entries there again when it has grown,
-   * under another name, and removes the one that was listed.
+   * A node that archives meanwhile joins files with entries, and removes those that were listed.
    */
   private void get(String name, Path part) throws IOException {
     String there = name;
     while (true) {
       try {
         store.get(there, part);
-        return;
+        break;
       } catch (IOException e) {
-        String grown = grown(name);
-        if (grown.compareTo(there) <= 0) {
+        String joined = joined(name);
+        if (joined.isEmpty() || joined.equals(there)) {
           throw e;
         }
-        there = grown;
+        there = joined;
       }
+    }
+    long previous = Segment.previousOf(fileOf(name));
+    if (Segment.previousOf(fileOf(there)) < previous) {
+      Path whole = part.resolveSibling(part.getFileName() + ".joined");
+      Files.move(part, whole, StandardCopyOption.REPLACE_EXISTING);
+      SegmentWriter.copyAfter(previous, whole, part);
+      Files.delete(whole);
     }
   }
 
-  /** The longest file that begins like this one; the empty text if there is none. */
-  private String grown(String name) throws IOException {
-    String file = name.substring(name.lastIndexOf('/') + 1);
-    long previous = Segment.previousOf(file);
-    if (previous < 0) {
-      return "";
-    }
-    String beginning =
-        name.substring(0, name.length() - file.length()) + Segment.storedNames(previous);
-    return store.list(beginning).stream().reduce("", (shorter, longer) -> longer);
+  /** The file with entries that has all of this one's; the empty text if there is none. */
+  private String joined(String name) throws IOException {
+    String file = fileOf(name);
+    String directory = name.substring(0, name.length() - file.length());
+    return store.list(directory).stream()
+        .filter(other -> fileOf(other).length() == other.length() - directory.length())
+        .filter(other -> !other.equals(name) && Segment.covers(fileOf(other), file))
+        .findFirst()
+        .orElse("");
+  }
+
+  private static String fileOf(String name) {
+    return name.substring(name.lastIndexOf('/') + 1);
   }
 
   @Override

@@ -102,6 +102,6 @@ public final class StoredBackup {
   }
 
   private BackupException exists() {
-    return new BackupException(location + " exists; a backup replaces nothing");
+    return new BackupException(location + " already exists; a backup never overwrites files");
   }
 }

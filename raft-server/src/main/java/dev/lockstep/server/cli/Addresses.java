@@ -4,7 +4,7 @@ import java.net.InetSocketAddress;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
-/** Reads addresses from the command line. */
+/** Addresses as operators write and read them. */
 final class Addresses {
   private Addresses() {}
 
@@ -24,5 +24,10 @@ final class Addresses {
       // Told below: not a number, or not a port.
     }
     throw new ParameterException(commandLine, "'" + address + "' is not of the form HOST:PORT");
+  }
+
+  /** As {@link #parse} and URLs take it: an IPv6 address stands in brackets. */
+  static String text(String host, int port) {
+    return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
   }
 }

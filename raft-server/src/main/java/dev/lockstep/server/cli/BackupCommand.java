@@ -24,12 +24,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "backup",
     description = {
-      "Makes a SQLite file of the database as it is now, while clients go on writing. It holds"
-          + " everything that was acknowledged before, and is read from a follower if there is"
-          + " one.",
+      "Copies the database into a SQLite file while clients continue to write. The copy has"
+          + " everything that was acknowledged before. It is read from a follower if there is one.",
       "",
-      "Beside it comes FILE.manifest, with its checksum and its place in the log. Both are there"
-          + " whole, or not at all. In a bucket, both have a number behind their name."
+      "FILE.manifest has its checksum and log index. Either both files are complete, or neither"
+          + " exists. In a bucket, both names end with a number."
     },
     footer = {
       "",
@@ -40,7 +39,7 @@ import picocli.CommandLine.Spec;
     },
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:the backup is complete", "1:there is none; the message says why"})
+    exitCodeList = {"0:the backup is complete", "1:it failed; the message says why"})
 final class BackupCommand implements Callable<Integer> {
   private static final int MIB_SHIFT = 20;
 
@@ -49,15 +48,15 @@ final class BackupCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "HOST:PORT",
-      description = "Any node's address for clients; the others are learnt from it.")
+      description = "Address for clients of any node. The others are found from it.")
   private String address;
 
   @Parameters(
       index = "1",
       paramLabel = "FILE",
       description =
-          "The file to make. For s3://BUCKET/PATH it is made in Java's directory for temporary"
-              + " files first.")
+          "The file to create. For s3://BUCKET/PATH it is first created in Java's directory for"
+              + " temporary files.")
   private String file;
 
   @Option(
@@ -70,15 +69,15 @@ final class BackupCommand implements Callable<Integer> {
   @Option(
       names = "--with-system-tables",
       description =
-          "Keep Lockstep's own tables in the file, which SQL tools show but cannot drop. They hold"
-              + " the last answers to clients, too.")
+          "Keep Lockstep's own tables: users, rights, sessions and locks. SQL tools show them but"
+              + " cannot drop them. They also contain the last answers to clients.")
   private boolean withSystemTables;
 
   @Option(
       names = "--any-state",
       description =
-          "Take the state of the node at this address as it is, however old, without asking the"
-              + " others: for a cluster that has lost its majority.")
+          "Take the state of the node at this address, however old. For a cluster that has lost its"
+              + " majority.")
   private boolean anyState;
 
   @Option(
@@ -86,8 +85,8 @@ final class BackupCommand implements Callable<Integer> {
       defaultValue = "" + (SnapshotRules.DEFAULT_BYTES_PER_SECOND >> MIB_SHIFT),
       paramLabel = "MIB",
       description =
-          "Rate at which it is read at most; the node has a limit of its own"
-              + " (--snapshot-mib-per-second). Default: ${DEFAULT-VALUE}.")
+          "Highest rate of reading. The node has its own limit (--snapshot-mib-per-second)."
+              + " Default: ${DEFAULT-VALUE}.")
   private long mibPerSecond;
 
   @Mixin private LoginFlags login;
@@ -117,7 +116,7 @@ final class BackupCommand implements Callable<Integer> {
       return ExitCodes.OK;
     } catch (IOException e) {
       progress.end();
-      spec.commandLine().getErr().println("lockstep: there is no backup: " + e.getMessage());
+      spec.commandLine().getErr().println("lockstep: the backup failed: " + e.getMessage());
       return ExitCodes.FAILED;
     }
   }
@@ -162,7 +161,7 @@ final class BackupCommand implements Callable<Integer> {
       stored.requireFree();
       Path made = mirror.directory().resolve(location.name());
       BackupManifest says = makeFile(made, progress);
-      progress.at("carrying it to " + location, "");
+      progress.at("uploading to " + location, "");
       stored.put(new BackupFile(made, says));
       return says;
     }

@@ -38,8 +38,8 @@ final class CertificateExamination {
       findings.bad(
           SUBJECT,
           e.getMessage(),
-          "the node does not start with these files, and one that runs keeps the former ones until"
-              + " they end: docs/SECURITY.md says how to make them");
+          "a node cannot start with these files, and a running one keeps the old ones until they"
+              + " expire; docs/SECURITY.md shows how to create them");
     }
   }
 
@@ -50,16 +50,15 @@ final class CertificateExamination {
       if (allowed.stream().anyMatch(OF_OTHERS::contains)) {
         findings.bad(
             "secret",
-            file + " is open to everybody on this machine",
-            "chmod o= " + file + ", and make a new one if strangers may have read it");
+            file + " can be read by everybody on this machine",
+            "chmod o= " + file + ", and replace the file if somebody may have read it");
       } else {
-        findings.good("secret", file + " is closed to others");
+        findings.good("secret", file + " cannot be read by others");
       }
     } catch (UnsupportedOperationException e) {
       // Windows: the directory's rules count, which are not looked at.
     } catch (IOException e) {
-      findings.bad(
-          "secret", file + " cannot be looked at: " + e, "the node must be able to read it");
+      findings.bad("secret", file + " cannot be read: " + e, "the node must be able to read it");
     }
   }
 
@@ -71,14 +70,14 @@ final class CertificateExamination {
    */
   void shown(String subject, String host, X509Certificate certificate) {
     Instant end = certificate.getNotAfter().toInstant();
-    String text = "its certificate ends at " + end;
+    String text = "its certificate expires at " + end;
     if (end.isBefore(now)) {
-      findings.bad(subject, text, "others refuse it: put a new one in place of the file");
+      findings.bad(subject, text, "other nodes refuse it: replace the file");
     } else if (end.isBefore(now.plus(NodeTls.WARN_BEFORE))) {
       findings.warning(
           subject,
           text + ", in " + Duration.between(now, end).toDays() + " days",
-          "put a new one in place of the files: the node reads them again by itself");
+          "replace the files: the node reads them again automatically");
     } else {
       findings.good(subject, text);
     }
@@ -86,7 +85,7 @@ final class CertificateExamination {
       findings.warning(
           subject,
           "its certificate is for " + CertificateNames.of(certificate) + ", and not for " + host,
-          "clients with sslmode=verify-full refuse it: name " + host + " in subjectAltName");
+          "clients with sslmode=verify-full refuse it: add " + host + " to subjectAltName");
     }
   }
 }

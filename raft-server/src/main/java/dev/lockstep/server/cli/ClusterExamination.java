@@ -40,12 +40,12 @@ final class ClusterExamination {
     if (leaders == 0) {
       findings.bad(
           "leader",
-          "nobody leads; " + answers.size() + " of " + members + " nodes answer",
-          "a majority must run and reach each other at their ports for nodes");
+          "there is no leader; " + answers.size() + " of " + members + " nodes answer",
+          "start the missing nodes, and check the connections between their ports for nodes");
     } else if (members > 1 && members % 2 == 0) {
       findings.warning(
           "leader",
-          members + " nodes stand the loss of no more than " + (members - 1) + " do",
+          members + " nodes survive no more failures than " + (members - 1) + " do",
           "add one, or remove one");
     } else {
       findings.good("leader", answers.size() + " of " + members + " nodes answer, one leads");
@@ -58,15 +58,16 @@ final class ClusterExamination {
           node,
           "out of service: " + answer.get("fault"),
           answer.get("rebuild").isEmpty()
-              ? "docs/FAULTS.md says what to do"
-              : "it takes its state from another node: " + answer.get("rebuild"));
+              ? "look for it in docs/OPERATIONS.md"
+              : "it is copying the state of another node: " + answer.get("rebuild"));
     } else if (!answer.get("disk.full").isEmpty()) {
-      findings.bad(node, answer.get("disk.full"), "make room; it goes on by itself");
+      findings.bad(
+          node, answer.get("disk.full"), "free some disk space; it continues automatically");
     } else if (!answer.get("snapshot.failure").isEmpty()) {
       findings.warning(
           node,
           "no snapshot could be taken: " + answer.get("snapshot.failure"),
-          "its log grows until one can");
+          "its log grows until that works");
     } else {
       findings.good(node, "serves the database");
     }
@@ -117,9 +118,9 @@ final class ClusterExamination {
           if (behind > LAG_ENTRIES) {
             findings.warning(
                 node,
-                "is " + behind + " entries of the log behind",
-                "if that does not shrink, its disk or network is too slow: lockstep doctor --data"
-                    + " on that machine");
+                "is " + behind + " log entries behind",
+                "if the number does not shrink, its disk or network is too slow: run 'lockstep"
+                    + " doctor --data DIR' on that machine");
           }
         });
   }

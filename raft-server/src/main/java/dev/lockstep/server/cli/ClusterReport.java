@@ -2,6 +2,7 @@ package dev.lockstep.server.cli;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,10 +15,13 @@ import java.util.TreeSet;
  * @param members all members, in the order of the cluster
  */
 record ClusterReport(List<Member> members) {
+  /** A value of members that refuse to say how they are. */
+  static final String RUNS = "runs";
+
   /** Fewer entries are what a busy cluster applies between two answers. */
   private static final long BEHIND_MAX = 10_000;
 
-  private static final long CLOCK_MILLIS_MAX = 2_000;
+  private static final long MB = 1_000_000;
   private static final long ARCHIVE_LAG_MILLIS_MAX = 60_000;
 
   /**
@@ -56,14 +60,49 @@ record ClusterReport(List<Member> members) {
         .max(Comparator.comparingLong(member -> member.number("term")));
   }
 
-  /** Those that vote, as the member knows them that has applied most; learners only follow. */
+  /**
+   * Those that vote, as the leader knows them; without one, as the member knows them that has
+   * applied most. Learners only follow, and those that join have no vote yet.
+   */
   private List<Member> voters() {
+    Optional<List<String>> counted =
+        leader()
+            .map(member -> member.text("members.voters"))
+            .filter(ids -> !ids.isEmpty())
+            .map(ids -> List.of(ids.split(",")));
+    if (counted.isPresent()) {
+      return members.stream().filter(member -> counted.get().contains(member.id())).toList();
+    }
     List<String> learners =
         members.stream()
             .max(Comparator.comparingLong(member -> member.number("applied.index")))
             .map(member -> List.of(member.text("members.learners").split(",")))
             .orElse(List.of());
     return members.stream().filter(member -> !learners.contains(member.id())).toList();
+  }
+
+  /** Those that the cluster takes in, each with what it has: {@code received/expected} bytes. */
+  private Map<String, String> joining() {
+    Map<String, String> joining = new LinkedHashMap<>();
+    String told = leader().map(member -> member.text("members.joining")).orElse("");
+    for (String member : told.isEmpty() ? new String[0] : told.split(",")) {
+      joining.put(
+          member.substring(0, member.indexOf('=')), member.substring(member.indexOf('=') + 1));
+    }
+    return joining;
+  }
+
+  boolean joins(Member member) {
+    return joining().containsKey(member.id());
+  }
+
+  /** {@code n2 joins: 12 of 226 MB}. */
+  private static String joins(String id, String bytes) {
+    long received = Long.parseLong(bytes.substring(0, bytes.indexOf('/')));
+    long expected = Long.parseLong(bytes.substring(bytes.indexOf('/') + 1));
+    return id
+        + " joins"
+        + (expected == 0 ? "" : ": %d of %d MB".formatted(received / MB, expected / MB));
   }
 
   private int majority() {
@@ -83,8 +122,14 @@ record ClusterReport(List<Member> members) {
   }
 
   long behind(Member member) {
-    long most = members.stream().mapToLong(other -> other.number("applied.index")).max().orElse(0);
-    return most - member.number("applied.index");
+    // One that is out of service may have the entries of another cluster.
+    long most =
+        members.stream()
+            .filter(Member::serves)
+            .mapToLong(other -> other.number("applied.index"))
+            .max()
+            .orElse(0);
+    return Math.max(0, most - member.number("applied.index"));
   }
 
   /** The name of the cluster and its database, as a member tells them. */
@@ -104,12 +149,16 @@ record ClusterReport(List<Member> members) {
     }
     String leads = name() + ": takes writes, " + leader().orElseThrow().id() + " leads; ";
     long spare = spare();
-    return leads
-        + switch ((int) spare) {
-          case 0 -> "no node may fail";
-          case 1 -> "one node may fail";
-          default -> spare + " nodes may fail";
-        };
+    StringBuilder summary =
+        new StringBuilder(leads)
+            .append(
+                switch ((int) spare) {
+                  case 0 -> "no node may fail";
+                  case 1 -> "one node may fail";
+                  default -> spare + " nodes may fail";
+                });
+    joining().forEach((id, bytes) -> summary.append("; ").append(joins(id, bytes)));
+    return summary.toString();
   }
 
   /** What is wrong, each with what to do; empty if all is well. */
@@ -121,8 +170,8 @@ record ClusterReport(List<Member> members) {
               .formatted(majority() + spare(), voters().size(), majority()));
     } else if (leader().isEmpty()) {
       problems.add(
-          "No node leads. An election takes a second or two: ask again. If it stays so, look"
-              + " whether the nodes reach each other at their ports for nodes.");
+          "There is no leader. An election takes a second or two: ask again. If there is still"
+              + " none, check the connections between the nodes' ports for nodes.");
     }
     members.forEach(member -> problemsOf(member, problems));
     TreeSet<String> versions = new TreeSet<>();
@@ -137,6 +186,9 @@ record ClusterReport(List<Member> members) {
     if (versions.size() > 1) {
       problems.add("The nodes run different versions: " + String.join(", ", versions) + ".");
     }
+    problems.addAll(
+        ClockReport.problems(
+            members.stream().filter(member -> member.answers() && !joins(member)).toList()));
     formatProblem().ifPresent(problems::add);
     return problems;
   }
@@ -156,49 +208,54 @@ record ClusterReport(List<Member> members) {
     return newest <= agreed || holding.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "What is new in format %d is not available, and the cluster stays at format %d, until all nodes read it: %s. Upgrade and start them, or remove them."
+            "Features of format %d are not available, and the cluster stays at format %d, until all nodes can read it: %s. Upgrade and start them, or remove them."
                 .formatted(newest, agreed, String.join(", ", holding)));
   }
 
   private void problemsOf(Member member, List<String> problems) {
     String id = member.id();
+    if (!member.answers() && joins(member)) {
+      // It knows no users yet, and so not who asks.
+      return;
+    }
+    if (!member.text(RUNS).isEmpty()) {
+      problems.add(
+          "%s runs, but its status is not available: %s. If it was just started, ask again."
+              .formatted(id, member.failure()));
+      return;
+    }
     if (!member.answers()) {
       problems.add(
-          "%s does not answer at %s: %s. Look whether its machine is up and its process runs; once it is back, it catches up by itself."
+          "%s does not answer at %s: %s. Check whether its machine and its process run. It catches up automatically."
               .formatted(id, member.address(), member.failure()));
       return;
     }
     if (!member.text("rebuild").isEmpty()) {
       problems.add(
-          "%s takes its state anew from another node: %s. It serves again when it is done."
+          "%s is copying the state of another node: %s. It serves again afterwards."
               .formatted(id, member.text("rebuild")));
     } else if (!member.serves() && !member.text("fault").equals(member.text("members.trouble"))) {
       problems.add(
-          "%s is out of service: %s. Its log tells more; if it does not help itself, stop it, run 'lockstep rebuild' and start it again."
+          "%s is out of service: %s. Its log has more details. If it does not recover, stop it, run 'lockstep rebuild', and start it again."
               .formatted(id, member.text("fault")));
     }
     if (!member.text("disk.full").isEmpty()) {
       problems.add(
-          "%s has no room on its disk: %s. Free some; it goes on by itself."
+          "The disk of %s is full: %s. Free some space; it continues automatically."
               .formatted(id, member.text("disk.full")));
     }
-    if (member.serves() && behind(member) > BEHIND_MAX) {
+    if (member.serves() && !joins(member) && behind(member) > BEHIND_MAX) {
       problems.add(
           String.format(
               Locale.ROOT,
-              "%s is %,d log entries behind. It catches up by itself: ask again. If the number"
-                  + " grows, its disk or network is too slow.",
+              "%s is %,d log entries behind. It catches up automatically. If the number grows, its"
+                  + " disk or network is too slow.",
               id,
               behind(member)));
     }
-    if (member.number("clock.aheadMillis") > CLOCK_MILLIS_MAX) {
-      problems.add(
-          "The clock of %s is at least %d ms slow. Let it be set by NTP."
-              .formatted(id, member.number("clock.aheadMillis")));
-    }
     if (!member.text("snapshot.failure").isEmpty()) {
       problems.add(
-          "%s cannot take snapshots, so that its log grows: %s."
+          "%s cannot take snapshots, so its log grows: %s."
               .formatted(id, member.text("snapshot.failure")));
     }
     String archiveFails = member.text("archive.failure");

@@ -42,12 +42,15 @@ final class ClusterReportText {
 
   private static List<String> row(ClusterReport report, Member member) {
     if (!member.answers()) {
-      return List.of(member.id(), member.address(), "NO ANSWER", "", "", "", "");
+      String is = report.joins(member) ? "joins" : "NO ANSWER";
+      return List.of(member.id(), member.address(), is, "", "", "", "");
     }
     return List.of(
         member.id(),
         member.address(),
-        member.serves() ? member.text("role").toLowerCase(Locale.ROOT) : "OUT OF SERVICE",
+        report.joins(member)
+            ? "joins"
+            : member.serves() ? member.text("role").toLowerCase(Locale.ROOT) : "OUT OF SERVICE",
         grouped(member.number("applied.index")),
         grouped(report.behind(member)),
         grouped(member.number("connections")),

@@ -5,15 +5,14 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.node.PeerClient;
 import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.state.PrivateFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -30,9 +29,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "diagnostics",
     description =
-        "Collects from all nodes what helps to find out what is wrong: status, settings without"
-            + " secrets, threads, metrics and the last lines of the log. No data, and no SQL beyond"
-            + " what the log has.",
+        "Collects what helps to find a problem, from all nodes: status, settings without secrets,"
+            + " threads, metrics and the last lines of the log. It contains no data, and no SQL"
+            + " except in the log.",
     mixinStandardHelpOptions = true)
 final class DiagnosticsCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -40,10 +39,13 @@ final class DiagnosticsCommand implements Callable<Integer> {
   @Parameters(
       index = "0",
       paramLabel = "HOST:PORT",
-      description = "Any node's address for clients; the others are learnt from it.")
+      description = "Address for clients of any node. The others are found from it.")
   private String address;
 
-  @Parameters(index = "1", paramLabel = "FILE.zip", description = "What to write; must not exist.")
+  @Parameters(
+      index = "1",
+      paramLabel = "FILE.zip",
+      description = "The file to create. Only you can read it.")
   private Path file;
 
   @Option(
@@ -74,7 +76,7 @@ final class DiagnosticsCommand implements Callable<Integer> {
       return ExitCodes.FAILED;
     }
     int missing = 0;
-    try (OutputStream bytes = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW);
+    try (OutputStream bytes = PrivateFiles.create(file);
         ZipOutputStream zip = new ZipOutputStream(bytes, StandardCharsets.UTF_8)) {
       for (Topology.Member member : topology.members()) {
         Map<String, StringBuilder> files;

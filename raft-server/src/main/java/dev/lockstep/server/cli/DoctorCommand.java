@@ -31,35 +31,35 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "doctor",
     description =
-        "Examines this machine as a place for a node (--data), a running cluster (HOST:PORT), or"
-            + " both, and says what to do about what it finds: disk, certificates, ports, clocks,"
-            + " versions.",
+        "Checks this machine (--data), a node's settings (--config) or a running cluster"
+            + " (HOST:PORT), and says what to do about problems with disks, memory,"
+            + " addresses, certificates, the archive's store, clocks and versions.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
-    exitCodeList = {"0:nothing bad was found", "1:something bad was found; see the lines"})
+    exitCodeList = {"0:no problem was found", "1:a problem was found"})
 final class DoctorCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
   @Parameters(
       arity = "0..1",
       paramLabel = "HOST:PORT",
-      description = "Any node's address for clients; the others are learnt from it.")
+      description = "Address for clients of any node. The others are found from it.")
   private String address;
 
   @Option(
       names = "--data",
       paramLabel = "DIR",
       description =
-          "A node's data directory, or where one is to be: its disk is measured, by writing and"
-              + " removing a small file.")
+          "A node's data directory, or the place for a new one. Its disk is measured with a small"
+              + " file.")
   private Path data;
 
   @Option(
       names = "--config",
       paramLabel = "FILE",
       description =
-          "A node's settings file: its data directory, certificate and secrets are examined. With"
-              + " HOST:PORT they are also how the cluster is asked.")
+          "A node's settings file. Its data directory, address, archive, certificate and secrets"
+              + " are checked. With HOST:PORT they are also used to ask the cluster.")
   private Path config;
 
   @Option(
@@ -87,7 +87,7 @@ final class DoctorCommand implements Callable<Integer> {
     if (address == null && data == null && config == null) {
       throw new ParameterException(
           spec.commandLine(),
-          "nothing to examine: give --data DIR, --config FILE, HOST:PORT, or several of them");
+          "nothing to check: give --data DIR, --config FILE, HOST:PORT, or several of them");
     }
     PrintWriter out = spec.commandLine().getOut();
     Findings findings = new Findings(out);
@@ -102,6 +102,9 @@ final class DoctorCommand implements Callable<Integer> {
     }
     CertificateExamination certificates = new CertificateExamination(findings, Instant.now());
     if (settings != null) {
+      if (address == null) {
+        new StartExamination(findings).run(settings);
+      }
       if (settings.tls() != null) {
         certificates.files(settings.tls(), settings.host());
       }
@@ -144,7 +147,7 @@ final class DoctorCommand implements Callable<Integer> {
         findings.bad(
             "node",
             member.nodeId() + " does not answer: " + e.getMessage(),
-            "start it, and see that clients and the other nodes reach its ports");
+            "start it, and check that clients and the other nodes can reach its ports");
       }
     }
     new ClusterExamination(findings).run(topology.members().size(), answers);

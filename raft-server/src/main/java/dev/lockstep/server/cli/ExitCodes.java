@@ -21,6 +21,12 @@ final class ExitCodes {
    */
   static final int DATA_DIRECTORY = 4;
 
+  /**
+   * The node's certificate or key cannot be used now: it has expired, is not valid yet because the
+   * clock is not set, or is being replaced. To be tried again.
+   */
+  static final int CERTIFICATE = 5;
+
   private ExitCodes() {}
 
   static int of(NodeStartException failure) {

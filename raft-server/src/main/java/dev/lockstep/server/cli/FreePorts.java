@@ -19,13 +19,20 @@ final class FreePorts {
    */
   static void check(NodeConfig config) throws NodeStartException {
     NodeConfig.Member self = config.self();
-    check("raft", self.host(), self.raftPort());
+    check("raft", config.nodeListener());
     check(
-        "client", config.bindHost().isEmpty() ? self.host() : config.bindHost(), self.clientPort());
+        "client",
+        new InetSocketAddress(
+            config.bindHost().isEmpty() ? self.host() : config.bindHost(), self.clientPort()));
   }
 
-  private static void check(String whose, String host, int port) throws NodeStartException {
-    InetSocketAddress address = new InetSocketAddress(host, port);
+  /**
+   * As above, of one port.
+   *
+   * @param whose for the message
+   */
+  static void check(String whose, InetSocketAddress address) throws NodeStartException {
+    String host = address.getHostString();
     if (address.isUnresolved()) {
       throw notAvailable(whose + " address " + host + ": unknown host", null);
     }
@@ -33,11 +40,11 @@ final class FreePorts {
       tried.setReuseAddress(true);
       tried.bind(address);
     } catch (IOException e) {
-      String where = whose + " port " + port + " at " + host;
+      String where = whose + " port " + address.getPort() + " at " + host;
       throw notAvailable(
           String.valueOf(e.getMessage()).contains("in use")
               ? where + " is in use by another process"
-              : where + " cannot be had: " + e.getMessage(),
+              : where + " cannot be used: " + e.getMessage(),
           e);
     }
   }

@@ -5,7 +5,7 @@ import dev.lockstep.server.node.NodeLimits;
 import dev.lockstep.server.node.WorkLimits;
 import picocli.CommandLine.Option;
 
-/** What clients may take of the node at most; {@code docs/LIMITS.md} says what happens then. */
+/** Limits for clients. A description names the SQLSTATE that a request beyond the limit gets. */
 final class LimitFlags {
   private static final int KIB = 1 << 10;
   private static final long MIB = 1 << 20;
@@ -20,26 +20,26 @@ final class LimitFlags {
       names = "--requests-per-connection-max",
       paramLabel = "N",
       description =
-          "Unanswered requests of a connection; more are not read from its socket."
+          "Requests of a connection that are processed at once. Further ones wait in the socket."
               + " Default: ${DEFAULT-VALUE}.")
   private int requestsPerConnectionMax = NodeLimits.DEFAULT.requestsPerConnectionMax();
 
   @Option(
       names = "--handshake-millis-max",
       paramLabel = "MS",
-      description = "Time that a new connection has to say Hello. Default: ${DEFAULT-VALUE}.")
+      description = "Time for a new connection to log in. Default: ${DEFAULT-VALUE}.")
   private long handshakeMillisMax = NodeLimits.DEFAULT.handshakeTimeoutMillis();
 
   @Option(
       names = "--writes-waiting-max",
       paramLabel = "N",
-      description = "Writes that wait for consensus (53000). Default: ${DEFAULT-VALUE}.")
+      description = "Writes waiting for a majority (53000). Default: ${DEFAULT-VALUE}.")
   private int writesWaitingMax = NodeLimits.DEFAULT.proposalsMax();
 
   @Option(
       names = "--writes-waiting-mib-max",
       paramLabel = "MIB",
-      description = "Size of these writes (53000). Default: ${DEFAULT-VALUE}.")
+      description = "Size of the writes waiting for a majority (53000). Default: ${DEFAULT-VALUE}.")
   private long writesWaitingMibMax = NodeLimits.DEFAULT.proposalBytesMax() / MIB;
 
   @Option(
@@ -53,30 +53,29 @@ final class LimitFlags {
   @Option(
       names = "--work-queue-max",
       paramLabel = "N",
-      description = "Work that waits for such a thread (53000). Default: ${DEFAULT-VALUE}.")
+      description = "Requests waiting for one of these threads (53000). Default: ${DEFAULT-VALUE}.")
   private int workQueueMax = NodeLimits.DEFAULT.workQueueMax();
 
   @Option(
       names = "--readers-max",
       paramLabel = "N",
       description =
-          "Reads at the same time, with results that are open and read-only transactions (53000)."
-              + " Default: ${DEFAULT-VALUE}.")
+          "Concurrent reads, including open results and read-only transactions (53000). Default:"
+              + " ${DEFAULT-VALUE}.")
   private int readersMax = NodeLimits.DEFAULT.readersMax();
 
   @Option(
       names = "--results-per-connection-max",
       paramLabel = "N",
-      description =
-          "Results of a connection that are partly read (54000). Default: ${DEFAULT-VALUE}.")
+      description = "Open results of a connection (54000). Default: ${DEFAULT-VALUE}.")
   private int resultsPerConnectionMax = NodeLimits.DEFAULT.cursorsPerConnectionMax();
 
   @Option(
       names = "--result-idle-millis-max",
       paramLabel = "MS",
       description =
-          "Time after which a result is closed from which nothing is read (24000)."
-              + " Default: ${DEFAULT-VALUE}.")
+          "Close a result when nothing was read from it for this time (24000). Default:"
+              + " ${DEFAULT-VALUE}.")
   private long resultIdleMillisMax = NodeLimits.DEFAULT.cursorIdleMillis();
 
   @Option(
@@ -84,7 +83,8 @@ final class LimitFlags {
       paramLabel = "MIB",
       description =
           "Memory for results on their way to slow clients (53200)."
-              + " Default: an eighth of the heap, at least 64.")
+              + " Default: an eighth of the heap, at least 64, but no more than a"
+              + " quarter.")
   private long resultMibMax = WorkLimits.DEFAULT.resultBytesMax() / MIB;
 
   @Option(
@@ -107,21 +107,21 @@ final class LimitFlags {
       names = "--database-mib-max",
       paramLabel = "MIB",
       description =
-          "Size of the database's content (53100); 0 for as much as the disk has."
-              + " Default: ${DEFAULT-VALUE}.")
+          "Size of the database (53100). 0: as much as the disk has. Default: ${DEFAULT-VALUE}.")
   private long databaseMibMax = WorkLimits.DEFAULT.databaseBytesMax() / MIB;
 
   @Option(
       names = "--slow-statement-millis",
       paramLabel = "MS",
       description =
-          "Time after which a request is logged as slow, with its plan; 0 for never."
-              + " Default: ${DEFAULT-VALUE}.")
+          "Log requests that take longer than this, with their plan. 0: never. Default:"
+              + " ${DEFAULT-VALUE}.")
   private int slowStatementMillis = WorkLimits.DEFAULT.slowStatementMillis();
 
   @Option(
       names = "--slow-statement-parameters",
-      description = "Logs the literals and parameters of slow statements, too: your users' data.")
+      description =
+          "Also log the literals and parameters of slow statements. They are your users' data.")
   private boolean slowStatementParameters;
 
   /**

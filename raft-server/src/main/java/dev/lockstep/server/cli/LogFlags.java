@@ -22,7 +22,7 @@ final class LogFlags {
       defaultValue = "text",
       paramLabel = "FORMAT",
       description =
-          "How the log looks: text, or json, with an object on each line. Default:"
+          "Format of the log: text, or json with an object on each line. Default:"
               + " ${DEFAULT-VALUE}.")
   private Format format;
 

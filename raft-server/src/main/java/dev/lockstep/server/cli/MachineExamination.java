@@ -1,6 +1,8 @@
 package dev.lockstep.server.cli;
 
+import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.lockstep.server.state.NativeLibraries;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -26,11 +28,17 @@ final class MachineExamination {
   private static final long FORCE_BAD_MICROS = 50_000;
 
   private static final long GIB = 1L << 30;
+
+  /** What {@code -Xmx256m} gives, with some collectors. */
+  private static final long HEAP_MIN = 240L << 20;
+
   private static final long FILES_WARNING = 4_096;
 
   private static final Set<String> IN_MEMORY = Set.of("tmpfs", "ramfs", "devtmpfs");
   private static final Set<String> REMOTE =
       Set.of("nfs", "nfs4", "cifs", "smb", "smb2", "fuse.sshfs");
+
+  private static final Path TIME_SERVICE = Path.of("/run/systemd/timesync");
 
   private final Findings findings;
 
@@ -54,7 +62,59 @@ final class MachineExamination {
     } catch (IOException e) {
       findings.bad("disk", existing + ": " + e, "look at the system's log");
     }
+    libraries(existing);
     files();
+    memory();
+    clock();
+  }
+
+  private void libraries(Path directory) {
+    Path system = Path.of(System.getProperty("java.io.tmpdir"));
+    if (NativeLibraries.mayRunFrom(directory) || NativeLibraries.mayRunFrom(system)) {
+      findings.good("libraries", "SQLite's native library can be loaded");
+    } else {
+      findings.bad(
+          "libraries",
+          "no native library can be loaded from " + directory + " or " + system,
+          "one of them must be writable, and not be mounted with noexec; or set"
+              + " JAVA_OPTS=-Dorg.sqlite.tmpdir=DIR");
+    }
+  }
+
+  /** Beside the heap Netty and SQLite take memory, under load as much again. */
+  private void memory() {
+    if (!(ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean os)) {
+      return;
+    }
+    long heap = Runtime.getRuntime().maxMemory();
+    // In a container what this may use.
+    long total = os.getTotalMemorySize();
+    String text =
+        String.format(
+            Locale.ROOT,
+            "with these JAVA_OPTS the heap takes up to %.1f of %.1f GiB",
+            (double) heap / GIB,
+            (double) total / GIB);
+    if (heap < HEAP_MIN) {
+      findings.warning("memory", text, "values of many MB need more: JAVA_OPTS=-Xmx256m, or more");
+    } else if (heap > total / 2) {
+      findings.warning(
+          "memory",
+          text,
+          "values of many MB take as much again beside it: -XX:MaxRAMPercentage=40");
+    } else {
+      findings.good("memory", text);
+    }
+  }
+
+  private void clock() {
+    if (Files.isDirectory(TIME_SERVICE) && !Files.exists(TIME_SERVICE.resolve("synchronized"))) {
+      findings.warning(
+          "clock",
+          "systemd-timesyncd has not set the clock since the machine was started",
+          "see timedatectl: certificates may seem not to be valid yet, and writes get a wrong"
+              + " time");
+    }
   }
 
   private void disk(Path directory) throws IOException {
@@ -67,7 +127,7 @@ final class MachineExamination {
       findings.bad(
           "disk",
           directory + " is on a network file system (" + type + ")",
-          "use a local disk: SQLite's locks and forced writes cannot be relied on there");
+          "use a local disk: SQLite's locks and fsync are not reliable there");
     }
     long free = store.getUsableSpace();
     long total = store.getTotalSpace();
@@ -106,7 +166,7 @@ final class MachineExamination {
     String text =
         String.format(
             Locale.ROOT,
-            "a forced write of 4 KiB takes %.2f ms, one in a hundred %.2f ms",
+            "an fsync of 4 KiB takes %.2f ms, one in a hundred %.2f ms",
             median / 1e3,
             micros[WRITES * 99 / 100] / 1e3);
     if (median > FORCE_BAD_MICROS) {
@@ -121,20 +181,19 @@ final class MachineExamination {
 
   private void identity(Path data) throws IOException {
     if (!Files.isDirectory(data)) {
-      findings.good("directory", data + " does not exist yet: the node makes it");
+      findings.good("directory", data + " does not exist yet: the node creates it");
       return;
     }
     Path identity = data.resolve("node.properties");
     if (!Files.exists(identity)) {
       try (Stream<Path> entries = Files.list(data)) {
-        // Each new ext4 volume has that one.
-        if (entries.anyMatch(entry -> !entry.endsWith("lost+found"))) {
+        if (entries.anyMatch(entry -> !mayBeInEmptyOnes(entry.getFileName().toString()))) {
           findings.bad(
               "directory",
-              data + " is neither empty nor a node's",
+              data + " is not empty, and not a node's data directory",
               "give the node a directory of its own");
         } else {
-          findings.good("directory", data + " is empty: a node can begin there");
+          findings.good("directory", data + " is empty: a node can start there");
         }
       }
       return;
@@ -154,11 +213,16 @@ final class MachineExamination {
         findings.warning(
             "directory",
             whose + "; its state is to be replaced",
-            "start it: it takes another node's");
+            "start it: it copies the state of another node");
       } else {
         findings.good("directory", whose);
       }
     }
+  }
+
+  /** Each new ext4 volume has the first; a start that failed may leave the others. */
+  private static boolean mayBeInEmptyOnes(String name) {
+    return name.equals("lost+found") || name.startsWith("node.");
   }
 
   private void files() {

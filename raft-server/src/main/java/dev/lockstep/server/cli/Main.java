@@ -1,7 +1,10 @@
 package dev.lockstep.server.cli;
 
+import dev.lockstep.server.state.NativeLibraries;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -26,8 +29,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
       DoctorCommand.class,
       DiagnosticsCommand.class,
       RebuildCommand.class,
+      ResetClockCommand.class,
       MemberCommand.class,
       RecoverCommand.class,
+      DowngradeCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
       AutoComplete.GenerateCompletion.class
@@ -47,6 +52,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "3:a port is in use, or the address is not this machine's",
       "4:the data directory is another node's, of a newer format, or in use; or the cluster is of a"
           + " newer format",
+      "5:the node's certificate cannot be used now: it has expired, is not valid yet, or is being"
+          + " replaced",
     })
 public final class Main {
   /** Answered whatever the settings are. */
@@ -65,6 +72,15 @@ public final class Main {
     // Before the first logger is made; who has chosen a configuration keeps it.
     if (System.getProperty(LOGBACK_PROPERTY) == null) {
       System.setProperty(LOGBACK_PROPERTY, "dev/lockstep/server/cli/logback.xml");
+    }
+    Optional<String> misread = ReadArguments.misread(args);
+    if (misread.isPresent()) {
+      commandLine.getErr().println("lockstep: " + misread.get());
+      System.exit(ExitCodes.USAGE);
+    }
+    if (args.length > 0 && !args[0].equals(StartCommand.NAME)) {
+      NativeLibraries.avoidUnusableDirectory(
+          Stream.of("/var/tmp", System.getProperty("user.home"), "").map(Path::of).toList());
     }
     System.exit(execute(commandLine, System.getenv(), args));
   }
@@ -148,7 +164,7 @@ public final class Main {
     return NearestName.of(
             typed,
             typed.startsWith("-") ? command.optionsMap().keySet() : command.subcommands().keySet())
-        .map(name -> "; do you mean " + name + "?")
+        .map(name -> "; did you mean " + name + "?")
         .orElse("");
   }
 

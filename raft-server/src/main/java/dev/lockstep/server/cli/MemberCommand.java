@@ -52,8 +52,8 @@ final class MemberCommand implements Runnable {
       scope = ScopeType.INHERIT,
       paramLabel = "S",
       description =
-          "Time to wait until a change has taken effect; it goes on also without anybody waiting."
-              + " Default: ${DEFAULT-VALUE}.")
+          "How long to wait until a change has taken effect. Afterwards it continues in the"
+              + " background. Default: ${DEFAULT-VALUE}.")
   private int waitSeconds;
 
   /** The members, as far as they are known: the node that was named may be the one that leaves. */
@@ -92,7 +92,7 @@ final class MemberCommand implements Runnable {
 
   @Command(
       name = "add",
-      description = "Takes in a node that was started with --join and --await-add.",
+      description = "Adds a node that was started with --join and --await-add.",
       mixinStandardHelpOptions = true)
   int add(
       @Mixin LoginFlags flags,
@@ -118,9 +118,7 @@ final class MemberCommand implements Runnable {
 
   @Command(
       name = "remove",
-      description =
-          "Has the cluster go on without a member, which need not run. Its leadership is handed"
-              + " over first.",
+      description = "Removes a member, whether it runs or not. A leader hands over first.",
       mixinStandardHelpOptions = true)
   int remove(
       @Mixin LoginFlags flags,
@@ -128,7 +126,9 @@ final class MemberCommand implements Runnable {
       @Parameters(paramLabel = "ID") String id,
       @Option(
               names = "--force",
-              description = "Also if too many of the others do not answer at their client ports.")
+              description =
+                  "Remove it even if too many of the others do not answer at their ports for"
+                      + " clients.")
           boolean force) {
     return change(flags, node, Change.REMOVE, named(id), force);
   }
@@ -146,7 +146,8 @@ final class MemberCommand implements Runnable {
 
   @Command(
       name = "transfer",
-      description = "Has another member lead: the given one, or the one that is best prepared.",
+      description =
+          "Makes another member the leader: the given one, or the one that is most up to date.",
       mixinStandardHelpOptions = true)
   int transfer(
       @Mixin LoginFlags flags,
@@ -236,9 +237,9 @@ final class MemberCommand implements Runnable {
       }
       if (System.nanoTime() - deadline > 0) {
         throw new IOException(
-            "it is agreed on, but has not taken effect within "
+            "the change is agreed on, but has not taken effect within "
                 + waitSeconds
-                + " s; the cluster goes on trying, see 'lockstep member list'");
+                + " s; the cluster continues, see 'lockstep member list'");
       }
       LockSupport.parkNanos(LOOK_NANOS);
     }
@@ -257,8 +258,8 @@ final class MemberCommand implements Runnable {
           "%-12s %-9s %-28s %s%n",
           member.id(),
           role,
-          member.host() + ":" + member.raftPort(),
-          member.host() + ":" + member.clientPort());
+          Addresses.text(member.host(), member.raftPort()),
+          Addresses.text(member.host(), member.clientPort()));
     }
     if (!known.settled() && !known.leader().isEmpty()) {
       out.println("a change is in progress");

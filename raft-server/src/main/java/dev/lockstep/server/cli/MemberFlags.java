@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 final class MemberFlags {
   @Option(
       names = "--bootstrap",
-      description = "Founds a new cluster with this node, which others can --join.")
+      description = "Creates a new cluster with this node. Others can --join it.")
   private boolean bootstrap;
 
   @Option(
@@ -27,7 +27,7 @@ final class MemberFlags {
       split = ",",
       paramLabel = "HOST:CLIENTPORT",
       description =
-          "Joins the cluster of these nodes; one that answers is enough, and a name may stand for"
+          "Joins the cluster of these nodes. One reachable node is enough; a name may resolve to"
               + " several machines.")
   private List<String> join = List.of();
 
@@ -36,40 +36,38 @@ final class MemberFlags {
       split = ",",
       paramLabel = "ID=HOST:RAFTPORT:CLIENTPORT",
       description =
-          "Founds a new cluster of these nodes together, separated by commas; the same for each of"
+          "Creates a new cluster of these nodes, separated by commas. Use the same list on each of"
               + " them.")
   private List<String> members = List.of();
 
   @Option(
       names = "--cluster",
       paramLabel = "NAME",
-      description = "Name of the cluster; a data directory belongs to one for good.")
+      description = "Name of the cluster. A data directory belongs to one cluster forever.")
   private String cluster;
 
-  @Option(names = "--node", paramLabel = "ID", description = "Id of this node.")
+  @Option(names = "--node", paramLabel = "ID", description = "Name of this node.")
   private String node;
 
   @Option(
       names = "--address",
       paramLabel = "HOST:RAFTPORT:CLIENTPORT",
       description =
-          "Where the other nodes and the clients reach this node. With another one than before the"
-              + " node tells the others that it has moved.")
+          "Where other nodes and clients reach this node. If it changes, the node tells the others"
+              + " that it has moved.")
   private String address;
 
   @Option(names = "--learner", description = "Joins without a vote.")
   private boolean learner;
 
-  @Option(
-      names = "--await-add",
-      description = "Joins when 'lockstep member add' says so, and not by itself.")
+  @Option(names = "--await-add", description = "Joins only after 'lockstep member add'.")
   private boolean awaitAdd;
 
   @Option(
       names = "--database",
       paramLabel = "NAME",
       description =
-          "Name of the database. Default: the one that the cluster keeps, "
+          "Name of the database. Default: that of the cluster, or "
               + NodeConfig.DEFAULT_DATABASE
               + " for a new one.")
   private String database;

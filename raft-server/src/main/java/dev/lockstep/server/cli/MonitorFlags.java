@@ -28,8 +28,8 @@ final class MonitorFlags {
       defaultValue = "127.0.0.1",
       paramLabel = "ADDRESS",
       description =
-          "Address of that port. There is no password: whoever reaches it can read the metrics."
-              + " Default: ${DEFAULT-VALUE}.")
+          "Address for the HTTP port. It has no password: everybody who reaches it can read the"
+              + " metrics. Default: ${DEFAULT-VALUE}.")
   private String bind;
 
   /**

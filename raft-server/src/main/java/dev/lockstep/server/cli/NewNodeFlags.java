@@ -17,8 +17,8 @@ public final class NewNodeFlags {
       names = "--cluster",
       paramLabel = "NAME",
       description =
-          "Name of the new cluster; it gets an id of its own, so that nodes of a former one with"
-              + " the same name have no part in it.")
+          "Name of the new cluster. Nodes of an old cluster with the same name do not take part in"
+              + " it.")
   private String cluster;
 
   @Option(names = "--node", paramLabel = "ID", description = "Id of the new cluster's first node.")

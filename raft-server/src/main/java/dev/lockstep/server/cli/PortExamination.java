@@ -58,7 +58,7 @@ final class PortExamination {
             "from here %s is not reached at its port for nodes, %s:%d: %s"
                 .formatted(
                     owners.get(port), port.getHostString(), port.getPort(), attempt.getValue()),
-            "right if a firewall lets only nodes through, and this machine is none");
+            "that is right if a firewall lets only nodes through");
       }
     }
     if (all) {
@@ -81,9 +81,9 @@ final class PortExamination {
           findings.bad(
               "ports",
               report.getKey() + " does not reach " + parts[0] + " at " + parts[1] + ": " + parts[2],
-              "nodes need both ports of each other: see that "
+              "nodes need both ports of each other: check whether "
                   + parts[0]
-                  + " runs, and what a firewall between them says");
+                  + " runs, and the firewall between them");
         }
       }
     }

@@ -14,9 +14,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "rebuild",
     description =
-        "Has a node that is stopped throw its state away when it starts, and take that of another"
-            + " node. Its log is kept. For the case that no majority of the nodes is alike, and"
-            + " they have stopped serving.",
+        "Makes a stopped node replace its state by that of another node when it starts. Its log is"
+            + " kept. Use it if the nodes differ, no majority agrees, and they have stopped"
+            + " serving.",
     mixinStandardHelpOptions = true)
 final class RebuildCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -41,7 +41,8 @@ final class RebuildCommand implements Callable<Integer> {
       RebuildRequest.write(data, database);
       spec.commandLine()
           .getOut()
-          .println("the node takes the state of " + database + " from another node at its start");
+          .println(
+              "when it starts, the node copies the state of " + database + " from another node");
       return ExitCodes.OK;
     } catch (NodeStartException e) {
       spec.commandLine().getErr().println("lockstep: " + e.getMessage());

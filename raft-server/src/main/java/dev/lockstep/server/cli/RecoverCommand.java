@@ -16,11 +16,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "recover",
     description = {
-      "Has a stopped node go on as a cluster of its own, when a majority of the members is lost"
-          + " for good. Others can join it then. WHAT ONLY THE LOST MEMBERS HAD IS GONE, although"
-          + " clients were told that it is stored.",
-      "Without --lose-what-the-others-had it only says how far the node is: do so on each that is"
-          + " left, and recover the one with the highest term, and of these the highest index."
+      "Makes a stopped node continue alone after a majority of the members is lost for good. Others"
+          + " can then join it. WHAT ONLY THE LOST MEMBERS HAD IS GONE, although clients were told"
+          + " that it was stored.",
+      "Without --lose-what-the-others-had it only shows how far the node is. Run it on each"
+          + " remaining node, and choose the one with the highest term, and among these the highest"
+          + " index.",
+      "With --skip-entry, all nodes continue after a log entry that none of them survives: stop"
+          + " all, run it on each, start all."
     },
     mixinStandardHelpOptions = true)
 final class RecoverCommand implements Callable<Integer> {
@@ -35,6 +38,14 @@ final class RecoverCommand implements Callable<Integer> {
 
   @Option(names = "--lose-what-the-others-had", description = "Do it.")
   private boolean confirmed;
+
+  @Option(
+      names = "--skip-entry",
+      paramLabel = "INDEX",
+      description =
+          "Record the write at this index of the log as failed, without running it. Do the same on"
+              + " ALL nodes while all are stopped, or they differ.")
+  private Long skipped;
 
   @Mixin private LoginFlags login;
 
@@ -52,13 +63,25 @@ final class RecoverCommand implements Callable<Integer> {
               + survivor.appliedIndex()
               + " of term "
               + survivor.appliedTerm());
+      if (survivor.unfinishedIndex() > 0) {
+        out.println("it ended while it applied the entry at index " + survivor.unfinishedIndex());
+      }
+      if (skipped != null) {
+        Recovery.skipEntry(data, skipped);
+        out.println(
+            "it records the entry at index "
+                + skipped
+                + " as failed; run this on ALL other nodes, too, before any of them starts");
+        return ExitCodes.OK;
+      }
       if (!confirmed) {
-        out.println("nothing was changed; --lose-what-the-others-had makes it go on alone");
+        out.println(
+            "nothing was changed; with --lose-what-the-others-had the node continues alone");
         return ExitCodes.OK;
       }
       Recovery.goOnAlone(login.open(), data);
       out.println(
-          "it is a cluster of its own from its next start on; start the others with empty data"
+          "from its next start the node continues alone; start the others with empty data"
               + " directories and --join, and restart the applications");
       return ExitCodes.OK;
     } catch (NodeStartException e) {

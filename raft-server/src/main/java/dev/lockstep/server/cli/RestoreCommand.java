@@ -6,11 +6,11 @@ import dev.lockstep.server.backup.BackupFile;
 import dev.lockstep.server.backup.BackupManifest;
 import dev.lockstep.server.backup.BackupSource;
 import dev.lockstep.server.backup.PointInTime;
-import dev.lockstep.server.database.AppliedState;
-import dev.lockstep.server.database.NewerFormatException;
 import dev.lockstep.server.node.NewCluster;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.NewerFormatException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,11 +32,11 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "restore",
     description = {
-      "Makes the data directory of the first node of a new cluster, with the content of a backup."
-          + " Start this node, and let others join it.",
+      "Creates the data directory of the first node of a new cluster from a backup. Start this"
+          + " node, and let others join it.",
       "",
-      "The node alone is the cluster until then: a node that is started with an empty directory,"
-          + " or comes back from the former cluster, has no vote in it."
+      "Until others join, this node is the whole cluster. Nodes of the old cluster do not take part"
+          + " in it."
     },
     footer = {
       "",
@@ -53,7 +53,7 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:done",
-      "1:the backup is damaged, or cannot be restored; nothing was left in the directory",
+      "1:the backup is damaged or cannot be restored; the directory is unchanged",
       "2:wrong options",
       "4:the data directory is not empty, or in use"
     })
@@ -70,8 +70,8 @@ final class RestoreCommand implements Callable<Integer> {
       names = "--archive",
       paramLabel = "DIR",
       description =
-          "Take an archive that nodes have written ('lockstep start --archive') in place of a"
-              + " backup: up to its end, or to one of the following.")
+          "Restore from an archive that nodes have written ('lockstep start --archive'): up to its"
+              + " end, or to one of the following.")
   private String archive;
 
   @Option(
@@ -91,8 +91,8 @@ final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--verify",
       description =
-          "Only look whether the backup is whole: its checksum, and what SQLite says of it; of an"
-              + " archive also whether entries are missing.")
+          "Only check the backup: its checksum, SQLite's integrity check, and for an archive"
+              + " whether entries are missing.")
   private boolean verify;
 
   @Mixin private NewNodeFlags node;
@@ -162,7 +162,7 @@ final class RestoreCommand implements Callable<Integer> {
       throws IOException, SQLException, NodeStartException {
     BackupFile backup = BackupFile.open(source.path());
     NodeConfig config = verify ? null : config(backup.manifest());
-    progress.at("looking whether the backup is whole", "");
+    progress.at("checking the backup", "");
     source.fetch(backup.file());
     backup.verify();
     if (verify) {
@@ -194,7 +194,7 @@ final class RestoreCommand implements Callable<Integer> {
                     "applying log entries", ": at index " + state.index() + ", " + timeOf(state)));
     List<BackupFile> bases = moment.bases();
     NodeConfig config = config(bases.get(0).manifest());
-    progress.at("looking whether the base backup is whole", "");
+    progress.at("checking the base backup", "");
     return made(config, NewCluster.create(config, made -> moment.run(bases, made)));
   }
 

@@ -4,6 +4,7 @@ import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeSecurity;
 import dev.lockstep.server.node.Secret;
 import dev.lockstep.server.tls.NodeTls;
+import dev.lockstep.server.tls.TlsException;
 import dev.lockstep.server.tls.TlsFiles;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -17,41 +18,43 @@ final class SecurityFlags {
       names = "--tls-cert",
       paramLabel = "FILE",
       description =
-          "PEM file with the node's certificate, and those between it and the authority. With it"
-              + " both ports speak TLS only. Changed files are read again.")
+          "PEM file with the node's certificate and any intermediate ones. Both ports then speak"
+              + " TLS only. Changed files are read again.")
   private Path certificate;
 
   @Option(
       names = "--tls-key",
       paramLabel = "FILE",
-      description = "PEM file with the certificate's private key (PKCS#8, without a password).")
+      description = "PEM file with the certificate's private key, without a password.")
   private Path key;
 
   @Option(
       names = "--tls-ca",
       paramLabel = "FILE",
       description =
-          "PEM file with the authority that signs the nodes' certificates, and nobody else's:"
-              + " whoever has one is a node.")
+          "PEM file with the authority of the nodes' certificates. Use it for nothing else: whoever"
+              + " has such a certificate is a node.")
   private Path authority;
 
   @Option(
       names = "--cluster-secret-file",
       paramLabel = "FILE",
       description =
-          "The same secret on all nodes, by which they know each other where there is no TLS.")
+          "Secret by which nodes recognise each other without TLS. The same on all nodes.")
   private Path clusterSecret;
 
   @Option(
       names = "--admin-password-file",
       paramLabel = "FILE",
       description =
-          "Password of the user admin, who is made if the cluster has no administrator yet.")
+          "File with the password of the user admin, who is created if the cluster has no"
+              + " administrator yet.")
   private Path adminPassword;
 
   @Option(
       names = "--insecure",
-      description = "Serve whoever connects, at any address, as long as the cluster has no users.")
+      description =
+          "Allow clients without a login at any address, as long as the cluster has no users.")
   private boolean insecure;
 
   /**
@@ -63,17 +66,17 @@ final class SecurityFlags {
     NodeSecurity security = config.security();
     if (security.loginRequired() && config.members().size() > 1 && !security.knowsNodes()) {
       throw new IllegalArgumentException(
-          "the nodes must know each other: give all of them certificates (--tls-cert, --tls-key,"
-              + " --tls-ca), or the same --cluster-secret-file");
+          "the nodes must authenticate each other: give all of them certificates (--tls-cert,"
+              + " --tls-key, --tls-ca), or the same --cluster-secret-file");
     }
     String host = config.bindHost().isEmpty() ? config.self().host() : config.bindHost();
     if (!insecure && !security.loginRequired() && !isLoopback(host)) {
       throw new IllegalArgumentException(
-          "clients would be accepted at "
+          "clients could connect to "
               + host
-              + ", where others may reach them, without a login: give --admin-password-file, with"
-              + " --tls-cert, --tls-key and --tls-ca if possible; or --insecure, if only friends"
-              + " can reach this address");
+              + ", which others may reach, without a login: give --admin-password-file, with"
+              + " --tls-cert, --tls-key and --tls-ca if possible; or --insecure, if only trusted"
+              + " machines can reach this address");
     }
     if (!insecure && !security.loginRequired() && !isLoopback(config.self().host())) {
       throw new IllegalArgumentException(
@@ -82,7 +85,8 @@ final class SecurityFlags {
               + ":"
               + config.self().raftPort()
               + " could take part as a node: give --tls-cert, --tls-key and --tls-ca, or"
-              + " --cluster-secret-file; or --insecure, if only friends can reach this address");
+              + " --cluster-secret-file; or --insecure, if only trusted machines can reach this"
+              + " address");
     }
   }
 
@@ -99,8 +103,9 @@ final class SecurityFlags {
    * Reads the files.
    *
    * @throws IllegalArgumentException if one is missing or cannot be used; the message names it
+   * @throws TlsException if the certificate cannot be used now, which may mend itself
    */
-  NodeSecurity open() {
+  NodeSecurity open() throws TlsException {
     try {
       boolean any = certificate != null || key != null || authority != null;
       if (any && (certificate == null || key == null || authority == null)) {
@@ -113,6 +118,8 @@ final class SecurityFlags {
           clusterSecret == null ? null : Secret.read(clusterSecret),
           adminPassword == null ? null : Secret.read(adminPassword),
           !insecure && (any || clusterSecret != null || adminPassword != null));
+    } catch (TlsException e) {
+      throw e;
     } catch (IOException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

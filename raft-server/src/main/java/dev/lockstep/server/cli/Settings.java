@@ -22,7 +22,7 @@ import picocli.CommandLine.ParameterException;
  * What the options of {@code start} are if they are not given as flags. Each has a variable of the
  * environment and a name in the file of {@code --config}: {@code --checkpoint-millis} is {@code
  * LOCKSTEP_CHECKPOINT_MILLIS} and {@code checkpoint-millis}. A flag counts more than the
- * environment, and that more than the file. An empty value is as good as none.
+ * environment, and it overrides the file. An empty value is as good as none.
  */
 final class Settings implements IDefaultValueProvider {
   /** Names the file. */
@@ -34,8 +34,11 @@ final class Settings implements IDefaultValueProvider {
   private static final Pattern OF_KUBERNETES =
       Pattern.compile("LOCKSTEP_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT(_\\d+_\\w+)?)");
 
-  /** Of other commands: whoever sets it for a shell may start nodes there. */
-  private static final Set<String> OF_OTHERS = Set.of("LOCKSTEP_URL");
+  /**
+   * Of other commands, and where many have a program's directory: whoever sets them for a shell may
+   * start nodes there.
+   */
+  private static final Set<String> OF_OTHERS = Set.of("LOCKSTEP_URL", "LOCKSTEP_HOME");
 
   private final Map<String, Setting> byOption;
 
@@ -91,6 +94,14 @@ final class Settings implements IDefaultValueProvider {
                           .substring(PREFIX.length())
                           .toLowerCase(Locale.ROOT)
                           .replace('_', '-');
+              if (ReadArguments.isDoubtful(value)) {
+                throw new ParameterException(
+                    command,
+                    "variable "
+                        + variable
+                        + " of the environment was not understood: "
+                        + ReadArguments.ADVICE);
+              }
               if (isSetting(command, option)) {
                 settings.put(
                     option,
@@ -135,9 +146,9 @@ final class Settings implements IDefaultValueProvider {
       CommandLine command, String what, String option, UnaryOperator<String> name) {
     String nearest =
         NearestName.of(option, settings(command).map(OptionSpec::longestName).toList())
-            .map(suggestion -> "; do you mean " + name.apply(suggestion) + "?")
+            .map(suggestion -> "; did you mean " + name.apply(suggestion) + "?")
             .orElse("");
-    return new ParameterException(command, what + " is no setting" + nearest);
+    return new ParameterException(command, what + " is not a setting" + nearest);
   }
 
   private static boolean isSetting(CommandLine command, String option) {

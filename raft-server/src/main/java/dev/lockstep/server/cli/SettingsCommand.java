@@ -14,8 +14,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "settings",
     description =
-        "Prints a file for 'lockstep start --config' with all settings, what they mean, and their"
-            + " defaults.",
+        "Prints a file for 'lockstep start --config' with all settings, their descriptions and"
+            + " their defaults.",
     mixinStandardHelpOptions = true)
 final class SettingsCommand implements Callable<Integer> {
   private static final String HEADER =
@@ -23,10 +23,10 @@ final class SettingsCommand implements Callable<Integer> {
       # Settings of a Lockstep node, for: lockstep start --config FILE
       #
       # A line is name = value. The value needs no quotes, and no character in it is special. Each setting is also
-      # a flag (--data) and a variable of the environment (LOCKSTEP_DATA): a flag counts more than the environment,
-      # and that more than this file. A name that does not exist is refused.
+      # a flag (--data) and an environment variable (LOCKSTEP_DATA). A flag overrides the variable, and the variable
+      # overrides this file. Unknown names are refused.
       #
-      # Below, each setting has its default, or in capitals what is to be filled in. A node to try things with needs:
+      # Each setting below has its default, or in capitals what you have to fill in. A single node to try things needs:
       #
       #   cluster = demo
       #   node = n1

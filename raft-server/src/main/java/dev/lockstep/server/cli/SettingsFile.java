@@ -41,7 +41,7 @@ final class SettingsFile {
       Setting setting = new Setting(line.substring(equals + 1).strip(), origin);
       Setting earlier = settings.putIfAbsent(name, setting);
       if (earlier != null) {
-        throw new IOException(origin + ": '" + name + "' stands already at " + earlier.origin());
+        throw new IOException(origin + ": '" + name + "' is already set at " + earlier.origin());
       }
     }
     return settings;

@@ -10,10 +10,11 @@ import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeSecurity;
 import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.tls.TlsException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,9 +39,8 @@ import picocli.CommandLine.Spec;
       "  With settings from a file; 'lockstep settings' prints one with all of them:",
       "    lockstep start --config /etc/lockstep/lockstep.properties",
       "",
-      "Each option is also a variable of the environment: LOCKSTEP_DATA for --data. A flag counts"
-          + " more than that,",
-      "and that more than the file."
+      "Each option is also an environment variable: LOCKSTEP_DATA for --data. A flag overrides it,",
+      "and it overrides the file."
     })
 final class StartCommand implements Callable<Integer> {
   static final String NAME = "start";
@@ -63,30 +63,55 @@ final class StartCommand implements Callable<Integer> {
       names = "--data",
       required = true,
       paramLabel = "DIR",
-      description = "Where the node keeps everything; made if it does not exist.")
+      description = "Data directory. Created if it does not exist.")
   private Path data;
 
   @Option(
       names = "--bind",
       defaultValue = "",
       paramLabel = "ADDRESS",
-      description = "Address that clients are accepted at. Default: the member's host.")
+      description = "Address at which clients are accepted. Default: the host of --address.")
   private String bind;
+
+  @Option(
+      names = "--node-bind",
+      defaultValue = "",
+      paramLabel = "ADDRESS[:PORT]",
+      description =
+          "ADDRESS or ADDRESS:PORT at which other nodes are accepted, for example behind NAT."
+              + " Default: that of --address.")
+  private String nodeBind;
 
   @Option(
       names = "--election-timeout-millis",
       defaultValue = "" + LogOptions.DEFAULT_ELECTION_TIMEOUT_MILLIS,
       paramLabel = "MS",
-      description = "Silence of the leader before another is elected. Default: ${DEFAULT-VALUE}.")
+      description =
+          "How long the leader may be silent before another one is elected. Default:"
+              + " ${DEFAULT-VALUE}.")
   private int electionTimeoutMillis;
+
+  private enum Switch {
+    ON,
+    OFF
+  }
+
+  @Option(
+      names = "--read-lease",
+      defaultValue = "on",
+      paramLabel = "on|off",
+      description =
+          "Whether a leader answers linearizable reads alone for 40 ms after a majority has"
+              + " confirmed it. Default: ${DEFAULT-VALUE}.")
+  private Switch readLease;
 
   @Option(
       names = "--snapshot-log-mib",
       defaultValue = "" + (SnapshotRules.DEFAULT_LOG_BYTES >> 20),
       paramLabel = "MIB",
       description =
-          "Growth of the log before a snapshot is taken, if that is more than half of the database;"
-              + " 0 for any. Default: ${DEFAULT-VALUE}.")
+          "Take a snapshot when the log has grown by this size and by half of the database. 0: no"
+              + " limit. Default: ${DEFAULT-VALUE}.")
   private long snapshotLogMib;
 
   @Option(
@@ -94,7 +119,8 @@ final class StartCommand implements Callable<Integer> {
       defaultValue = "" + SnapshotRules.DEFAULT_ENTRIES,
       paramLabel = "N",
       description =
-          "Log entries before a snapshot is taken; 0 for any number. Default: ${DEFAULT-VALUE}.")
+          "Take a snapshot after this number of log entries. 0: no limit. Default:"
+              + " ${DEFAULT-VALUE}.")
   private long snapshotEntries;
 
   @Option(
@@ -110,14 +136,15 @@ final class StartCommand implements Callable<Integer> {
       defaultValue = "" + CheckOptions.DEFAULT_COMMANDS,
       paramLabel = "N",
       description =
-          "Log entries after which the replicas compare themselves. Default: ${DEFAULT-VALUE}.")
+          "Compare the replicas after this number of log entries. Default: ${DEFAULT-VALUE}.")
   private int checkpointCommands;
 
   @Option(
       names = "--checkpoint-millis",
       defaultValue = "" + CheckOptions.DEFAULT_MILLIS,
       paramLabel = "MS",
-      description = "Time after which they do if there are fewer. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Compare the replicas after this time at the latest. Default: ${DEFAULT-VALUE}.")
   private int checkpointMillis;
 
   @Mixin private ArchiveFlags archive;
@@ -141,11 +168,20 @@ final class StartCommand implements Callable<Integer> {
     } catch (NodeStartException e) {
       spec.commandLine().getErr().println("lockstep: " + e.getMessage());
       return ExitCodes.of(e);
+    } catch (TlsException e) {
+      spec.commandLine().getErr().println("lockstep: " + e.getMessage());
+      return ExitCodes.CERTIFICATE;
     }
     Runtime.getRuntime().addShutdownHook(new Thread(running::stop, "lockstep-stop"));
-    // The node's threads do the work; this one only keeps the process from ending.
-    new CountDownLatch(1).await();
-    return ExitCodes.OK;
+    // The node's threads do the work; this one keeps the process from ending, until nothing else
+    // helps and whoever looks after it starts another one.
+    for (long seconds = 1; !running.isHanging(); seconds++) {
+      TimeUnit.SECONDS.sleep(1);
+      if (seconds % FreedMemory.INTERVAL_SECONDS == 0) {
+        FreedMemory.giveBack();
+      }
+    }
+    return ExitCodes.FAILED;
   }
 
   private MonitorFlags.Opening openMonitor(Optional<MetricsCollector> metrics)
@@ -157,14 +193,16 @@ final class StartCommand implements Callable<Integer> {
     }
   }
 
-  private NodeConfig nodeConfig() throws NodeStartException {
+  private NodeConfig nodeConfig() throws NodeStartException, TlsException {
     try {
       NodeSecurity secured = security.open();
       NodeConfig config =
           membership
               .node(spec.commandLine(), data, secured.login())
               .withBindHost(bind)
+              .withNodeBind(nodeBind)
               .withElectionTimeoutMillis(electionTimeoutMillis)
+              .withReadLease(readLease == Switch.ON)
               .withSnapshots(snapshots())
               .withChecks(
                   CheckOptions.of(

@@ -10,12 +10,14 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,13 +28,15 @@ import picocli.CommandLine.Spec;
 /** Asks all nodes how they are. */
 @Command(
     name = "status",
-    description = "Tells how a cluster is: who leads, who lags, what is wrong and what to do.",
+    description =
+        "Shows the state of a cluster: the leader, nodes that are behind, problems, and what to do"
+            + " about them.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:all is well",
-      "1:something needs care, or nobody answers; with --raw: the node is out of service"
+      "1:there is a problem, or no node answers; with --raw: the node is out of service"
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -44,21 +48,24 @@ final class StatusCommand implements Callable<Integer> {
   /** A node's status, and who it says that the members are. */
   private record Answer(Topology topology, Map<String, String> values) {}
 
+  /** Whoever answers later says nothing exact about its clock. */
+  private static final long TRIP_MILLIS_MAX = 1_000;
+
   @Spec private CommandSpec spec;
 
   @Parameters(
       paramLabel = "HOST:PORT",
       split = ",",
       arity = "1",
-      description = "Any node's address for clients, or several; the others are learnt from it.")
+      description = "Address for clients of any node, or of several. The others are found from it.")
   private List<String> addresses;
 
-  @Option(names = "--json", description = "Prints all that the nodes say, for programs.")
+  @Option(names = "--json", description = "Prints everything as JSON, for programs.")
   private boolean json;
 
   @Option(
       names = "--raw",
-      description = "Prints what the one node says of itself: lines of the form name: value.")
+      description = "Prints the status of this one node, as lines of the form name: value.")
   private boolean raw;
 
   @Option(
@@ -133,10 +140,20 @@ final class StatusCommand implements Callable<Integer> {
   }
 
   private ClusterReport.Member ask(Topology.Member member) {
-    String address = member.host() + ":" + member.port();
+    String address = Addresses.text(member.host(), member.port());
     try {
-      return new ClusterReport.Member(
-          member.nodeId(), address, ask(member.host(), member.port()).values(), "");
+      long askedNanos = System.nanoTime();
+      Map<String, String> values = new LinkedHashMap<>(ask(member.host(), member.port()).values());
+      long tripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
+      NodeAnswer answer =
+          new NodeAnswer(values, System.currentTimeMillis() - tripMillis / 2, tripMillis);
+      if (tripMillis < TRIP_MILLIS_MAX) {
+        values.put(ClockReport.OFFSET, String.valueOf(answer.clockAheadMillis()));
+      }
+      return new ClusterReport.Member(member.nodeId(), address, values, "");
+    } catch (PeerClient.RefusedException e) {
+      Map<String, String> runs = Map.of(ClusterReport.RUNS, "true");
+      return new ClusterReport.Member(member.nodeId(), address, runs, reason(e, address));
     } catch (IOException e) {
       return new ClusterReport.Member(member.nodeId(), address, Map.of(), reason(e, address));
     }
@@ -160,7 +177,12 @@ final class StatusCommand implements Callable<Integer> {
       return "the connection was closed before the answer came; is this the port for clients?";
     }
     String message = String.valueOf(failure.getMessage());
-    String where = address + ": ";
-    return message.startsWith(where) ? message.substring(where.length()) : message;
+    // An IPv6 address may stand there without brackets.
+    for (String where : List.of(address + ": ", address.replaceAll("[\\[\\]]", "") + ": ")) {
+      if (message.startsWith(where)) {
+        return message.substring(where.length());
+      }
+    }
+    return message;
   }
 }

@@ -1,8 +1,8 @@
 package dev.lockstep.server.cli;
 
 import dev.lockstep.server.command.TransactionCommand;
-import dev.lockstep.server.database.TransactionLimits;
-import dev.lockstep.server.database.TransactionOptions;
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.transaction.TransactionOptions;
 import picocli.CommandLine.Option;
 
 /** How the node runs transactions while it leads. */
@@ -14,8 +14,8 @@ final class TransactionFlags {
       defaultValue = "50",
       paramLabel = "MS",
       description =
-          "Pause of a transaction after which its turn is lent to one that waits;"
-              + " 0 lends it between any two requests. Default: ${DEFAULT-VALUE}.")
+          "When a transaction pauses for this time, the next one may work. 0: between any two"
+              + " requests. Default: ${DEFAULT-VALUE}.")
   private long lendAfterMillis;
 
   @Option(
@@ -23,15 +23,16 @@ final class TransactionFlags {
       defaultValue = "1000",
       paramLabel = "MS",
       description =
-          "Time after which a turn is lent to one that waits, although its transaction does not"
-              + " pause. Default: ${DEFAULT-VALUE}.")
+          "After this time the next transaction may work, even if the present one does not pause."
+              + " Default: ${DEFAULT-VALUE}.")
   private long turnMillis;
 
   @Option(
       names = "--transaction-wait-millis-max",
       defaultValue = "60000",
       paramLabel = "MS",
-      description = "Time that a request waits for its turn (55P03). Default: ${DEFAULT-VALUE}.")
+      description =
+          "How long a request waits for its transaction's turn (55P03). Default: ${DEFAULT-VALUE}.")
   private long waitMillisMax;
 
   @Option(
@@ -39,8 +40,8 @@ final class TransactionFlags {
       defaultValue = "10000",
       paramLabel = "MS",
       description =
-          "Time that the statements of one transaction may hold up other writes (54000)."
-              + " Default: ${DEFAULT-VALUE}.")
+          "How long other writes may wait for the statements of one transaction, in all (25L01)."
+              + " Statement.setQueryTimeout allows more. Default: ${DEFAULT-VALUE}.")
   private long stepMillisMax;
 
   @Option(
@@ -64,12 +65,12 @@ final class TransactionFlags {
       names = "--transaction-steps-max",
       defaultValue = "10000",
       paramLabel = "N",
-      description = "Requests of a transaction (54000). Default: ${DEFAULT-VALUE}.")
+      description = "Number of requests in a transaction (54000). Default: ${DEFAULT-VALUE}.")
   private int stepsMax;
 
   @Option(
       names = "--transaction-script-kib-max",
-      defaultValue = "8192",
+      defaultValue = "33792",
       paramLabel = "KIB",
       description =
           "Size of a transaction's statements with their parameters (54000)."
@@ -81,8 +82,8 @@ final class TransactionFlags {
       defaultValue = "15360",
       paramLabel = "KIB",
       description =
-          "Size of the rows that one request of a transaction shows (54000)."
-              + " Default: ${DEFAULT-VALUE}.")
+          "Size of the rows that one request of a transaction returns (54000). Default:"
+              + " ${DEFAULT-VALUE}.")
   private int resultKibMax;
 
   @Option(
@@ -90,15 +91,15 @@ final class TransactionFlags {
       defaultValue = "64",
       paramLabel = "N",
       description =
-          "Transactions that are proposed and not applied, before the next turn waits."
-              + " Default: ${DEFAULT-VALUE}.")
+          "Number of commits on their way before the next transaction has to wait. Default:"
+              + " ${DEFAULT-VALUE}.")
   private int proposedMax;
 
   @Option(
       names = "--transactions-proposed-kib-max",
       defaultValue = "16384",
       paramLabel = "KIB",
-      description = "Size of their statements. Default: ${DEFAULT-VALUE}.")
+      description = "Size of the commits on their way. Default: ${DEFAULT-VALUE}.")
   private long proposedKibMax;
 
   /**

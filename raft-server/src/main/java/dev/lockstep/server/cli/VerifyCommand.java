@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "verify",
     description =
-        "Compares the whole content of all nodes that answer at one index of the log, while they go"
-            + " on; names the first row that differs.",
+        "Compares the whole content of all nodes at one log index, while they continue to serve."
+            + " Shows the first row that differs.",
     mixinStandardHelpOptions = true,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -38,7 +38,7 @@ final class VerifyCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "HOST:PORT",
-      description = "Any node's address for clients; the others are learnt from it.")
+      description = "Address for clients of any node. The others are found from it.")
   private String address;
 
   @Option(
@@ -111,7 +111,7 @@ final class VerifyCommand implements Callable<Integer> {
     }
     PeerClient leader = nodes.get(topology.leader());
     if (leader == null) {
-      throw new IOException("no node leads at the moment");
+      throw new IOException("there is no leader at the moment");
     }
     return leader.ask(ServerMessage.Done.class, new ClientMessage.FixState()).appliedIndex();
   }

@@ -18,16 +18,20 @@ public sealed interface Command
         Checkpoint,
         FixContent,
         SetMembers,
-        RaiseFormat {
+        RaiseFormat,
+        SetClock {
 
   /**
    * The newest format that this code reads. The cluster agrees on it when all members read it
    * ({@link RaiseFormat}); until then nothing that needs it enters the log.
    */
-  int FORMAT_VERSION = 1;
+  int FORMAT_VERSION = 2;
 
   /** Bytes of an encoded command: whatever fits a frame of the client protocol fits an entry. */
   int BYTES_MAX = Limits.FRAME_BYTES_MAX + (1 << 20);
+
+  /** Bytes of an encoded command that members can take which read only format 1. */
+  int FORMAT_1_BYTES_MAX = Limits.VERSION_1_FRAME_BYTES_MAX + (1 << 20);
 
   String database();
 
@@ -36,6 +40,11 @@ public sealed interface Command
    * not depend on time.
    */
   long clockMillis();
+
+  /** What the clock of a replica is when the command is applied: it never goes back by itself. */
+  default long clockAfter(long beforeMillis) {
+    return Math.max(beforeMillis, clockMillis());
+  }
 
   CommandType type();
 
@@ -56,7 +65,16 @@ public sealed interface Command
    * @throws ProtocolException if they are more than {@link #BYTES_MAX}
    */
   default byte[] encode() {
-    WireWriter out = new WireWriter(256, BYTES_MAX);
+    return encode(256);
+  }
+
+  /**
+   * As {@link #encode()}.
+   *
+   * @param expectedBytes memory to begin with: a buffer that grows takes several times as much
+   */
+  default byte[] encode(int expectedBytes) {
+    WireWriter out = new WireWriter(expectedBytes, BYTES_MAX);
     out.writeByte(entryFormat());
     out.writeByte(type().code());
     out.writeString(database());
@@ -97,11 +115,12 @@ public sealed interface Command
           case RENEW_SESSION -> RenewSession.decode(database, in);
           case CLOSE_SESSION -> CloseSession.decode(database, in);
           case EXECUTE -> ExecuteCommand.decode(database, in);
-          case TRANSACTION -> TransactionCommand.decode(database, in);
+          case TRANSACTION -> TransactionCommand.decode(database, version, in);
           case CHECKPOINT -> Checkpoint.decode(database, in);
           case FIX_CONTENT -> FixContent.decode(database, in);
           case SET_MEMBERS -> SetMembers.decode(database, in);
           case RAISE_FORMAT -> RaiseFormat.decode(database, in);
+          case SET_CLOCK -> SetClock.decode(database, in);
         };
     in.expectEnd();
     return command;

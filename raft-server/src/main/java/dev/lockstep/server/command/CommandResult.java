@@ -119,6 +119,21 @@ public sealed interface CommandResult {
     }
   }
 
+  /**
+   * The command took more of SQLite's operations than it may, and whoever proposed it runs it first
+   * to find out what it takes. Nothing of it took effect, and the session's sequence was not used
+   * up.
+   *
+   * @param operationsMax what it was allowed to take
+   */
+  record OverBudget(long operationsMax) implements CommandResult {
+    @Override
+    public void encode(WireWriter out) {
+      out.writeByte(4);
+      out.writeVarLong(operationsMax);
+    }
+  }
+
   /** Why a command took no effect. Codes never change and are never used again. */
   enum Cause {
     /** A statement's own error. */
@@ -163,6 +178,7 @@ public sealed interface CommandResult {
       case 1 -> new Executed(ServerMessage.Executed.decodeResults(in));
       case 2 -> Failed.decodeBody(in);
       case 3 -> LockBusy.decodeBody(in);
+      case 4 -> new OverBudget(in.readVarLong());
       default -> throw new ProtocolException("unknown result type " + type);
     };
   }

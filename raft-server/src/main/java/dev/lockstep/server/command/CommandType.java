@@ -12,7 +12,8 @@ public enum CommandType {
   FIX_CONTENT(6),
   RENEW_SESSION(7),
   SET_MEMBERS(8),
-  RAISE_FORMAT(9);
+  RAISE_FORMAT(9),
+  SET_CLOCK(10);
 
   private static final CommandType[] VALUES = values();
 

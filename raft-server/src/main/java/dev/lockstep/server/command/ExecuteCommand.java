@@ -14,9 +14,13 @@ import java.util.List;
  * @param sequence the session's number of this write, more than 0
  * @param seed what the functions of chance are seeded with, together with the statement's number
  * @param primesSession whether a statement reads the values of its session ({@code
- *     last_insert_rowid()}, {@code changes()}, {@code total_changes()})
+ *     last_insert_rowid()}, {@code changes()}, {@code total_changes()}); replicas set them in any
+ *     case
  * @param waitsForLock whether the proposer goes on waiting if a named lock is held by another
  *     session: then the command has no effect, and its sequence is not used up
+ * @param operationsMax operations of SQLite that it may take, because it took that many where it
+ *     was tried; 0 for what every command may take
+ * @param foreignKeys whether foreign keys are enforced
  */
 public record ExecuteCommand(
     String database,
@@ -26,13 +30,39 @@ public record ExecuteCommand(
     long seed,
     boolean primesSession,
     boolean waitsForLock,
+    long operationsMax,
+    boolean foreignKeys,
     List<StatementCommand> statements)
     implements Command {
   private static final int PRIMES_SESSION = 1;
   private static final int WAITS_FOR_LOCK = 2;
+  private static final int HAS_BUDGET = 4;
+  private static final int FOREIGN_KEYS_OFF = 8;
 
   public ExecuteCommand {
     statements = List.copyOf(statements);
+  }
+
+  public ExecuteCommand(
+      String database,
+      SessionId session,
+      long sequence,
+      long clockMillis,
+      long seed,
+      boolean primesSession,
+      boolean waitsForLock,
+      List<StatementCommand> statements) {
+    this(
+        database,
+        session,
+        sequence,
+        clockMillis,
+        seed,
+        primesSession,
+        waitsForLock,
+        0,
+        true,
+        statements);
   }
 
   public ExecuteCommand(
@@ -46,9 +76,39 @@ public record ExecuteCommand(
     this(database, session, sequence, clockMillis, seed, primesSession, false, statements);
   }
 
+  /** The same, allowed to take so many operations. */
+  public ExecuteCommand withOperationsMax(long newOperationsMax) {
+    return tried(clockMillis, newOperationsMax);
+  }
+
+  /**
+   * The same after it was tried.
+   *
+   * @param newClockMillis the leader's clock now
+   * @param newOperationsMax what it may take, by what it was seen to need
+   */
+  public ExecuteCommand tried(long newClockMillis, long newOperationsMax) {
+    return new ExecuteCommand(
+        database,
+        session,
+        sequence,
+        newClockMillis,
+        seed,
+        primesSession,
+        waitsForLock,
+        newOperationsMax,
+        foreignKeys,
+        statements);
+  }
+
   @Override
   public CommandType type() {
     return CommandType.EXECUTE;
+  }
+
+  @Override
+  public int entryFormat() {
+    return operationsMax > 0 || !foreignKeys ? 2 : StatementCommand.format(statements);
   }
 
   @Override
@@ -57,7 +117,14 @@ public record ExecuteCommand(
     out.writeVarLong(sequence);
     out.writeVarLong(clockMillis);
     out.writeLong(seed);
-    out.writeByte((primesSession ? PRIMES_SESSION : 0) | (waitsForLock ? WAITS_FOR_LOCK : 0));
+    out.writeByte(
+        (primesSession ? PRIMES_SESSION : 0)
+            | (waitsForLock ? WAITS_FOR_LOCK : 0)
+            | (operationsMax > 0 ? HAS_BUDGET : 0)
+            | (foreignKeys ? 0 : FOREIGN_KEYS_OFF));
+    if (operationsMax > 0) {
+      out.writeVarLong(operationsMax);
+    }
     encodeStatements(out, statements);
   }
 
@@ -67,7 +134,7 @@ public record ExecuteCommand(
     long clockMillis = in.readVarLong();
     long seed = in.readLong();
     int flags = in.readByte();
-    if ((flags & ~(PRIMES_SESSION | WAITS_FOR_LOCK)) != 0) {
+    if ((flags & ~(PRIMES_SESSION | WAITS_FOR_LOCK | HAS_BUDGET | FOREIGN_KEYS_OFF)) != 0) {
       throw new ProtocolException("unknown flags of a command: " + flags);
     }
     return new ExecuteCommand(
@@ -78,6 +145,8 @@ public record ExecuteCommand(
         seed,
         (flags & PRIMES_SESSION) != 0,
         (flags & WAITS_FOR_LOCK) != 0,
+        (flags & HAS_BUDGET) != 0 ? in.readVarLong() : 0,
+        (flags & FOREIGN_KEYS_OFF) == 0,
         decodeStatements(in));
   }
 

@@ -4,6 +4,9 @@ import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.protocol.ZoneOffsets;
+import dev.lockstep.sql.NextValueFunction;
+import java.util.List;
 
 /**
  * A single statement (never a text of several) as the replicas run it. What the leader found out
@@ -13,8 +16,15 @@ import dev.lockstep.protocol.WireWriter;
  * @param kind what it does
  * @param rows what the rows are that it returns
  * @param maxRows rows of its result at most, 0 for no limit
+ * @param zone what {@code localtime} means; null for UTC
  */
-public record StatementCommand(StatementCall call, Kind kind, Rows rows, long maxRows) {
+public record StatementCommand(
+    StatementCall call, Kind kind, Rows rows, long maxRows, ZoneOffsets zone) {
+  /** The first format in which {@code localtime} can be another time than UTC. */
+  public static final int ZONE_FORMAT = 2;
+
+  /** A bit beside the kind of the rows. */
+  private static final int HAS_ZONE = 8;
 
   /** What a statement does, as far as the replicas treat it differently. */
   public enum Kind {
@@ -59,21 +69,53 @@ public record StatementCommand(StatementCall call, Kind kind, Rows rows, long ma
     this(call, kind, Rows.NONE, 0);
   }
 
+  /** A statement to which local time is UTC. */
+  public StatementCommand(StatementCall call, Kind kind, Rows rows, long maxRows) {
+    this(call, kind, rows, maxRows, null);
+  }
+
+  /** The same with another text or other parameters. */
+  public StatementCommand withCall(StatementCall other) {
+    return new StatementCommand(other, kind, rows, maxRows, zone);
+  }
+
+  /** The oldest format in which replicas can run it. */
+  int format() {
+    if (zone != null) {
+      return ZONE_FORMAT;
+    }
+    boolean changes = kind == Kind.CHANGE || kind == Kind.DEFINITION;
+    return changes && NextValueFunction.isCalledBy(call.sql()) ? NextValueFunction.FORMAT : 1;
+  }
+
+  /** As {@link #format}, of all of them. */
+  static int format(List<StatementCommand> statements) {
+    int format = 1;
+    for (StatementCommand statement : statements) {
+      format = Math.max(format, statement.format());
+    }
+    return format;
+  }
+
   public void encode(WireWriter out) {
-    out.writeByte(kind.code << 4 | rows.code);
+    out.writeByte(kind.code << 4 | rows.code | (zone == null ? 0 : HAS_ZONE));
     out.writeVarLong(maxRows);
+    if (zone != null) {
+      zone.encode(out);
+    }
     call.encode(out);
   }
 
   public static StatementCommand decode(WireReader in) {
     int shape = in.readByte();
     int kind = shape >>> 4;
-    int rows = shape & 0xF;
+    int rows = shape & 0xF & ~HAS_ZONE;
     if (kind >= Kind.VALUES.length || rows >= Rows.VALUES.length) {
       throw new ProtocolException("unknown shape of a statement: " + shape);
     }
     long maxRows = in.readVarLong();
+    ZoneOffsets zone = (shape & HAS_ZONE) == 0 ? null : ZoneOffsets.decode(in);
     return new StatementCommand(
-        StatementCall.decode(in), Kind.VALUES[kind], Rows.VALUES[rows], maxRows);
+        StatementCall.decode(in), Kind.VALUES[kind], Rows.VALUES[rows], maxRows, zone);
   }
 }

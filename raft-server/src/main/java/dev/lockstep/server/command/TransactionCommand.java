@@ -16,6 +16,9 @@ import java.util.List;
  * @param seed the seed of all steps, used together with the statement's number in the script
  * @param seenIndex the steps have shown what they did in the committed state after this entry of
  *     the log, or in later ones; 0 if that is not so
+ * @param operationsMax operations of SQLite that it may take, because its steps took many before
+ *     the commit; 0 for what every transaction may take
+ * @param foreignKeys whether foreign keys are enforced
  */
 public record TransactionCommand(
     String database,
@@ -24,13 +27,29 @@ public record TransactionCommand(
     long clockMillis,
     long seed,
     long seenIndex,
+    long operationsMax,
+    boolean foreignKeys,
     List<Step> steps)
     implements Command {
   /** Steps of a script. */
   public static final int STEPS_MAX = 10_000;
 
+  private static final int FOREIGN_KEYS_OFF = 1;
+  private static final int HAS_BUDGET = 2;
+
   public TransactionCommand {
     steps = List.copyOf(steps);
+  }
+
+  public TransactionCommand(
+      String database,
+      SessionId session,
+      long sequence,
+      long clockMillis,
+      long seed,
+      long seenIndex,
+      List<Step> steps) {
+    this(database, session, sequence, clockMillis, seed, seenIndex, 0, true, steps);
   }
 
   /**
@@ -60,24 +79,47 @@ public record TransactionCommand(
   }
 
   @Override
+  public int entryFormat() {
+    if (operationsMax > 0 || !foreignKeys) {
+      return 2;
+    }
+    int format = 1;
+    for (Step step : steps) {
+      format = Math.max(format, StatementCommand.format(step.statements()));
+    }
+    return format;
+  }
+
+  @Override
   public void encodeBody(WireWriter out) {
     session.encode(out);
     out.writeVarLong(sequence);
     out.writeVarLong(clockMillis);
     out.writeLong(seed);
     out.writeVarLong(seenIndex);
+    if (entryFormat() > 1) {
+      out.writeByte((foreignKeys ? 0 : FOREIGN_KEYS_OFF) | (operationsMax > 0 ? HAS_BUDGET : 0));
+    }
+    if (operationsMax > 0) {
+      out.writeVarLong(operationsMax);
+    }
     out.writeVarInt(steps.size());
     for (Step step : steps) {
       step.encode(out);
     }
   }
 
-  static TransactionCommand decode(String database, WireReader in) {
+  static TransactionCommand decode(String database, int entryFormat, WireReader in) {
     SessionId session = SessionId.decode(in);
     long sequence = in.readVarLong();
     long clockMillis = in.readVarLong();
     long seed = in.readLong();
     long seenIndex = in.readVarLong();
+    int flags = entryFormat > 1 ? in.readByte() : 0;
+    if ((flags & ~(FOREIGN_KEYS_OFF | HAS_BUDGET)) != 0) {
+      throw new ProtocolException("unknown flags of a transaction: " + flags);
+    }
+    long operationsMax = (flags & HAS_BUDGET) != 0 ? in.readVarLong() : 0;
     int count = in.readCount(STEPS_MAX, "steps");
     if (count == 0) {
       throw new ProtocolException("no step in a transaction");
@@ -86,6 +128,15 @@ public record TransactionCommand(
     for (int i = 0; i < count; i++) {
       steps.add(Step.decode(in));
     }
-    return new TransactionCommand(database, session, sequence, clockMillis, seed, seenIndex, steps);
+    return new TransactionCommand(
+        database,
+        session,
+        sequence,
+        clockMillis,
+        seed,
+        seenIndex,
+        operationsMax,
+        (flags & FOREIGN_KEYS_OFF) == 0,
+        steps);
   }
 }

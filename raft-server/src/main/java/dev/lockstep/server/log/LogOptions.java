@@ -15,6 +15,8 @@ import java.util.List;
  * @param electionTimeoutMillis silence of the leader after which the others elect a new one
  * @param snapshots when snapshots are taken, and how fast they are copied
  * @param proposalsMax commands that may wait for consensus at the same time on this member
+ * @param acknowledgedIndex of the last entry that the others know this member to have had; 0 if
+ *     they know of none
  */
 public record LogOptions(
     String group,
@@ -25,7 +27,8 @@ public record LogOptions(
     Path directory,
     int electionTimeoutMillis,
     SnapshotRules snapshots,
-    int proposalsMax) {
+    int proposalsMax,
+    long acknowledgedIndex) {
   public static final int DEFAULT_ELECTION_TIMEOUT_MILLIS = 750;
   public static final int DEFAULT_PROPOSALS_MAX = 8_192;
 
@@ -34,6 +37,29 @@ public record LogOptions(
     if (members.stream().noneMatch(candidate -> candidate.id().equals(member))) {
       throw new IllegalArgumentException(member + " is not among the members " + members);
     }
+  }
+
+  public LogOptions(
+      String group,
+      String cluster,
+      String member,
+      List<Member> members,
+      Beginning beginning,
+      Path directory,
+      int electionTimeoutMillis,
+      SnapshotRules snapshots,
+      int proposalsMax) {
+    this(
+        group,
+        cluster,
+        member,
+        members,
+        beginning,
+        directory,
+        electionTimeoutMillis,
+        snapshots,
+        proposalsMax,
+        0);
   }
 
   /** A member of a log that is founded by all of its members. */
@@ -55,6 +81,20 @@ public record LogOptions(
         electionTimeoutMillis,
         snapshots,
         proposalsMax);
+  }
+
+  public LogOptions withAcknowledged(long newAcknowledgedIndex) {
+    return new LogOptions(
+        group,
+        cluster,
+        member,
+        members,
+        beginning,
+        directory,
+        electionTimeoutMillis,
+        snapshots,
+        proposalsMax,
+        newAcknowledgedIndex);
   }
 
   /** Whom a member counts with when it starts. */

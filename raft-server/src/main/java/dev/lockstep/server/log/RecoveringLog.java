@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,11 +26,16 @@ public final class RecoveringLog implements ReplicatedLog {
   /** How long after the engine has stopped a lack of room counts as the reason. */
   private static final int LOOKS_FOR_REASON = 10;
 
+  /** What keeps a log from being opened may be over a moment later. */
+  private static final int OPENINGS_MAX = 5;
+
+  private static final int OPENING_PAUSE_MILLIS = 1_000;
+
   private final String group;
   private final Opening opening;
   private final StateMachine machine;
 
-  /** Held while the log is closed or opened again. */
+  /** Held while the log is closed or opened. */
   private final Object lifecycle = new Object();
 
   private volatile ReplicatedLog current;
@@ -41,6 +47,9 @@ public final class RecoveringLog implements ReplicatedLog {
   private volatile String pause;
 
   private volatile boolean closed;
+
+  /** The last one that was begun; null before the first. */
+  private volatile ProposalHold hold;
 
   /** Who is who, for a log that is opened again; null if nobody has said. */
   private volatile List<LogOptions.Member> names;
@@ -65,10 +74,22 @@ public final class RecoveringLog implements ReplicatedLog {
   public static RecoveringLog open(String group, Opening opening, StateMachine machine)
       throws IOException {
     RecoveringLog log = new RecoveringLog(group, opening, machine);
-    machine.opening();
-    log.driven = log.new Driven();
-    log.current = opening.open(log.driven);
+    synchronized (log.lifecycle) {
+      log.openEngine();
+    }
     return log;
+  }
+
+  private void openEngine() throws IOException {
+    machine.opening();
+    Driven next = new Driven();
+    driven = next;
+    current = opening.open(next);
+    if (names != null) {
+      current.name(names);
+    }
+    pause = null;
+    next.opened();
   }
 
   @Override
@@ -82,8 +103,20 @@ public final class RecoveringLog implements ReplicatedLog {
     if (refusal.isPresent()) {
       proposal.failed(new LogFailure(LogFailure.Kind.NOT_READABLE, refusal.get()));
     } else {
-      current.propose(term, proposal);
+      ProposalHold present = hold;
+      if (present == null || !present.keeps(term, proposal)) {
+        current.propose(term, proposal);
+      }
     }
+  }
+
+  @Override
+  public synchronized Hold hold(String reason) {
+    if (hold != null && !hold.isOver()) {
+      throw new IllegalStateException("proposals are kept back already");
+    }
+    hold = new ProposalHold((term, proposal) -> current.propose(term, proposal), reason);
+    return hold;
   }
 
   @Override
@@ -93,6 +126,15 @@ public final class RecoveringLog implements ReplicatedLog {
       current.readIndex(completion);
     } else {
       completion.completed(-1, new LogFailure(LogFailure.Kind.BUSY, reason));
+    }
+  }
+
+  @Override
+  public void leasedReadIndex(ReadIndexCompletion completion) {
+    if (pause == null) {
+      current.leasedReadIndex(completion);
+    } else {
+      readIndex(completion);
     }
   }
 
@@ -164,9 +206,6 @@ public final class RecoveringLog implements ReplicatedLog {
   }
 
   private void engineStopped(String reason) {
-    if (closed || pause != null) {
-      return;
-    }
     pause = "the log of " + group + " has stopped: " + reason;
     machine.leadershipLost(status());
     Thread thread = new Thread(() -> recover(reason), "lockstep-log-recovery-" + group);
@@ -178,18 +217,16 @@ public final class RecoveringLog implements ReplicatedLog {
     synchronized (lifecycle) {
       try {
         int looks = 0;
-        while (!closed && machine.hasRoom() && looks < LOOKS_FOR_REASON) {
+        while (!closed && !lacksRoom()) {
+          if (looks == LOOKS_FOR_REASON) {
+            end(reason);
+            return;
+          }
           looks++;
           TimeUnit.MILLISECONDS.timedWait(lifecycle, LOOK_MILLIS);
         }
-        if (looks == LOOKS_FOR_REASON) {
-          end(reason);
-          return;
-        }
         LOG.error("{} is opened again when the disk has room", group);
-        while (!closed && !reopened()) {
-          TimeUnit.MILLISECONDS.timedWait(lifecycle, LOOK_MILLIS);
-        }
+        openAgain();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         end(reason);
@@ -197,34 +234,35 @@ public final class RecoveringLog implements ReplicatedLog {
     }
   }
 
-  /** Whether the log is open again, or there is no use in another try. */
-  private boolean reopened() {
-    if (!machine.hasRoom()) {
-      return false;
-    }
-    driven = null;
-    current.abandon();
-    try {
-      machine.opening();
-      driven = new Driven();
-      current = opening.open(driven);
-      if (names != null) {
-        current.name(names);
+  /** The engine knows it best: there may be room again before anybody looks. */
+  private boolean lacksRoom() {
+    return current.ranOutOfRoom() || !machine.hasRoom();
+  }
+
+  private void openAgain() throws InterruptedException {
+    int failures = 0;
+    while (!closed) {
+      if (machine.hasRoom()) {
+        driven = null;
+        current.abandon();
+        try {
+          openEngine();
+          LOG.info("{} is open again", group);
+          return;
+        } catch (BindException e) {
+          // The transport gives the port back a little later.
+          LOG.debug("{} is not open yet", group, e);
+        } catch (IOException | RuntimeException e) {
+          LOG.error("{} could not be opened again", group, e);
+          failures += machine.hasRoom() ? 1 : 0;
+          if (failures == OPENINGS_MAX) {
+            end("it could not be opened again after the disk was full: " + e.getMessage());
+            return;
+          }
+          TimeUnit.MILLISECONDS.timedWait(lifecycle, OPENING_PAUSE_MILLIS);
+        }
       }
-      pause = null;
-      LOG.info("{} is open again", group);
-      return true;
-    } catch (BindException e) {
-      // The transport gives the port back a little later.
-      LOG.debug("{} is not open yet", group, e);
-      return false;
-    } catch (IOException | RuntimeException e) {
-      LOG.error("{} could not be opened again", group, e);
-      if (!machine.hasRoom()) {
-        return false;
-      }
-      end("it could not be opened again after the disk was full: " + e.getMessage());
-      return true;
+      TimeUnit.MILLISECONDS.timedWait(lifecycle, LOOK_MILLIS);
     }
   }
 
@@ -235,8 +273,38 @@ public final class RecoveringLog implements ReplicatedLog {
   }
 
   /** The state machine, as one engine drives it. */
-  private final class Driven implements StateMachine {
+  private final class Driven extends ForwardingStateMachine {
     private volatile boolean failed;
+
+    /** Whether the log is there that this engine belongs to. */
+    private volatile boolean open;
+
+    /** Null while the engine runs. */
+    private volatile String stopReason;
+
+    private final AtomicBoolean told = new AtomicBoolean();
+
+    Driven() {
+      super(machine);
+    }
+
+    /** What has stopped the engine before is taken up now. */
+    void opened() {
+      open = true;
+      tell();
+    }
+
+    private void tell() {
+      String reason = stopReason;
+      if (!open || reason == null || driven != this || closed || !told.compareAndSet(false, true)) {
+        return;
+      }
+      if (failed) {
+        machine.stopped(reason);
+      } else {
+        engineStopped(reason);
+      }
+    }
 
     @Override
     public void apply(Iterator<CommittedEntry> batch) {
@@ -246,16 +314,6 @@ public final class RecoveringLog implements ReplicatedLog {
         failed = true;
         throw e;
       }
-    }
-
-    @Override
-    public SnapshotWriter beginSnapshot() {
-      return machine.beginSnapshot();
-    }
-
-    @Override
-    public void checkSnapshot(Path directory) throws Exception {
-      machine.checkSnapshot(directory);
     }
 
     @Override
@@ -269,55 +327,9 @@ public final class RecoveringLog implements ReplicatedLog {
     }
 
     @Override
-    public void leadershipGained(long term) {
-      machine.leadershipGained(term);
-    }
-
-    @Override
-    public void leadershipLost(LogStatus status) {
-      machine.leadershipLost(status);
-    }
-
-    @Override
-    public void leaderChanged(String leader, long term) {
-      machine.leaderChanged(leader, term);
-    }
-
-    @Override
-    public long stateBytes() {
-      return machine.stateBytes();
-    }
-
-    @Override
-    public boolean hasRoom() {
-      return machine.hasRoom();
-    }
-
-    @Override
-    public boolean isTrusted() {
-      return machine.isTrusted();
-    }
-
-    @Override
-    public long appliedIndex() {
-      return machine.appliedIndex();
-    }
-
-    @Override
-    public void closing() {
-      machine.closing();
-    }
-
-    @Override
     public void stopped(String reason) {
-      if (driven != this || closed) {
-        return;
-      }
-      if (failed) {
-        machine.stopped(reason);
-      } else {
-        engineStopped(reason);
-      }
+      stopReason = reason;
+      tell();
     }
   }
 }

@@ -27,12 +27,31 @@ public interface ReplicatedLog extends AutoCloseable {
   void propose(long term, Proposal proposal);
 
   /**
+   * Keeps back what other threads propose, in its order, until the hold is closed: so that a write
+   * can be tried on the state that it will find in its place in the log. One at a time. A log that
+   * cannot do it keeps nothing back.
+   *
+   * @param reason what is waited for, for a person
+   */
+  default Hold hold(String reason) {
+    return Hold.NONE;
+  }
+
+  /**
    * Makes a linearizable read possible (Raft thesis, section 6.4: ReadIndex): finds the index that
    * was committed when the read came, asking the leader on a follower, and waits until this member
    * has applied everything up to it. That index may be one of the engine's own entries, which the
    * state machine never sees: so the log waits, not the caller.
    */
   void readIndex(ReadIndexCompletion completion);
+
+  /**
+   * The same, but a leader that holds a {@link ReadLease} asks nobody. Only for a cluster that has
+   * agreed on {@link ReadLease#FORMAT}.
+   */
+  default void leasedReadIndex(ReadIndexCompletion completion) {
+    readIndex(completion);
+  }
 
   /** What this member knows of itself and the leader now; cheap. */
   LogStatus status();
@@ -81,6 +100,11 @@ public interface ReplicatedLog extends AutoCloseable {
     throw new IOException("the members at index " + index + " are not known");
   }
 
+  /** Whether this member has stopped because something could not be written for want of room. */
+  default boolean ranOutOfRoom() {
+    return false;
+  }
+
   /**
    * Stops the member: hands the leadership over first if it leads, waits for the state machine to
    * finish what it is doing, fails all open proposals, gives back all threads and files.
@@ -95,6 +119,42 @@ public interface ReplicatedLog extends AutoCloseable {
    */
   default void abandon() {
     close();
+  }
+
+  /** Proposals that are kept back. */
+  interface Hold extends AutoCloseable {
+    Hold NONE =
+        new Hold() {
+          @Override
+          public boolean isWaitedFor() {
+            return false;
+          }
+
+          @Override
+          public void letPass(Thread proposer) {}
+
+          @Override
+          public void giveUpAfter(long millis) {}
+
+          @Override
+          public void close() {}
+        };
+
+    /** Whether somebody waits for the end. */
+    boolean isWaitedFor();
+
+    /**
+     * What this thread proposes passes from now on, in place of that of the thread that began the
+     * hold; null for nobody's.
+     */
+    void letPass(Thread proposer);
+
+    /** Fails as BUSY what has waited for so long: nothing of it entered the log. */
+    void giveUpAfter(long millis);
+
+    /** Gives the log what was kept back. Idempotent. */
+    @Override
+    void close();
   }
 
   /** Called once; {@code failure} is null if it went well. */

@@ -20,7 +20,7 @@ public record SnapshotRules(long entries, long logBytes, long bytesPerSecond) {
       new SnapshotRules(DEFAULT_ENTRIES, DEFAULT_LOG_BYTES, DEFAULT_BYTES_PER_SECOND);
 
   /** What the log keeps for an entry beside the command. */
-  static final int ENTRY_BYTES = 64;
+  static final int ENTRY_BYTES = 128;
 
   public SnapshotRules {
     if (entries < 0) {

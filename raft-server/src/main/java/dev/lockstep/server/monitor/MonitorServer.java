@@ -78,7 +78,7 @@ public final class MonitorServer implements AutoCloseable {
     } catch (BindException e) {
       BindException failure =
           new BindException(
-              "HTTP port " + port + " at " + host + " cannot be had: " + e.getMessage());
+              "HTTP port " + port + " at " + host + " cannot be used: " + e.getMessage());
       failure.initCause(e);
       throw failure;
     }
@@ -148,7 +148,7 @@ public final class MonitorServer implements AutoCloseable {
     try {
       return node == null ? null : node.apply(lagMillisMax);
     } catch (RuntimeException e) {
-      LOG.debug("the node does not say how it is", e);
+      LOG.debug("the node's status is not available", e);
       return new NodeHealth(true, false, List.of("the node's parts are being replaced"));
     }
   }

@@ -3,19 +3,20 @@ package dev.lockstep.server.net;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Frame;
-import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.Message;
 import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.ScriptStep;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
-import dev.lockstep.server.service.ClientConnection;
-import dev.lockstep.server.service.ClientService;
-import dev.lockstep.server.service.Conversation;
+import dev.lockstep.server.client.ClientConnection;
+import dev.lockstep.server.client.ClientService;
+import dev.lockstep.server.client.Conversation;
+import dev.lockstep.server.request.MemoryBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.socket.DuplexChannel;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
@@ -40,6 +41,11 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   /** How long a refused client may take to read why, before it is cut off. */
   private static final long LINGER_MILLIS = 1_000;
 
+  /** What a statement takes in memory besides its text and its parameters. */
+  private static final long STATEMENT_BYTES = 200;
+
+  private static final String TOO_MANY_REQUESTS = "too many large requests at the moment";
+
   private enum State {
     HANDSHAKE,
     OPEN,
@@ -49,33 +55,32 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
 
   private final ClientService service;
   private final FrontDoorOptions options;
-  private final FrameMemory memory;
+  private final MemoryBudget memory;
 
-  /** Memory of large answers that are not sent yet, of all connections. */
-  private final FrameMemory results;
+  /** Memory of large answers until they are sent, of all connections. */
+  private final MemoryBudget results;
 
   private final ReplyQueueOf replyQueues;
   private final ReplyEncoder encoder;
-  private final boolean overLimit;
+  private final Handshake handshake;
   private final FrameAssembler assembler;
 
   /** What arrived and waits until requests are answered; owned. */
   private final Deque<ByteBuf> arrived = new ArrayDeque<>();
 
   private ChannelHandlerContext context;
+  private ProgressWatch watch;
+  private ClientOutput output;
+  private long receivedBytes;
   private ReplyQueue replyQueue;
   private State state = State.HANDSHAKE;
   private Conversation conversation;
   private Future<?> timeout;
 
-  /** What the client's next message goes to while it logs in. */
-  private ClientService.LoginStep login;
-
   /** Whether an answer of the handshake waits for its time. */
   private boolean delayed;
 
   private int openRequests;
-  private boolean unflushed;
   private boolean reading;
 
   /** Finds the queue of an event loop. */
@@ -86,18 +91,17 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   ClientChannel(
       ClientService service,
       FrontDoorOptions options,
-      FrameMemory memory,
-      FrameMemory results,
+      MemoryBudget memory,
       ReplyQueueOf replyQueues,
       ReplyEncoder encoder,
       boolean overLimit) {
     this.service = service;
     this.options = options;
     this.memory = memory;
-    this.results = results;
+    this.results = service.results();
     this.replyQueues = replyQueues;
     this.encoder = encoder;
-    this.overLimit = overLimit;
+    this.handshake = new Handshake(service, options, overLimit);
     this.assembler = new FrameAssembler(memory);
   }
 
@@ -125,10 +129,23 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   @Override
   public void execute(Runnable task) {
     try {
-      context.executor().execute(task);
+      context.executor().execute(() -> run(task));
     } catch (RejectedExecutionException e) {
       LOG.debug("{}: event loop is gone", peer(), e);
     }
+  }
+
+  /** Where something fails, nobody may wait for its answer: the client asks again elsewhere. */
+  private void run(Runnable task) {
+    try {
+      task.run();
+    } catch (RuntimeException | Error e) {
+      exceptionCaught(context, e);
+    }
+  }
+
+  ClientOutput output() {
+    return output;
   }
 
   /** Queues an answer, or what is sent unasked. */
@@ -148,7 +165,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
           @Override
           public void write() {
             if (state == State.OPEN) {
-              writeMessage(Frame.UNASKED, new ServerMessage.TopologyChanged(topology));
+              output.write(Frame.UNASKED, new ServerMessage.TopologyChanged(topology), 0);
             }
           }
         });
@@ -160,6 +177,8 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   public void handlerAdded(ChannelHandlerContext added) {
     context = added;
     replyQueue = replyQueues.of(added.channel());
+    watch = new ProgressWatch(added.executor(), this::progress, this::stopped);
+    output = new ClientOutput(added, encoder, results, watch);
   }
 
   @Override
@@ -168,7 +187,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
         context
             .executor()
             .schedule(
-                this::handshakeTookTooLong,
+                () -> breach(Frame.UNASKED, handshake.overdue()),
                 options.handshakeTimeoutMillis(),
                 TimeUnit.MILLISECONDS);
     active.fireChannelActive();
@@ -180,8 +199,31 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
       ReferenceCountUtil.release(message);
       return;
     }
+    receivedBytes += ((ByteBuf) message).readableBytes();
     arrived.add((ByteBuf) message);
     readFrames();
+    if (assembler.holdsMemory()) {
+      watch.begin();
+    }
+  }
+
+  /** What changes while the client sends the rest of a large request, or takes its answers. */
+  private long progress() {
+    ChannelOutboundBuffer out = context.channel().unsafe().outboundBuffer();
+    long unsent = out == null ? 0 : out.totalPendingWriteBytes();
+    if (unsent > 0) {
+      return receivedBytes + out.currentProgress() - unsent;
+    }
+    if (!assembler.holdsMemory()) {
+      return ProgressWatch.DONE;
+    }
+    // Where nothing is read, the client waits for this node.
+    return mayRead() ? receivedBytes : System.nanoTime();
+  }
+
+  private void stopped() {
+    LOG.info("{}: connection closed, because the client has stopped in a large message", peer());
+    context.close();
   }
 
   @Override
@@ -248,13 +290,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   private void readFrame(ByteBuf in) {
     switch (assembler.read(in)) {
       case MORE -> {}
-      case REFUSED -> {
-        service.refused("53200");
-        write(
-            assembler.refusedRequestId(),
-            new ServerMessage.Failure(
-                FailureKind.BUSY, "53200", "too many large requests at the moment"));
-      }
+      case REFUSED -> refuse(assembler.refusedRequestId(), 0, TOO_MANY_REQUESTS);
       case FRAME -> {
         byte[] content = assembler.takeContent();
         long heldBytes = assembler.takeHeldBytes();
@@ -264,6 +300,9 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
         } catch (ProtocolException e) {
           memory.release(heldBytes);
           breach(Frame.requestId(content), e.getMessage());
+          return;
+        } catch (OutOfMemoryError e) {
+          refuse(Frame.requestId(content), heldBytes, TOO_MANY_REQUESTS);
           return;
         }
         receive(frame, heldBytes);
@@ -277,65 +316,51 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
       greet(frame);
       return;
     }
-    if (frame.message() instanceof ClientMessage.Execute && results.isFull()) {
-      // Nothing is begun, so that the client may try again.
-      memory.release(heldBytes);
-      write(
-          frame.requestId(),
-          new ServerMessage.Failure(
-              FailureKind.BUSY, "53200", "too many results wait until their clients take them"));
-      service.refused("53200");
+    // Reads account for their rows themselves; a step of a transaction may show any number of them.
+    if (frame.message() instanceof ClientMessage.Execute execute
+        && execute.transaction() > 0
+        && results.isFull()) {
+      refuse(frame.requestId(), heldBytes, "too many results are waiting for slow clients");
+      return;
+    }
+    long bytes = heldBytes + statementsIn(frame.message()) * STATEMENT_BYTES;
+    boolean large = bytes > MemoryBudget.SMALL_BYTES;
+    if (large && !memory.tryGrow(heldBytes, bytes)) {
+      refuse(frame.requestId(), heldBytes, TOO_MANY_REQUESTS);
       return;
     }
     openRequests++;
     conversation.receive(
-        new PendingRequest(this, frame.requestId(), (ClientMessage) frame.message(), heldBytes));
+        new PendingRequest(
+            this, frame.requestId(), (ClientMessage) frame.message(), large ? bytes : 0));
   }
 
-  private void handshakeTookTooLong() {
-    breach(
-        Frame.UNASKED,
-        (login == null ? "no HELLO" : "no login")
-            + " within "
-            + options.handshakeTimeoutMillis()
-            + " ms");
+  private static long statementsIn(Message message) {
+    if (message instanceof ClientMessage.Execute execute) {
+      return execute.calls().size();
+    }
+    long count = 0;
+    if (message instanceof ClientMessage.Resume resume) {
+      for (ScriptStep step : resume.steps()) {
+        count += step.calls().size();
+      }
+    }
+    return count;
+  }
+
+  /** Nothing is begun, so that the client may try again. */
+  private void refuse(int requestId, long heldBytes, String why) {
+    memory.release(heldBytes);
+    service.refused("53200");
+    output.send(requestId, new ServerMessage.Failure(FailureKind.BUSY, "53200", why));
   }
 
   private void greet(Frame frame) {
-    if (login != null) {
-      ClientService.LoginStep step = login;
-      login = null;
-      if (frame.message() instanceof ClientMessage.Login next) {
-        greeted(frame.requestId(), step.take(next));
-      } else {
-        breach(frame.requestId(), frame.message().type() + " before the login is done");
-      }
-      return;
+    try {
+      greeted(frame.requestId(), handshake.take(this, frame.message()));
+    } catch (ProtocolException e) {
+      breach(frame.requestId(), e.getMessage());
     }
-    if (!(frame.message() instanceof ClientMessage.Hello hello)) {
-      breach(frame.requestId(), frame.message().type() + " before HELLO");
-      return;
-    }
-    if (options.tls() != null && tls() == null) {
-      closeWith(
-          frame.requestId(),
-          new ServerMessage.Failure(
-              FailureKind.STATEMENT,
-              Limits.TLS_REQUIRED,
-              "this node speaks TLS only: use sslmode=verify-full, or at least require"));
-      return;
-    }
-    if (overLimit) {
-      service.refused("53300");
-      closeWith(
-          frame.requestId(),
-          new ServerMessage.Failure(
-              FailureKind.UNAVAILABLE,
-              "53300",
-              "too many connections: the limit of this node is " + options.connectionsMax()));
-      return;
-    }
-    greeted(frame.requestId(), service.greet(this, hello));
   }
 
   private void greeted(int requestId, ClientService.Greeting greeting) {
@@ -360,8 +385,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
 
   private void answerHandshake(int requestId, ClientService.Greeting greeting) {
     if (greeting.next() != null) {
-      login = greeting.next();
-      write(requestId, greeting.answer());
+      output.send(requestId, greeting.answer());
       return;
     }
     if (greeting.conversation() == null) {
@@ -371,86 +395,64 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     timeout.cancel(false);
     conversation = greeting.conversation();
     state = State.OPEN;
+    if (greeting.answer() instanceof ServerMessage.Welcome welcome) {
+      output.speak(welcome.version());
+    }
     assembler.allowLargeFrames();
-    write(requestId, greeting.answer());
+    output.send(requestId, greeting.answer());
   }
 
-  /** The answer goes out; the next request may be read. */
-  void answered(PendingRequest request, ServerMessage answer) {
+  /**
+   * The answer goes out; the next request may be read.
+   *
+   * @param answerBytes of {@link #account}
+   */
+  void answered(PendingRequest request, ServerMessage answer, long answerBytes) {
     memory.release(request.heldBytes());
     openRequests--;
+    boolean last =
+        answer instanceof ServerMessage.Failure failure && failure.kind() == FailureKind.PROTOCOL;
+    if (state == State.OPEN && !last) {
+      writeAnswer(request, answer, answerBytes);
+    } else {
+      results.release(answerBytes);
+    }
     if (conversation != null) {
       conversation.answered(request);
     }
     if (state == State.OPEN) {
-      if (answer instanceof ServerMessage.Failure failure
-          && failure.kind() == FailureKind.PROTOCOL) {
+      if (last) {
         closeWith(request.id(), answer);
       } else {
-        writeMessage(request.id(), answer);
         readFrames();
       }
     }
   }
 
-  /** Whether this is the first write since the last flush. */
-  boolean markUnflushed() {
-    if (unflushed) {
-      return false;
+  /** Before the next request begins: where an answer does not fit, more than the answer may go. */
+  private void writeAnswer(PendingRequest request, ServerMessage answer, long answerBytes) {
+    try {
+      output.write(request.id(), answer, answerBytes);
+    } catch (ProtocolException e) {
+      output.write(request.id(), conversation.tooLarge(request, e.getMessage()), 0);
     }
-    unflushed = true;
-    return true;
   }
 
-  void flush() {
-    unflushed = false;
-    context.flush();
-  }
-
-  private void write(int requestId, ServerMessage message) {
-    writeMessage(requestId, message);
-    context.flush();
-  }
-
-  private void writeMessage(int requestId, ServerMessage message) {
-    if (context.channel().isActive()) {
-      ByteBuf frame = encoder.encode(context.alloc(), requestId, message);
-      int bytes = frame.readableBytes();
-      if (bytes <= FrameMemory.SMALL_FRAME_BYTES) {
-        context.write(frame, context.voidPromise());
-      } else {
-        results.take(bytes);
-        context.write(frame).addListener(sent -> results.release(bytes));
-      }
-    }
+  /** An answer cannot be written. */
+  void hangUp(Throwable cause) {
+    // First: for what else is to be done here there may be no memory either.
+    context.close();
+    LOG.warn("{}: connection closed, because an answer cannot be written: {}", peer(), cause + "");
+    service.refused("53200");
   }
 
   /** Sends a last message, and closes when the client has had a chance to read it. */
   private void closeWith(int requestId, ServerMessage last) {
-    Channel channel = context.channel();
-    if (!channel.isActive()) {
-      return;
-    }
-    ByteBuf frame = encoder.encode(context.alloc(), requestId, last);
-    state = State.CLOSING;
-    release();
-    if (channel instanceof DuplexChannel duplex) {
-      // A socket closed with unread input is reset, and the client would lose the message.
-      channel.config().setAutoRead(true);
-      SslHandler tls = context.pipeline().get(SslHandler.class);
-      context
-          .writeAndFlush(frame)
-          .addListener(
-              sent -> {
-                if (tls == null) {
-                  duplex.shutdownOutput();
-                } else {
-                  tls.closeOutbound();
-                }
-              });
-      closeAfter(LINGER_MILLIS);
-    } else {
-      context.writeAndFlush(frame).addListener(ChannelFutureListener.CLOSE);
+    if (context.channel().isActive()) {
+      release();
+      timeout =
+          context.executor().schedule(() -> context.close(), LINGER_MILLIS, TimeUnit.MILLISECONDS);
+      output.sendLast(requestId, last);
     }
   }
 
@@ -459,16 +461,10 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     closeWith(requestId, new ServerMessage.Failure(FailureKind.PROTOCOL, "08P01", how));
   }
 
-  private void closeAfter(long millis) {
-    if (timeout != null) {
-      timeout.cancel(false);
-    }
-    timeout = context.executor().schedule(() -> context.close(), millis, TimeUnit.MILLISECONDS);
-  }
-
   /** Gives back everything but the socket; idempotent. */
   private void release() {
     state = State.CLOSING;
+    watch.end();
     if (timeout != null) {
       timeout.cancel(false);
     }

@@ -3,12 +3,15 @@ package dev.lockstep.server.net;
 import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.server.request.MemoryBudget;
 import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 
 /**
- * Cuts a stream of bytes into frames. A frame's array grows with the bytes that arrive, not with
- * those that were announced. Used by one thread; does not take over the buffers it reads from.
+ * Cuts a stream of bytes into frames. A small frame's array grows with the bytes that arrive, not
+ * with those that were announced. A large one gets all its memory when it begins, or is refused:
+ * several that take it by and by would only be in each other's way. Used by one thread; does not
+ * take over the buffers it reads from.
  */
 final class FrameAssembler {
   /** What came of the bytes so far. */
@@ -21,9 +24,16 @@ final class FrameAssembler {
     REFUSED
   }
 
+  /**
+   * How often a large request is in the heap until it is answered: as it came, as its entry in the
+   * log, and as what is being made of it, which is that entry in the making, its copy on the way to
+   * the disk, or the values for SQLite.
+   */
+  private static final int COPIES = 3;
+
   private static final byte[] NONE = new byte[0];
 
-  private final FrameMemory memory;
+  private final MemoryBudget memory;
   private int frameBytesMax = Limits.HELLO_BYTES_MAX;
   private int lengthBytesRead;
   private int length;
@@ -36,7 +46,7 @@ final class FrameAssembler {
   /** Whether the rest of the frame in progress is thrown away, for want of memory. */
   private boolean refusing;
 
-  FrameAssembler(FrameMemory memory) {
+  FrameAssembler(MemoryBudget memory) {
     this.memory = memory;
   }
 
@@ -99,6 +109,11 @@ final class FrameAssembler {
     return id;
   }
 
+  /** Whether a frame in progress holds memory. */
+  boolean holdsMemory() {
+    return heldBytes > 0;
+  }
+
   /** Gives back what a frame in progress holds. */
   void close() {
     restart();
@@ -117,14 +132,22 @@ final class FrameAssembler {
     if (needed <= content.length) {
       return true;
     }
-    int capacity = (int) Math.min(length, Math.max(needed, 2L * content.length));
-    long toHold = capacity <= FrameMemory.SMALL_FRAME_BYTES ? 0 : capacity;
-    if (!memory.tryAcquire(toHold - heldBytes)) {
+    // Only who has logged in may send more than that.
+    int capacity =
+        length > Limits.HELLO_BYTES_MAX
+            ? length
+            : (int) Math.min(length, Math.max(needed, 2L * content.length));
+    long toHold = capacity <= MemoryBudget.SMALL_BYTES ? 0 : (long) COPIES * capacity;
+    if (!memory.tryGrow(heldBytes, toHold)) {
       return false;
     }
     heldBytes = toHold;
-    content = Arrays.copyOf(content, capacity);
-    return true;
+    try {
+      content = Arrays.copyOf(content, capacity);
+      return true;
+    } catch (OutOfMemoryError e) {
+      return false;
+    }
   }
 
   private void refuse(ByteBuf in, int available) {

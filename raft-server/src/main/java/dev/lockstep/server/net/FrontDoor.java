@@ -1,7 +1,8 @@
 package dev.lockstep.server.net;
 
 import dev.lockstep.protocol.Topology;
-import dev.lockstep.server.service.ClientService;
+import dev.lockstep.server.client.ClientService;
+import dev.lockstep.server.request.MemoryBudget;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -29,8 +30,7 @@ public final class FrontDoor implements AutoCloseable {
   private final FrontDoorOptions options;
   private final ClientService service;
   private final EventLoops eventLoops;
-  private final FrameMemory memory;
-  private final FrameMemory results;
+  private final MemoryBudget memory;
   private final ChannelGroup clients = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
   private final Map<EventExecutor, ReplyQueue> replyQueues = new IdentityHashMap<>();
   private final Map<EventExecutor, ReplyEncoder> encoders = new IdentityHashMap<>();
@@ -39,8 +39,7 @@ public final class FrontDoor implements AutoCloseable {
   private FrontDoor(FrontDoorOptions options, ClientService service) {
     this.options = options;
     this.service = service;
-    this.memory = new FrameMemory(options.frameBytesMax());
-    this.results = new FrameMemory(options.resultBytesMax());
+    this.memory = new MemoryBudget(options.frameBytesMax());
     this.eventLoops = new EventLoops(Runtime.getRuntime().availableProcessors());
     for (EventExecutor executor : eventLoops.clients()) {
       replyQueues.put(executor, new ReplyQueue((EventLoop) executor));
@@ -69,19 +68,13 @@ public final class FrontDoor implements AutoCloseable {
     return ((InetSocketAddress) server.localAddress()).getPort();
   }
 
-  /** Sockets of clients, of those without a Hello too. */
-  public int connections() {
-    return clients.size();
-  }
-
-  /** Bytes of large requests that wait for their answers. */
-  public long heldFrameBytes() {
-    return memory.held();
-  }
-
-  /** Bytes of large answers that their clients have not taken yet. */
-  public long heldResultBytes() {
-    return results.held();
+  /**
+   * Adds its sockets, and the bytes of large requests and answers that wait, to a node's status.
+   */
+  public void describe(Map<String, String> values) {
+    values.put("sockets", String.valueOf(clients.size()));
+    values.put("frames.heldBytes", String.valueOf(memory.held()));
+    values.put("results.heldBytes", String.valueOf(service.results().held()));
   }
 
   /** Tells all clients who leads. */
@@ -174,7 +167,6 @@ public final class FrontDoor implements AutoCloseable {
                 service,
                 options,
                 memory,
-                results,
                 to -> replyQueues.get(to.eventLoop()),
                 encoders.get(channel.eventLoop()),
                 connections >= options.connectionsMax()));

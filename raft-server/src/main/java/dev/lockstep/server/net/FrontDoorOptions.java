@@ -11,8 +11,8 @@ import dev.lockstep.server.tls.NodeTls;
  * @param requestsPerConnectionMax requests of a connection without an answer; while there are so
  *     many, its socket is not read
  * @param handshakeTimeoutMillis time for the first message of a client
- * @param frameBytesMax memory for the content of large requests, of all connections together
- * @param resultBytesMax the same for large answers that clients have not taken yet
+ * @param frameBytesMax memory for large requests and what is made of them, of all connections
+ *     together
  * @param tls certificates; null for plain text
  */
 public record FrontDoorOptions(
@@ -22,10 +22,9 @@ public record FrontDoorOptions(
     int requestsPerConnectionMax,
     long handshakeTimeoutMillis,
     long frameBytesMax,
-    long resultBytesMax,
     NodeTls tls) {
-  /** An eighth of the heap, but room for four of the largest frames. */
+  /** A quarter of the heap. */
   public static long defaultFrameBytesMax() {
-    return Math.max(64L << 20, Runtime.getRuntime().maxMemory() / 8);
+    return Runtime.getRuntime().maxMemory() / 4;
   }
 }

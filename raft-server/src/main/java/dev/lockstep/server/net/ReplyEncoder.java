@@ -1,10 +1,10 @@
 package dev.lockstep.server.net;
 
-import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.WireWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -14,30 +14,72 @@ final class ReplyEncoder {
   /** A writer that has grown beyond this is not kept. */
   private static final int KEPT_BYTES_MAX = 1 << 20;
 
+  /** Room for names of columns, counts and the like. */
+  private static final int BESIDE_ROWS_BYTES = 64 << 10;
+
+  private static final int SMALL_BYTES = 4_096;
+  private static final int FRAME_BYTES_MAX = Limits.FRAME_BYTES_MAX + Frame.LENGTH_BYTES;
+
   private WireWriter writer = newWriter();
 
-  /** The caller owns the buffer. An answer that does not fit a frame becomes a failure. */
-  ByteBuf encode(ByteBufAllocator allocator, int requestId, ServerMessage message) {
+  /**
+   * About what an answer takes in memory, which is no less than it will take when it is encoded:
+   * its rows make it large, or the update counts of a batch.
+   */
+  static long sizeOf(ServerMessage message) {
+    if (message instanceof ServerMessage.Rows rows) {
+      return rows.batch().byteCount();
+    }
+    if (message instanceof ServerMessage.StatePart part) {
+      return part.bytes().length;
+    }
+    ServerMessage.Executed executed =
+        message instanceof ServerMessage.Stepped step
+            ? step.executed()
+            : message instanceof ServerMessage.Executed whole ? whole : null;
+    long bytes = 0;
+    if (executed != null) {
+      for (StatementResult result : executed.results()) {
+        bytes += (long) Long.BYTES * result.updateCounts().length;
+        bytes += result.rows() == null ? 0 : result.rows().batch().byteCount();
+      }
+    }
+    return bytes;
+  }
+
+  /**
+   * The caller owns the buffer.
+   *
+   * @throws ProtocolException if the message does not fit a frame of this protocol version
+   */
+  ByteBuf encode(ByteBufAllocator allocator, int requestId, ServerMessage message, int version) {
     writer.reset();
+    long bytes = sizeOf(message);
+    if (bytes > KEPT_BYTES_MAX) {
+      // At once as large as it will be: one that grows takes up to three times as much.
+      writer = newWriter((int) Math.min(bytes + BESIDE_ROWS_BYTES, FRAME_BYTES_MAX));
+    }
     try {
-      Frame.encode(writer, requestId, message);
+      Frame.encode(writer, requestId, message, version);
     } catch (ProtocolException e) {
       writer = newWriter();
-      Frame.encode(
-          writer,
-          requestId,
-          new ServerMessage.Failure(
-              FailureKind.STATEMENT, "54000", "answer too large: " + e.getMessage()));
+      throw e;
     }
-    ByteBuf frame = allocator.buffer(writer.size(), writer.size());
-    frame.writeBytes(writer.buffer(), 0, writer.size());
-    if (writer.size() > KEPT_BYTES_MAX) {
-      writer = newWriter();
+    try {
+      ByteBuf frame = allocator.buffer(writer.size(), writer.size());
+      return frame.writeBytes(writer.buffer(), 0, writer.size());
+    } finally {
+      if (writer.buffer().length > KEPT_BYTES_MAX) {
+        writer = newWriter();
+      }
     }
-    return frame;
   }
 
   private static WireWriter newWriter() {
-    return new WireWriter(4_096, Limits.FRAME_BYTES_MAX + Frame.LENGTH_BYTES);
+    return newWriter(SMALL_BYTES);
+  }
+
+  private static WireWriter newWriter(int bytes) {
+    return new WireWriter(bytes, FRAME_BYTES_MAX);
   }
 }

@@ -47,13 +47,19 @@ final class ReplyQueue {
     // Before the queue is looked at: an answer added later schedules the next round.
     scheduled.set(false);
     for (Reply reply = replies.poll(); reply != null; reply = replies.poll()) {
-      reply.write();
-      if (reply.channel().markUnflushed()) {
-        written.add(reply.channel());
+      try {
+        reply.write();
+        if (reply.channel().output().markUnflushed()) {
+          written.add(reply.channel());
+        }
+      } catch (RuntimeException | Error e) {
+        // Mostly for want of memory. Nobody may wait for an answer that never comes: a client whose
+        // connection is lost asks again, and gets its original result.
+        reply.channel().hangUp(e);
       }
     }
     for (ClientChannel channel : written) {
-      channel.flush();
+      channel.output().flush();
     }
     written.clear();
   }

@@ -12,9 +12,9 @@ import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.backup.BackupException;
 import dev.lockstep.server.backup.BackupManifest;
 import dev.lockstep.server.backup.BackupManifest.Form;
-import dev.lockstep.server.database.AppliedState;
-import dev.lockstep.server.database.DiskRoom;
 import dev.lockstep.server.log.TransferPace;
+import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.DiskRoom;
 import dev.lockstep.sql.PlainFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -180,7 +180,7 @@ public final class ClusterBackup {
   }
 
   private static BackupException exists(Path file) {
-    return new BackupException(file + " exists; a backup replaces nothing");
+    return new BackupException(file + " already exists; a backup never overwrites files");
   }
 
   private static void force(Path path) throws IOException {

@@ -51,12 +51,13 @@ public final class ContentVerification {
       if (place.length == 0) {
         return new Outcome(
             true,
-            String.join(", ", nodes.keySet())
-                + " hold the same content at index "
+            "the content is the same at index "
                 + index
+                + " on "
+                + String.join(", ", nodes.keySet())
                 + ": "
                 + rows
-                + " rows, those of the schema and of Lockstep's own tables among them");
+                + " rows, including the schema and Lockstep's own tables");
       }
     }
   }

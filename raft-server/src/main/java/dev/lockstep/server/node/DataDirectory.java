@@ -1,7 +1,7 @@
 package dev.lockstep.server.node;
 
-import dev.lockstep.server.database.PrivateFiles;
 import dev.lockstep.server.node.NodeStartException.Reason;
+import dev.lockstep.server.state.PrivateFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -31,11 +31,12 @@ final class DataDirectory implements AutoCloseable {
 
   static final String IDENTITY_FILE = "node.properties";
   static final String LOCK_FILE = "node.lock";
+  static final String LIBRARIES = "node.libraries";
   private static final String NEW_IDENTITY_FILE = "node.properties.new";
 
   /** What may be in a directory that is nobody's yet; the last is in each new ext4 volume. */
   private static final Set<String> IN_EMPTY_ONES =
-      Set.of(LOCK_FILE, NEW_IDENTITY_FILE, "lost+found");
+      Set.of(LOCK_FILE, LIBRARIES, NEW_IDENTITY_FILE, "lost+found");
 
   private final Path path;
   private final FileChannel lockChannel;
@@ -113,7 +114,7 @@ final class DataDirectory implements AutoCloseable {
       if (Files.exists(path.resolve(IDENTITY_FILE))) {
         throw new NodeStartException(
             Reason.FOREIGN_DATA_DIRECTORY,
-            "data directory " + path + " is that of a node already: give one that is empty");
+            "data directory " + path + " already belongs to a node; choose an empty one");
       }
       checkEmpty(path);
       return new DataDirectory(path, lock(path), null);
@@ -136,6 +137,11 @@ final class DataDirectory implements AutoCloseable {
       throw new NodeStartException(
           Reason.FAILED, "data directory " + path + " cannot be used: " + e, e);
     }
+  }
+
+  /** Where the process unpacks native libraries. */
+  Path libraries() {
+    return path.resolve(LIBRARIES);
   }
 
   /** Where the database with this name keeps everything. */

@@ -2,11 +2,11 @@ package dev.lockstep.server.node;
 
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.command.CommandProposal;
 import dev.lockstep.server.command.CommandResult;
-import dev.lockstep.server.database.CheckpointReport;
-import dev.lockstep.server.database.Replica;
+import dev.lockstep.server.compare.CheckpointReport;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
@@ -114,7 +114,7 @@ final class DivergenceWatch implements AutoCloseable {
         if (!members.isAlone()) {
           propose();
         }
-      } catch (RuntimeException e) {
+      } catch (RuntimeException | OutOfMemoryError e) {
         LOG.error("the comparison of the replicas failed", e);
       }
     }
@@ -203,7 +203,7 @@ final class DivergenceWatch implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      LOG.debug("{} does not say its digests", member.id(), e);
+      LOG.debug("{} sent no digests", member.id(), e);
     }
     return null;
   }

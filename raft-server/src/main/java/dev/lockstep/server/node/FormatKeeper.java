@@ -1,8 +1,8 @@
 package dev.lockstep.server.node;
 
-import dev.lockstep.server.database.MemberList;
-import dev.lockstep.server.database.Replica;
-import dev.lockstep.server.service.MemberChangeException;
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.request.MemberChangeException;
+import dev.lockstep.server.state.MemberList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -46,7 +46,7 @@ final class Founding {
             + missing
             + ": "
             + without
-            + " has no data yet, and so no vote for "
+            + " has no data yet and cannot vote for "
             + String.join(", ", withData)
             + "; start "
             + missing

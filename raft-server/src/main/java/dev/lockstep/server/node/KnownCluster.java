@@ -6,11 +6,11 @@ import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.command.Command;
-import dev.lockstep.server.database.MemberList;
-import dev.lockstep.server.database.NewerFormatException;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeConfig.Origin;
 import dev.lockstep.server.node.NodeStartException.Reason;
+import dev.lockstep.server.state.MemberList;
+import dev.lockstep.server.state.NewerFormatException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -134,7 +134,7 @@ public final class KnownCluster {
                     .values());
             return known;
           }
-          failures.add(node + " is just founding its cluster");
+          failures.add(node + " is still creating its cluster");
         } catch (PeerClient.RefusedException e) {
           if (e.failure().kind() == FailureKind.STATEMENT) {
             throw new NodeStartException(Reason.FAILED, "cannot join: " + e.getMessage(), e);

@@ -1,19 +1,21 @@
 package dev.lockstep.server.node;
 
-import dev.lockstep.server.database.Replica;
-import dev.lockstep.server.database.ReplicaListener;
-import dev.lockstep.server.database.StateCopy;
-import dev.lockstep.server.database.StateDamagedException;
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.apply.ReplicaListener;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.jraft.JRaftLog;
 import dev.lockstep.server.log.jraft.PeerAccess;
 import dev.lockstep.server.log.jraft.PeerFilter;
 import dev.lockstep.server.metrics.Measurements;
+import dev.lockstep.server.state.NativeLibraries;
+import dev.lockstep.server.state.StateCopy;
+import dev.lockstep.server.state.StateDamagedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,7 +61,7 @@ public final class LockstepNode implements AutoCloseable {
                 members,
                 directory.receivedOf(config.database()),
                 directory.logOf(config.database()),
-                NodeParts.replicaOptions(config, directory)),
+                PartOptions.state(config, directory)),
             mark,
             this::replaceState);
   }
@@ -80,26 +82,44 @@ public final class LockstepNode implements AutoCloseable {
    */
   public static LockstepNode start(NodeConfig config, Measurements measurements)
       throws NodeStartException {
-    PeerAccess access = config.security().peerAccess(PeerFilter.ALL);
+    PeerAccess access =
+        config
+            .security()
+            .peerAccess(PeerFilter.ALL)
+            .listeningAt(config.nodeBind().isEmpty() ? null : config.nodeListener());
     return start(
-        config, (options, machine) -> JRaftLog.open(options, machine, access), measurements);
+        config,
+        members -> {
+          PeerAccess known = access.among(members.lineage());
+          return (options, machine) -> JRaftLog.open(options, machine, known);
+        },
+        measurements);
   }
 
   /** As {@link #start(NodeConfig)}, on another log than SOFAJRaft's: for tests. */
   public static LockstepNode start(NodeConfig config, LogFactory logs) throws NodeStartException {
-    return start(config, logs, Measurements.NONE);
+    return start(config, members -> logs, Measurements.NONE);
   }
 
-  private static LockstepNode start(NodeConfig config, LogFactory logs, Measurements measurements)
+  private static LockstepNode start(
+      NodeConfig config, Function<Members, LogFactory> logs, Measurements measurements)
       throws NodeStartException {
     DataDirectory directory = DataDirectory.open(config);
     LockstepNode node;
     try {
-      node =
-          new LockstepNode(config, directory, Members.open(config, directory), logs, measurements);
+      Members members = Members.open(config, directory);
+      LOG.info("node {} opens {}", config.node(), config.dataDirectory());
+      NativeLibraries.load(directory.libraries());
+      node = new LockstepNode(config, directory, members, logs.apply(members), measurements);
     } catch (NodeStartException | RuntimeException e) {
       close(directory, config);
       throw e;
+    } catch (IOException e) {
+      close(directory, config);
+      throw new NodeStartException(
+          NodeStartException.Reason.FAILED,
+          "node " + config.node() + " cannot start: " + e.getMessage(),
+          e);
     }
     try {
       // A state that is to be replaced may be there before the parts are.
@@ -204,6 +224,14 @@ public final class LockstepNode implements AutoCloseable {
   }
 
   /**
+   * Whether a statement goes on computing that nobody can end: the node serves nothing any more,
+   * and only the end of the process helps.
+   */
+  public boolean isHanging() {
+    return parts.replica().transactions().isHanging();
+  }
+
+  /**
    * Has the node take its state anew from another node, because its own is wrong: it serves nothing
    * until it has, but goes on voting and acknowledging. Returns at once. Ignored if the state is
    * being replaced already.
@@ -232,7 +260,7 @@ public final class LockstepNode implements AutoCloseable {
       // First the log's own snapshot, which was made of the wrong state: an empty state beside the
       // new snapshot is loaded from it. The mark goes last.
       logs.replaceSnapshot(
-          NodeParts.logOptions(config, members, directory),
+          PartOptions.log(config, members, directory),
           copy.directory(),
           copy.state().index(),
           copy.state().term(),

@@ -5,14 +5,14 @@ import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
-import dev.lockstep.server.database.MemberList;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogFailure.Kind;
 import dev.lockstep.server.log.LogMembers;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
-import dev.lockstep.server.service.MemberChangeException;
-import dev.lockstep.server.service.Membership;
+import dev.lockstep.server.request.MemberChangeException;
+import dev.lockstep.server.request.Membership;
+import dev.lockstep.server.state.MemberList;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -117,9 +117,9 @@ final class MemberChanges implements Membership {
             }
             throw new MemberChangeException(
                 former.role() == Role.LEAVING
-                    ? member.id() + " is just being removed; try again when that is done"
+                    ? member.id() + " is being removed; try again afterwards"
                     : member.id()
-                        + " is a member already, with other data; if that data is lost remove the"
+                        + " is already a member, with other data; if that data is lost, remove the"
                         + " member first: lockstep member remove "
                         + member.id());
           }
@@ -155,9 +155,9 @@ final class MemberChanges implements Membership {
   private void checkFree(MemberList list, ClusterMember member) throws MemberChangeException {
     if (MemberPlan.isAnothers(list.members(), counted(), member)) {
       throw new MemberChangeException(
-          "the log still counts with another member at "
+          "the log still has another member at "
               + MemberPlan.address(member)
-              + "; try again when that is done, or give "
+              + "; try again later, or give "
               + member.id()
               + " another port");
     }
@@ -202,7 +202,7 @@ final class MemberChanges implements Membership {
     return switch (member.role()) {
       case VOTER -> null;
       case LEARNER -> replaced(list, member.withRole(Role.VOTER));
-      case LEAVING -> throw new MemberChangeException(id + " is just being removed");
+      case LEAVING -> throw new MemberChangeException(id + " is being removed");
     };
   }
 
@@ -214,8 +214,7 @@ final class MemberChanges implements Membership {
     }
     for (ClusterMember other : list.members()) {
       if (other.role() == Role.LEAVING) {
-        throw new MemberChangeException(
-            other.id() + " is just being removed; try again when that is done");
+        throw new MemberChangeException(other.id() + " is being removed; try again afterwards");
       }
     }
     if (member.role() == Role.VOTER) {
@@ -253,8 +252,8 @@ final class MemberChanges implements Membership {
               + " there would be no majority: "
               + String.join(", ", silent)
               + (silent.size() == 1 ? " does" : " do")
-              + " not answer; start or remove that first, or say --force if it only cannot be"
-              + " reached at its port for clients");
+              + " not answer; start or remove them first, or use --force if only a port for clients"
+              + " cannot be reached");
     }
   }
 
@@ -284,7 +283,7 @@ final class MemberChanges implements Membership {
   private static MemberList founded(MemberList list) throws MemberChangeException {
     if (list.version() == 0) {
       throw new MemberChangeException(
-          new LogFailure(Kind.BUSY, "the cluster is just being founded; try again"));
+          new LogFailure(Kind.BUSY, "the cluster is still being created; try again"));
     }
     return list;
   }

@@ -1,26 +1,27 @@
 package dev.lockstep.server.node;
 
-import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ClientMessage.ChangeMember;
 import dev.lockstep.protocol.ClientMessage.ChangeMember.Change;
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.ServerMessage;
-import dev.lockstep.server.database.MemberList;
-import dev.lockstep.server.database.Replica;
+import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogMembers;
 import dev.lockstep.server.log.LogMembers.Address;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.node.NodeConfig.Member;
-import dev.lockstep.server.service.MemberChangeException;
+import dev.lockstep.server.request.MemberChangeException;
+import dev.lockstep.server.state.MemberList;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -59,6 +60,12 @@ final class MemberKeeper implements AutoCloseable {
   /** Entries that a member may lack when it begins to vote. */
   private static final long LAG_MAX = 1_000;
 
+  private static final String STRANGER =
+      " has the data of a former cluster with the same name and members, and takes no part: ";
+
+  private static final String EMPTY_IT =
+      "stop it, empty its data directory, and start it again with the same options";
+
   private final NodeConfig config;
   private final Members members;
   private final ReplicatedLog log;
@@ -71,6 +78,12 @@ final class MemberKeeper implements AutoCloseable {
   private long leaderSeenNanos = System.nanoTime();
   private long questionsNanos = System.nanoTime();
   private long lossNanos = System.nanoTime() - LOSS_NANOS;
+
+  /** What the leader knows of those that do not vote yet, by id; replaced as a whole. */
+  private volatile Map<String, String> joining = Map.of();
+
+  /** Ids of those whose votes count, while this node leads; else the empty text. */
+  private volatile String voters = "";
 
   /** What keeps this node from being where it should be; the empty text if nothing does. */
   private volatile String trouble = "";
@@ -110,8 +123,33 @@ final class MemberKeeper implements AutoCloseable {
             .filter(member -> member.role() == Role.LEARNER)
             .map(ClusterMember::id)
             .collect(Collectors.joining(",")));
-    values.put("members.trouble", members.removal().orElse(loss.isEmpty() ? trouble : loss));
+    if (log.status().leads()) {
+      values.put("members.voters", voters);
+      values.put(
+          "members.joining",
+          joining.entrySet().stream()
+              .map(member -> member.getKey() + "=" + member.getValue())
+              .collect(Collectors.joining(",")));
+    }
+    values.put(
+        "members.trouble",
+        members.removal().or(() -> olderCopy(values)).orElse(loss.isEmpty() ? trouble : loss));
     values.put("format.waitsFor", log.status().leads() ? formats.waitsFor() : "");
+  }
+
+  /**
+   * @param values what the log says of itself
+   */
+  private static Optional<String> olderCopy(Map<String, String> values) {
+    return Optional.ofNullable(values.get("log.lost"))
+        .map(
+            had ->
+                "its data directory seems to be restored from a copy: the log ends at index "
+                    + values.get("log.last")
+                    + ", but this node had entries up to index "
+                    + had
+                    + ". It gets them from the other nodes, and cannot vote for a node without"
+                    + " them");
   }
 
   private void run() {
@@ -127,7 +165,7 @@ final class MemberKeeper implements AutoCloseable {
         }
         trouble = String.valueOf(e.getMessage());
         pauseMillis = PAUSE_MILLIS;
-      } catch (RuntimeException e) {
+      } catch (RuntimeException | OutOfMemoryError e) {
         LOG.error("the members of {} could not be looked after", config.cluster(), e);
         pauseMillis = PAUSE_MILLIS;
       }
@@ -175,12 +213,19 @@ final class MemberKeeper implements AutoCloseable {
       return;
     }
     Member self = config.self();
+    Map<String, String> waiting = new TreeMap<>();
     Optional<MemberPlan> plan =
         MemberPlan.next(
             agreed.members(),
             present.get(),
             new Address(self.host(), self.raftPort()),
-            member -> isCaughtUp(member, agreed.version()));
+            member -> isCaughtUp(member, agreed.version(), waiting));
+    joining = waiting;
+    voters =
+        agreed.members().stream()
+            .filter(member -> present.get().voters().contains(MemberPlan.address(member)))
+            .map(ClusterMember::id)
+            .collect(Collectors.joining(","));
     if (plan.isPresent()) {
       carryOut(plan.get());
     } else if (!members.isSettled(log.status().term())
@@ -190,21 +235,34 @@ final class MemberKeeper implements AutoCloseable {
       await(completion -> log.changeMembers(present.get(), completion));
       members.settle(term, agreed.version());
     } else if (System.nanoTime() - questionsNanos > QUESTIONS_NANOS) {
-      learnIncarnations(agreed);
-      formats.look();
       questionsNanos = System.nanoTime();
+      Optional<String> strangers = learnIncarnations(agreed);
+      formats.look();
+      if (strangers.isPresent()) {
+        throw new IOException(strangers.get());
+      }
     }
   }
 
-  /** Those who founded the cluster together do not know each other's. */
-  private void learnIncarnations(MemberList agreed) throws MemberChangeException {
+  /**
+   * Those who founded the cluster together do not know each other's.
+   *
+   * @return which of them has the data of another cluster, and what to do; empty if none does
+   */
+  private Optional<String> learnIncarnations(MemberList agreed) throws MemberChangeException {
     Map<String, String> learnt = new HashMap<>();
+    Optional<String> stranger = Optional.empty();
     for (ClusterMember member : agreed.members()) {
       if (member.incarnation().isEmpty()) {
         Map<String, String> status = statusOf(member);
         if (member.id().equals(status.get("node"))
             && members.identity().clusterId().equals(status.get("cluster.id"))) {
-          learnt.put(member.id(), status.getOrDefault("incarnation", ""));
+          Optional<Boolean> kin = isKin(member);
+          if (kin.isPresent() && kin.get()) {
+            learnt.put(member.id(), status.getOrDefault("incarnation", ""));
+          } else if (kin.isPresent()) {
+            stranger = Optional.of(member.id() + STRANGER + EMPTY_IT);
+          }
         }
       }
     }
@@ -219,6 +277,20 @@ final class MemberKeeper implements AutoCloseable {
                               ? member.born(learnt.get(member.id()))
                               : member)
                   .toList());
+    }
+    return stranger;
+  }
+
+  /**
+   * @return empty if it does not answer now
+   */
+  private Optional<Boolean> isKin(ClusterMember member) {
+    try {
+      ServerMessage.Members said = members.ask(member.host(), member.clientPort());
+      return Optional.of(members.lineage().mayInclude(said.version(), said.members()));
+    } catch (IOException e) {
+      LOG.debug("{} did not send the list of members", member.id(), e);
+      return Optional.empty();
     }
   }
 
@@ -253,23 +325,35 @@ final class MemberKeeper implements AutoCloseable {
     return changed;
   }
 
-  private boolean isCaughtUp(ClusterMember member, long version) {
+  /**
+   * @param waiting how much a member has is added here, if it answers and lacks much
+   */
+  private boolean isCaughtUp(ClusterMember member, long version, Map<String, String> waiting) {
     if (member.id().equals(config.node())) {
       return true;
     }
     Map<String, String> status = statusOf(member);
     long applied = Long.parseLong(status.getOrDefault("applied.index", "-1"));
-    return members.identity().clusterId().equals(status.get("cluster.id"))
-        && status.getOrDefault("fault", "").isEmpty()
-        && applied >= Math.max(version, replica.appliedIndex() - LAG_MAX);
+    boolean caughtUp =
+        members.identity().clusterId().equals(status.get("cluster.id"))
+            && status.getOrDefault("fault", "").isEmpty()
+            && applied >= Math.max(version, replica.appliedIndex() - LAG_MAX);
+    if (!caughtUp && !status.isEmpty()) {
+      waiting.put(
+          member.id(),
+          status.getOrDefault("snapshot.receivedBytes", "0")
+              + "/"
+              + status.getOrDefault("snapshot.expectedBytes", "0"));
+    }
+    return caughtUp;
   }
 
   private void carryOut(MemberPlan plan) throws MemberChangeException {
     if (plan instanceof MemberPlan.Change change) {
-      LOG.info("the log of {} is to count with {}", config.database(), change.members());
+      LOG.info("the log of {} is getting the members {}", config.database(), change.members());
       await(completion -> log.changeMembers(change.members(), completion));
     } else if (plan instanceof MemberPlan.HandOver) {
-      LOG.info("{} is being removed, and hands the leadership over", config.node());
+      LOG.info("{} is being removed and hands over the leadership", config.node());
       await(completion -> log.transferLeadership("", completion));
     } else if (plan instanceof MemberPlan.Forget forget) {
       ledger.write(
@@ -299,8 +383,8 @@ final class MemberKeeper implements AutoCloseable {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
       throw new MemberChangeException(
-          "a change of the members takes long: a majority of both the former and the new ones must"
-              + " answer");
+          "a change of the members is taking long: a majority of both the old and the new members"
+              + " must answer");
     }
   }
 
@@ -310,10 +394,9 @@ final class MemberKeeper implements AutoCloseable {
       leaderSeenNanos = now;
       if (now - lossNanos > LOSS_NANOS) {
         // Nobody may have answered when this node was started.
-        loss = members.loss().orElse("");
-        if (!loss.isEmpty()) {
-          replica.suspend(loss);
-          log.close();
+        Optional<String> lost = members.loss();
+        if (lost.isPresent()) {
+          giveUp(lost.get());
           return;
         }
         lossNanos = now;
@@ -324,7 +407,7 @@ final class MemberKeeper implements AutoCloseable {
     if (joins && config.origin().waits()) {
       Member self = config.self();
       throw new IOException(
-          "waits until a person adds it: lockstep member add HOST:PORT "
+          "is waiting for: lockstep member add HOST:PORT "
               + "%s=%s:%d:%d"
                   .formatted(self.id(), self.host(), self.raftPort(), self.clientPort()));
     }
@@ -356,6 +439,11 @@ final class MemberKeeper implements AutoCloseable {
       // The list comes through the log.
       pause(PAUSE_MILLIS);
     } else if (now - leaderSeenNanos > LEADERLESS_NANOS) {
+      Optional<String> hidden =
+          OwnAddress.trouble(config, members.others(), InetAddress::getByName);
+      if (hidden.isPresent()) {
+        throw new IOException(hidden.get());
+      }
       askOthers();
       Optional<String> obstacle = Founding.obstacle(members.list().members(), logs());
       if (obstacle.isPresent()) {
@@ -363,6 +451,14 @@ final class MemberKeeper implements AutoCloseable {
       }
       pause(PAUSE_MILLIS);
     }
+  }
+
+  /** Stops to serve, and to take part, for good. */
+  private void giveUp(String why) {
+    LOG.error("{}: {}", config.node(), why);
+    loss = why;
+    replica.suspend(why);
+    log.close();
   }
 
   /** Index of the last entry in the log of each member that answers, this one included. */
@@ -386,26 +482,47 @@ final class MemberKeeper implements AutoCloseable {
   private void askOthers() throws IOException {
     for (Member other : members.others()) {
       ServerMessage.Members said;
-      try (PeerClient client =
-          PeerClient.open(
-                  config.security().login(), other.host(), other.clientPort(), "", PAUSE_MILLIS)
-              .client()) {
-        said = client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers());
+      try {
+        said = members.ask(other.host(), other.clientPort());
       } catch (IOException e) {
-        LOG.debug("{} does not say who the members are", other.id(), e);
+        LOG.debug("{} did not send the list of members", other.id(), e);
         continue;
       }
       if (!said.clusterId().equals(members.identity().clusterId())) {
         throw new IOException(elsewhere(other, said));
       }
+      if (!members.lineage().mayInclude(said.version(), said.members())) {
+        if (!said.leader().isEmpty()) {
+          giveUp(strangerText(members.identity(), said));
+          return;
+        }
+        continue;
+      }
       members.membersChanged(new MemberList(said.clusterId(), said.version(), said.members()));
     }
+  }
+
+  /**
+   * Why this node takes no part: the data of the others' cluster and its own have nothing in
+   * common. That is also so for the first leader of a cluster that was removed before it knew the
+   * others.
+   */
+  static String strangerText(Identity own, ServerMessage.Members said) {
+    if (said.members().stream().noneMatch(member -> member.id().equals(own.node()))) {
+      return Members.removedText(own);
+    }
+    return "the data of node "
+        + own.node()
+        + " is that of a former cluster with the same name and members as the one that "
+        + said.leader()
+        + " leads now: "
+        + EMPTY_IT;
   }
 
   /** Why another node is of another cluster than this one, and what to do. */
   private String elsewhere(Member other, ServerMessage.Members said) {
     if (!said.cluster().equals(config.cluster())) {
-      return "at %s:%d, where %s should be, is a node of cluster %s; see that the addresses are right"
+      return "at %s:%d, where %s should be, is a node of cluster %s; check the addresses"
           .formatted(other.host(), other.clientPort(), other.id(), said.cluster());
     }
     Map<String, String> own = new HashMap<>();
@@ -418,9 +535,9 @@ final class MemberKeeper implements AutoCloseable {
           + " same --members";
     }
     return other.id()
-        + " has gone on without this node, as a cluster of its own with id "
+        + " continued without this node as a new cluster with id "
         + said.clusterId()
-        + "; start this node with an empty data directory and --join to belong to it";
+        + "; to join it, start this node with an empty data directory and --join";
   }
 
   /** Ends the thread; one that waits for another node's answer ends by itself. Idempotent. */

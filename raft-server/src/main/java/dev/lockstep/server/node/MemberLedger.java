@@ -1,18 +1,19 @@
 package dev.lockstep.server.node;
 
 import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandProposal;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.SetMembers;
-import dev.lockstep.server.database.MemberList;
-import dev.lockstep.server.database.Replica;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogFailure.Kind;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
-import dev.lockstep.server.service.MemberChangeException;
+import dev.lockstep.server.request.MemberChangeException;
+import dev.lockstep.server.state.MemberList;
+import dev.lockstep.sql.RandomKey;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -73,7 +74,7 @@ final class MemberLedger {
   synchronized void raise(int format, long listVersion) throws MemberChangeException {
     long term = termToWrite();
     if (replica.members().version() == listVersion) {
-      write(term, new RaiseFormat(database, format));
+      write(term, new RaiseFormat(database, format, RandomKey.draw()));
     }
   }
 
@@ -112,7 +113,8 @@ final class MemberLedger {
       return new LogFailure(Kind.UNKNOWN, "the node stops");
     } catch (ExecutionException | TimeoutException e) {
       return new LogFailure(
-          Kind.UNKNOWN, "no majority of the members has taken the change yet; it may still come");
+          Kind.UNKNOWN,
+          "no majority of the members has confirmed the change yet; it may still take effect");
     }
   }
 

@@ -5,18 +5,19 @@ import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
-import dev.lockstep.server.database.MemberList;
-import dev.lockstep.server.database.ReplicaListener;
+import dev.lockstep.server.apply.ReplicaListener;
+import dev.lockstep.server.log.LogMembers.Address;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.LogOptions.Beginning;
+import dev.lockstep.server.log.jraft.JRaftLog;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeStartException.Reason;
+import dev.lockstep.server.state.MemberList;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +32,8 @@ final class Members implements ReplicaListener {
   /** Where all found the cluster together the others may not be there yet. */
   private static final int FIRST_ANSWER_MILLIS = 500;
 
+  private static final int ANSWER_MILLIS = 1_000;
+
   private final NodeConfig config;
   private final DataDirectory directory;
   private final MembersFile file;
@@ -43,6 +46,7 @@ final class Members implements ReplicaListener {
   private volatile Settled settled = new Settled(0, 0);
 
   private volatile MemberList list;
+  private final Lineage lineage = new Lineage(() -> list);
 
   /** Whether the cluster has counted this node among its members. */
   private volatile boolean seen;
@@ -121,7 +125,8 @@ final class Members implements ReplicaListener {
    * and has lost its data, must not: it has forgotten what it acknowledged, and whom it voted for.
    * The others know it by its incarnation; blocks until they have answered, or half a second each.
    *
-   * @return what is wrong, and what to do; empty if nobody knows this node with other data
+   * @return what is wrong, and what to do; empty if nobody knows this node with other data, or
+   *     knows a cluster without it
    */
   Optional<String> loss() {
     MemberList known = list;
@@ -135,19 +140,34 @@ final class Members implements ReplicaListener {
     if (identity().joined() || agreed) {
       return Optional.empty();
     }
-    boolean lost =
-        Stream.concat(
-                known.members().stream(),
-                answers(config.members()).stream()
-                    .filter(answer -> answer.version() > 0)
-                    .flatMap(answer -> answer.members().stream()))
-            .anyMatch(
-                member ->
-                    member.id().equals(config.node())
-                        && !member.incarnation().isEmpty()
-                        && !member.incarnation().equals(identity().incarnation()));
-    return lost
-        ? Optional.of(
+    boolean belonged =
+        known.version() > 0
+            && known.members().stream().anyMatch(member -> member.id().equals(config.node()));
+    List<List<ClusterMember>> lists = new ArrayList<>(List.of(known.members()));
+    for (ServerMessage.Members answer : answers(config.members())) {
+      // What a member of a former cluster says counts for nothing.
+      if (answer.version() > 0 && lineage.mayInclude(answer.version(), answer.members())) {
+        lists.add(answer.members());
+      }
+    }
+    for (List<ClusterMember> members : lists) {
+      Optional<ClusterMember> own =
+          members.stream().filter(member -> member.id().equals(config.node())).findFirst();
+      String former = own.map(ClusterMember::incarnation).orElse("");
+      if (own.isEmpty() && belonged) {
+        // It has its data, and learns from the others that it was removed.
+        return Optional.empty();
+      }
+      if (own.isEmpty()) {
+        return Optional.of(
+            "cluster "
+                + config.cluster()
+                + " exists, and node "
+                + config.node()
+                + " is not a member of it: start it with --join");
+      }
+      if (!former.isEmpty() && !former.equals(identity().incarnation())) {
+        return Optional.of(
             "node "
                 + config.node()
                 + " is a member of cluster "
@@ -156,8 +176,10 @@ final class Members implements ReplicaListener {
                 + config.dataDirectory()
                 + "; if it is lost: lockstep member remove "
                 + config.node()
-                + ", then start it with an empty data directory and --join")
-        : Optional.empty();
+                + ", then start it with an empty data directory and --join");
+      }
+    }
+    return Optional.empty();
   }
 
   /**
@@ -180,28 +202,36 @@ final class Members implements ReplicaListener {
       if (other.id().equals(config.node())) {
         continue;
       }
-      try (PeerClient client =
-          PeerClient.open(
-                  config.security().login(),
-                  other.host(),
-                  other.clientPort(),
-                  "",
-                  FIRST_ANSWER_MILLIS)
-              .client()) {
-        ServerMessage.Members known =
-            client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers());
+      try {
+        ServerMessage.Members known = ask(other.host(), other.clientPort(), FIRST_ANSWER_MILLIS);
         if (known.clusterId().equals(identity().clusterId())) {
           answers.add(known);
         }
       } catch (IOException e) {
-        LOG.debug("{} does not say who the members are", other.id(), e);
+        LOG.debug("{} did not send the list of members", other.id(), e);
       }
     }
     return answers;
   }
 
+  /** What another node says of the members of its cluster, whichever that is. */
+  ServerMessage.Members ask(String host, int port) throws IOException {
+    return ask(host, port, ANSWER_MILLIS);
+  }
+
+  private ServerMessage.Members ask(String host, int port, int patienceMillis) throws IOException {
+    try (PeerClient client =
+        PeerClient.open(config.security().login(), host, port, "", patienceMillis).client()) {
+      return client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers());
+    }
+  }
+
   Identity identity() {
     return directory.identity();
+  }
+
+  Lineage lineage() {
+    return lineage;
   }
 
   /** This node, where it is now. */
@@ -403,6 +433,24 @@ final class Members implements ReplicaListener {
     return all().stream()
         .map(member -> new LogOptions.Member(member.id(), member.host(), member.raftPort()))
         .toList();
+  }
+
+  /**
+   * What the others know this node to have had in its log: it has less if its directory was put
+   * back from a copy. Blocks until they have answered, or a second.
+   *
+   * @return index of the last entry; 0 if nobody knows
+   */
+  long acknowledgedIndex(PeerStatuses statuses) {
+    if (list.version() == 0 || beginning() == Beginning.ALONE) {
+      return 0;
+    }
+    Address self = new Address(config.self().host(), config.self().raftPort());
+    return statuses.ask().values().stream()
+        .filter(status -> identity().clusterId().equals(status.get("cluster.id")))
+        .mapToLong(status -> JRaftLog.acknowledgedIn(status, self))
+        .max()
+        .orElse(0);
   }
 
   /** Whom the log is to count with when it is opened now. */

@@ -1,7 +1,7 @@
 package dev.lockstep.server.node;
 
 import dev.lockstep.protocol.ClusterMember;
-import dev.lockstep.server.database.MemberList;
+import dev.lockstep.server.state.MemberList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

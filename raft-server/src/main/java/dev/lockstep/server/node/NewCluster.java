@@ -1,13 +1,13 @@
 package dev.lockstep.server.node;
 
 import dev.lockstep.protocol.ClusterMember;
-import dev.lockstep.server.database.AppliedState;
-import dev.lockstep.server.database.MemberList;
-import dev.lockstep.server.database.NewState;
-import dev.lockstep.server.database.StateCopy;
 import dev.lockstep.server.log.LogMembers;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.jraft.JRaftLog;
+import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.MemberList;
+import dev.lockstep.server.state.NewState;
+import dev.lockstep.server.state.StateCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +71,7 @@ public final class NewCluster {
       throws IOException, SQLException {
     Path received = Files.createDirectories(directory.receivedOf(config.database()));
     content.write(StateCopy.fileIn(received));
-    StateCopy copy = NewState.found(received, NodeParts.replicaOptions(config, directory));
+    StateCopy copy = NewState.found(received, PartOptions.state(config, directory));
     NodeConfig.Member self = config.self();
     LogOptions log =
         new LogOptions(

@@ -2,9 +2,9 @@ package dev.lockstep.server.node;
 
 import dev.lockstep.server.backup.ArchiveOptions;
 import dev.lockstep.server.command.Command;
-import dev.lockstep.server.database.TransactionOptions;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.SnapshotRules;
+import dev.lockstep.server.transaction.TransactionOptions;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -34,6 +35,9 @@ import java.util.regex.Pattern;
  * @param archive whether the node archives its log, and where
  * @param formatMax the newest format that the node reads: {@link Command#FORMAT_VERSION}, but in
  *     tests
+ * @param nodeBind address, and port if it is another one, that the other nodes are accepted at; the
+ *     empty text for the member's own
+ * @param readLease whether a leader that holds a lease answers linearizable reads alone
  */
 public record NodeConfig(
     String cluster,
@@ -50,7 +54,9 @@ public record NodeConfig(
     TransactionOptions transactions,
     NodeSecurity security,
     ArchiveOptions archive,
-    int formatMax) {
+    int formatMax,
+    String nodeBind,
+    boolean readLease) {
   public static final String DEFAULT_DATABASE = "shop";
 
   /** Election timeouts outside these bounds elect all the time, or hardly ever. */
@@ -67,6 +73,9 @@ public record NodeConfig(
     checkName("node", node);
     checkName("database", database);
     checkMembers(members);
+    if (!nodeBind.isEmpty()) {
+      listener(nodeBind, 0);
+    }
     if (members.stream().noneMatch(member -> member.id().equals(node))) {
       throw new IllegalArgumentException(
           "node "
@@ -104,145 +113,124 @@ public record NodeConfig(
         TransactionOptions.DEFAULT,
         NodeSecurity.NONE,
         ArchiveOptions.NONE,
-        Command.FORMAT_VERSION);
+        Command.FORMAT_VERSION,
+        "",
+        true);
   }
 
   /** With another beginning than that of a list which all nodes have. */
   public NodeConfig withOrigin(Origin newOrigin) {
-    return new NodeConfig(
-        cluster,
-        node,
-        members,
-        newOrigin,
-        dataDirectory,
-        database,
-        bindHost,
-        electionTimeoutMillis,
-        snapshots,
-        limits,
-        checks,
-        transactions,
-        security,
-        archive,
-        formatMax);
+    return changed(copy -> copy.origin = newOrigin);
   }
 
   public NodeConfig withDatabase(String newDatabase) {
-    return with(
-        newDatabase, bindHost, electionTimeoutMillis, snapshots, limits, checks, transactions);
+    return changed(copy -> copy.database = newDatabase);
   }
 
   public NodeConfig withBindHost(String newBindHost) {
-    return with(
-        database, newBindHost, electionTimeoutMillis, snapshots, limits, checks, transactions);
+    return changed(copy -> copy.bindHost = newBindHost);
   }
 
-  public NodeConfig withElectionTimeoutMillis(int newTimeoutMillis) {
-    return with(database, bindHost, newTimeoutMillis, snapshots, limits, checks, transactions);
+  public NodeConfig withElectionTimeoutMillis(int newElectionTimeoutMillis) {
+    return changed(copy -> copy.electionTimeoutMillis = newElectionTimeoutMillis);
   }
 
   public NodeConfig withSnapshots(SnapshotRules newSnapshots) {
-    return with(
-        database, bindHost, electionTimeoutMillis, newSnapshots, limits, checks, transactions);
+    return changed(copy -> copy.snapshots = newSnapshots);
   }
 
   public NodeConfig withLimits(NodeLimits newLimits) {
-    return with(
-        database, bindHost, electionTimeoutMillis, snapshots, newLimits, checks, transactions);
+    return changed(copy -> copy.limits = newLimits);
   }
 
   public NodeConfig withChecks(CheckOptions newChecks) {
-    return with(
-        database, bindHost, electionTimeoutMillis, snapshots, limits, newChecks, transactions);
+    return changed(copy -> copy.checks = newChecks);
   }
 
   public NodeConfig withTransactions(TransactionOptions newTransactions) {
-    return with(
-        database, bindHost, electionTimeoutMillis, snapshots, limits, checks, newTransactions);
-  }
-
-  private NodeConfig with(
-      String newDatabase,
-      String newBindHost,
-      int newTimeoutMillis,
-      SnapshotRules newSnapshots,
-      NodeLimits newLimits,
-      CheckOptions newChecks,
-      TransactionOptions newTransactions) {
-    return new NodeConfig(
-        cluster,
-        node,
-        members,
-        origin,
-        dataDirectory,
-        newDatabase,
-        newBindHost,
-        newTimeoutMillis,
-        newSnapshots,
-        newLimits,
-        newChecks,
-        newTransactions,
-        security,
-        archive,
-        formatMax);
+    return changed(copy -> copy.transactions = newTransactions);
   }
 
   public NodeConfig withSecurity(NodeSecurity newSecurity) {
-    return new NodeConfig(
-        cluster,
-        node,
-        members,
-        origin,
-        dataDirectory,
-        database,
-        bindHost,
-        electionTimeoutMillis,
-        snapshots,
-        limits,
-        checks,
-        transactions,
-        newSecurity,
-        archive,
-        formatMax);
+    return changed(copy -> copy.security = newSecurity);
   }
 
   public NodeConfig withArchive(ArchiveOptions newArchive) {
-    return new NodeConfig(
-        cluster,
-        node,
-        members,
-        origin,
-        dataDirectory,
-        database,
-        bindHost,
-        electionTimeoutMillis,
-        snapshots,
-        limits,
-        checks,
-        transactions,
-        security,
-        newArchive,
-        formatMax);
+    return changed(copy -> copy.archive = newArchive);
   }
 
   /** As a version of the product that reads another format: for tests of upgrades. */
   NodeConfig withFormatMax(int newFormatMax) {
+    return changed(copy -> copy.formatMax = newFormatMax);
+  }
+
+  public NodeConfig withNodeBind(String newNodeBind) {
+    return changed(copy -> copy.nodeBind = newNodeBind);
+  }
+
+  public NodeConfig withReadLease(boolean newReadLease) {
+    return changed(copy -> copy.readLease = newReadLease);
+  }
+
+  private NodeConfig changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
     return new NodeConfig(
         cluster,
         node,
         members,
-        origin,
+        copy.origin,
         dataDirectory,
-        database,
-        bindHost,
-        electionTimeoutMillis,
-        snapshots,
-        limits,
-        checks,
-        transactions,
-        security,
-        archive,
-        newFormatMax);
+        copy.database,
+        copy.bindHost,
+        copy.electionTimeoutMillis,
+        copy.snapshots,
+        copy.limits,
+        copy.checks,
+        copy.transactions,
+        copy.security,
+        copy.archive,
+        copy.formatMax,
+        copy.nodeBind,
+        copy.readLease);
+  }
+
+  /** What can be changed, before it is checked again. */
+  private final class Copy {
+    private Origin origin = NodeConfig.this.origin;
+    private String database = NodeConfig.this.database;
+    private String bindHost = NodeConfig.this.bindHost;
+    private int electionTimeoutMillis = NodeConfig.this.electionTimeoutMillis;
+    private SnapshotRules snapshots = NodeConfig.this.snapshots;
+    private NodeLimits limits = NodeConfig.this.limits;
+    private CheckOptions checks = NodeConfig.this.checks;
+    private TransactionOptions transactions = NodeConfig.this.transactions;
+    private NodeSecurity security = NodeConfig.this.security;
+    private ArchiveOptions archive = NodeConfig.this.archive;
+    private int formatMax = NodeConfig.this.formatMax;
+    private String nodeBind = NodeConfig.this.nodeBind;
+    private boolean readLease = NodeConfig.this.readLease;
+  }
+
+  /** Where the other nodes are accepted. */
+  public InetSocketAddress nodeListener() {
+    return nodeBind.isEmpty()
+        ? new InetSocketAddress(self().host(), self().raftPort())
+        : listener(nodeBind, self().raftPort());
+  }
+
+  private static InetSocketAddress listener(String text, int defaultPort) {
+    int colon = text.lastIndexOf(':');
+    boolean hasPort = colon > 0 && (text.indexOf(':') == colon || text.charAt(colon - 1) == ']');
+    try {
+      return hasPort
+          ? new InetSocketAddress(
+              text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)))
+          : new InetSocketAddress(text, defaultPort);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "'" + text + "', where the other nodes are accepted, is not ADDRESS or ADDRESS:PORT", e);
+    }
   }
 
   /**
@@ -315,6 +303,8 @@ public record NodeConfig(
                 + ": nobody reaches a node at "
                 + host
                 + "; name its host, and accept clients at all addresses with --bind "
+                + host
+                + ", and nodes with --node-bind "
                 + host);
       }
       checkPort(id, "raft", raftPort, 1);

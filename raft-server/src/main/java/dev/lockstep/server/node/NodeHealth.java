@@ -1,6 +1,6 @@
 package dev.lockstep.server.node;
 
-import dev.lockstep.server.database.Replica;
+import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
@@ -43,6 +43,7 @@ public record NodeHealth(boolean live, boolean ready, List<String> reasons) {
       return new NodeHealth(wrongState, false, reasons);
     }
     replica.diskFull().ifPresent(full -> reasons.add("the disk is full: " + full));
+    replica.noMemory().ifPresent(reasons::add);
     String shortage = replica.room().shortage();
     if (!shortage.isEmpty()) {
       reasons.add("writes are refused, reads are served: " + shortage);

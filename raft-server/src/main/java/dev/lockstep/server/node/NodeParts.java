@@ -1,27 +1,21 @@
 package dev.lockstep.server.node;
 
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.apply.ReplicaListener;
 import dev.lockstep.server.backup.Archive;
 import dev.lockstep.server.backup.FormerSpool;
-import dev.lockstep.server.database.AppliedState;
-import dev.lockstep.server.database.MemberList;
-import dev.lockstep.server.database.NewerFormatException;
-import dev.lockstep.server.database.Replica;
-import dev.lockstep.server.database.ReplicaListener;
-import dev.lockstep.server.database.ReplicaOptions;
-import dev.lockstep.server.database.StateCopy;
-import dev.lockstep.server.database.StateDamagedException;
-import dev.lockstep.server.database.StateException;
-import dev.lockstep.server.log.LogOptions;
-import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.client.DatabaseService;
 import dev.lockstep.server.log.RecoveringLog;
+import dev.lockstep.server.log.RepeatedTask;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.net.FrontDoor;
-import dev.lockstep.server.net.FrontDoorOptions;
-import dev.lockstep.server.service.DatabaseService;
-import dev.lockstep.server.service.OwnStatus;
-import dev.lockstep.server.service.ServiceLimits;
-import dev.lockstep.server.service.ServiceOptions;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.state.MemberList;
+import dev.lockstep.server.state.NewerFormatException;
+import dev.lockstep.server.state.StateCopy;
+import dev.lockstep.server.state.StateDamagedException;
+import dev.lockstep.server.state.StateException;
 import dev.lockstep.sql.SqliteReader;
 import dev.lockstep.sql.StatementAnalyzer;
 import java.io.IOException;
@@ -30,8 +24,8 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -58,7 +52,6 @@ final class NodeParts implements AutoCloseable {
   private final Members members;
   private final Supplier<Map<String, String>> more;
   private final Measurements measurements;
-  private final long startedNanos = System.nanoTime();
 
   /** What was taken, to be given back in the opposite order. */
   private final Deque<AutoCloseable> taken = new ArrayDeque<>();
@@ -73,8 +66,8 @@ final class NodeParts implements AutoCloseable {
   private MemberKeeper keeper;
   private DatabaseService service;
 
-  /** Null until it is open; the first clients may come, and ask, before this field is set. */
-  private volatile FrontDoor frontDoor;
+  private FrontDoor frontDoor;
+  private NodeDescription description;
 
   private String sqliteVersion;
   private boolean stopped;
@@ -138,7 +131,7 @@ final class NodeParts implements AutoCloseable {
         config.node(),
         config.cluster(),
         config.database(),
-        parts.bindHost(),
+        PartOptions.bindHost(config),
         parts.clientPort());
     return parts;
   }
@@ -148,7 +141,7 @@ final class NodeParts implements AutoCloseable {
       throws IOException, SQLException {
     StateCopy.remove(directory.copiesOf(config.database()));
     StateCopy.remove(directory.receivedOf(config.database()));
-    replica = took(Replica.open(replicaOptions(config, directory)));
+    replica = took(Replica.open(PartOptions.state(config, directory), config.transactions()));
     replica.room().watch(directory.logOf(config.database()));
     sqliteVersion = sqliteVersion(replica.currentFile());
     StatementAnalyzer analyzer = took(StatementAnalyzer.open(replica.currentFile()));
@@ -170,16 +163,22 @@ final class NodeParts implements AutoCloseable {
     if (!config.archive().uses(spool)) {
       took(FormerSpool.remove(spool, timer));
     }
+    Set<Long> skips = replica.skipsAhead();
+    PeerStatuses statuses = new PeerStatuses(members, config.security());
+    long acknowledged = members.acknowledgedIndex(statuses);
     log =
         took(
             RecoveringLog.open(
                 config.database(),
-                machine -> logs.open(logOptions(config, members, directory), machine),
+                machine ->
+                    logs.open(
+                        PartOptions.log(config, members, directory).withAcknowledged(acknowledged),
+                        machine),
                 archive == null ? replica : archive.stateMachine()));
+    skips.forEach(index -> Recovery.snapshotAfter(index, replica, log));
     took(handOverWhileCondemned(timer));
     watch = took(new DivergenceWatch(config, members, log, replica));
     MemberLedger ledger = new MemberLedger(config.database(), log, replica);
-    PeerStatuses statuses = new PeerStatuses(members, config.security());
     keeper =
         took(
             new MemberKeeper(
@@ -190,30 +189,31 @@ final class NodeParts implements AutoCloseable {
                 ledger,
                 new FormatKeeper(config, members.identity().clusterId(), replica, ledger, statuses),
                 statuses));
+    description = new NodeDescription(config, members, log, replica, sqliteVersion, measurements);
+    description.add(values -> values.putAll(more.get()));
+    description.add(watch::describe);
+    description.add(keeper::describe);
+    if (archive != null) {
+      description.add(archive::describe);
+    }
     service =
         took(
             new DatabaseService(
-                serviceOptions(directory),
-                new MemberChanges(config, members, log, ledger, statuses),
-                log,
-                replica,
-                analyzer,
-                timer,
-                new OwnStatus() {
-                  @Override
-                  public Map<String, String> values() {
-                    return NodeParts.this.values();
-                  }
-
-                  @Override
-                  public Map<String, String> diagnosis() {
-                    return Diagnosis.of(config, members.others(), values(), measurements);
-                  }
-                },
+                new ServedDatabase(
+                    PartOptions.service(config, members, directory, sqliteVersion),
+                    new MemberChanges(config, members, log, ledger, statuses),
+                    log,
+                    replica,
+                    analyzer,
+                    timer),
+                description,
                 statuses,
                 measurements));
-    frontDoor = took(FrontDoor.open(frontDoorOptions(), service));
+    description.add(service::describe);
+    frontDoor = took(FrontDoor.open(PartOptions.frontDoor(config), service));
+    description.add(frontDoor::describe);
     members.clientPort(frontDoor.port());
+    took(new ClockWatch(config, members, log, statuses, service.clock())).start();
     watch.start();
     keeper.start();
     members.replaceListener(
@@ -254,29 +254,19 @@ final class NodeParts implements AutoCloseable {
     return resource;
   }
 
-  static ReplicaOptions replicaOptions(NodeConfig config, DataDirectory directory) {
-    return new ReplicaOptions(
-        directory.stateOf(config.database()),
-        config.cluster(),
-        config.database(),
-        config.transactions(),
-        config.snapshots().bytesPerSecond(),
-        config.formatMax());
-  }
-
   /** A member whose state is wrong leads nobody, but its log may be the one that must win. */
   private AutoCloseable handOverWhileCondemned(ScheduledThreadPoolExecutor timer) {
     Future<?> task =
-        timer.scheduleWithFixedDelay(
+        RepeatedTask.schedule(
+            timer,
+            HAND_OVER_MILLIS,
+            "the look at who leads",
             () -> {
               if (replica.condemnation().isPresent() && log.status().leads()) {
                 LOG.info("{} leads with a condemned state, and hands over", config.node());
                 log.transferLeadership("", failure -> {});
               }
-            },
-            HAND_OVER_MILLIS,
-            HAND_OVER_MILLIS,
-            TimeUnit.MILLISECONDS);
+            });
     return () -> task.cancel(false);
   }
 
@@ -289,60 +279,6 @@ final class NodeParts implements AutoCloseable {
               + ", the data directory to that with id "
               + members.identity().clusterId());
     }
-  }
-
-  static LogOptions logOptions(NodeConfig config, Members members, DataDirectory directory) {
-    return new LogOptions(
-        config.database(),
-        members.identity().clusterId(),
-        config.node(),
-        members.forLog(),
-        members.beginning(),
-        directory.logOf(config.database()),
-        config.electionTimeoutMillis(),
-        config.snapshots(),
-        LogOptions.DEFAULT_PROPOSALS_MAX);
-  }
-
-  private ServiceOptions serviceOptions(DataDirectory directory) {
-    NodeLimits limits = config.limits();
-    return new ServiceOptions(
-        members.identity().label(),
-        config.node(),
-        config.database(),
-        productVersion(),
-        sqliteVersion,
-        directory.copiesOf(config.database()),
-        new ServiceLimits(
-            limits.proposalsMax(),
-            limits.proposalBytesMax(),
-            limits.workersMax(),
-            limits.workQueueMax(),
-            limits.readersMax(),
-            limits.cursorsPerConnectionMax(),
-            limits.cursorIdleMillis(),
-            (int) limits.work().statementMillisMax(),
-            limits.work().writeBytesMax(),
-            limits.work().databaseBytesMax(),
-            limits.work().slowStatementMillis(),
-            limits.work().slowStatementParameters()),
-        config.security().loginOptions());
-  }
-
-  private FrontDoorOptions frontDoorOptions() {
-    return new FrontDoorOptions(
-        bindHost(),
-        config.self().clientPort(),
-        config.limits().connectionsMax(),
-        config.limits().requestsPerConnectionMax(),
-        config.limits().handshakeTimeoutMillis(),
-        FrontDoorOptions.defaultFrameBytesMax(),
-        config.limits().work().resultBytesMax(),
-        config.security().tls());
-  }
-
-  private String bindHost() {
-    return config.bindHost().isEmpty() ? config.self().host() : config.bindHost();
   }
 
   private static ScheduledThreadPoolExecutor newTimer() {
@@ -388,74 +324,11 @@ final class NodeParts implements AutoCloseable {
   }
 
   NodeStatus status() {
-    LogStatus logStatus = log.status();
-    AppliedState applied = replica.applied();
-    return new NodeStatus(
-        config.node(),
-        logStatus.role(),
-        logStatus.term(),
-        logStatus.leader(),
-        applied.index(),
-        applied.digest().toString(),
-        replica.fault().orElse(""),
-        values());
+    return description.status();
   }
 
   NodeHealth health(int lagMillisMax) {
     return NodeHealth.of(log, replica, lagMillisMax);
-  }
-
-  private Map<String, String> values() {
-    LogStatus logStatus = log.status();
-    AppliedState applied = replica.applied();
-    Map<String, String> values = new LinkedHashMap<>();
-    values.put("cluster", config.cluster());
-    values.put("cluster.id", members.identity().clusterId());
-    values.put("format", String.valueOf(config.formatMax()));
-    values.put("format.agreed", String.valueOf(replica.format()));
-    values.put("start", members.start());
-    values.put("incarnation", members.identity().incarnation());
-    values.put("node", config.node());
-    values.put("database", config.database());
-    values.put("role", logStatus.role().name());
-    values.put("term", String.valueOf(logStatus.term()));
-    values.put("leader", logStatus.leader());
-    values.put("applied.index", String.valueOf(applied.index()));
-    values.put("applied.term", String.valueOf(applied.term()));
-    values.put("applied.digest", applied.digest().toString());
-    values.put("fault", replica.fault().orElse(""));
-    values.put("disk.full", replica.diskFull().orElseGet(replica.room()::shortage));
-    values.put(
-        "clock.aheadMillis",
-        String.valueOf(replica.lastClockMillis() - System.currentTimeMillis()));
-    replica.describe(values);
-    log.describe(values);
-    values.putAll(more.get());
-    values.put("file", replica.currentFile().toString());
-    values.put("version.lockstep", productVersion());
-    values.put("version.sqlite", sqliteVersion);
-    values.put(
-        "uptime.seconds",
-        String.valueOf(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedNanos)));
-    values.put("limit.connections", String.valueOf(config.limits().connectionsMax()));
-    service.describe(values);
-    watch.describe(values);
-    keeper.describe(values);
-    if (archive != null) {
-      archive.describe(values);
-    }
-    FrontDoor open = frontDoor;
-    if (open != null) {
-      values.put("sockets", String.valueOf(open.connections()));
-      values.put("frames.heldBytes", String.valueOf(open.heldFrameBytes()));
-      values.put("results.heldBytes", String.valueOf(open.heldResultBytes()));
-    }
-    values.put("clock.millis", String.valueOf(System.currentTimeMillis()));
-    values.put("threads", String.valueOf(Thread.activeCount()));
-    values.put(
-        "memory.usedBytes",
-        String.valueOf(Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory()));
-    return values;
   }
 
   /**

@@ -16,11 +16,34 @@ import dev.lockstep.server.tls.NodeTls;
  * @param adminPassword of the user {@code admin}, who is made if the cluster has no administrator;
  *     null for none
  * @param loginRequired whether clients must log in although the cluster has no users yet
+ * @param secretRequired whether clients must know {@code clusterSecret} while the cluster has no
+ *     users: for a node that belongs to one process
  */
 public record NodeSecurity(
-    NodeTls tls, Secret clusterSecret, Secret adminPassword, boolean loginRequired) {
+    NodeTls tls,
+    Secret clusterSecret,
+    Secret adminPassword,
+    boolean loginRequired,
+    boolean secretRequired) {
   /** Plain text; no passwords, until the cluster has users. */
   public static final NodeSecurity NONE = new NodeSecurity(null, null, null, false);
+
+  public NodeSecurity {
+    if (secretRequired && clusterSecret == null) {
+      throw new IllegalArgumentException("clients cannot know a secret that there is not");
+    }
+  }
+
+  /** For a node that serves its cluster's clients. */
+  public NodeSecurity(
+      NodeTls tls, Secret clusterSecret, Secret adminPassword, boolean loginRequired) {
+    this(tls, clusterSecret, adminPassword, loginRequired, false);
+  }
+
+  /** For a node that serves, at both ports, only those who know its secret. */
+  public static NodeSecurity ofProcess(Secret secret) {
+    return new NodeSecurity(null, secret, null, false, true);
+  }
 
   /** Whether the nodes have something to know each other by. */
   public boolean knowsNodes() {
@@ -54,7 +77,8 @@ public record NodeSecurity(
   }
 
   LoginOptions loginOptions() {
-    return new LoginOptions(tls, verifier(clusterSecret), verifier(adminPassword), loginRequired);
+    return new LoginOptions(
+        tls, verifier(clusterSecret), verifier(adminPassword), loginRequired, secretRequired);
   }
 
   private static ScramVerifier verifier(Secret secret) {

@@ -96,7 +96,7 @@ public final class PeerClient implements Closeable {
         ask(
             ServerMessage.class,
             new ClientMessage.Hello(
-                Frame.VERSION,
+                Frame.OLDEST_VERSION,
                 Frame.VERSION,
                 database,
                 login.user(),
@@ -119,7 +119,8 @@ public final class PeerClient implements Closeable {
           welcome(
               ask(ServerMessage.class, new ClientMessage.Login(scram.answer(challenge.text()))));
       if (!scram.isProof(welcome.proof())) {
-        throw new IOException(where + " does not know the user, and is not the node");
+        throw new IOException(
+            where + " does not know the password, and is not a node of this cluster");
       }
       return welcome;
     } catch (ProtocolException e) {
@@ -131,7 +132,7 @@ public final class PeerClient implements Closeable {
     if (answer instanceof ServerMessage.Welcome welcome) {
       return welcome;
     }
-    throw new IOException(where + " answered the greeting with " + answer.type());
+    throw new IOException(where + " sent an unexpected answer to the greeting: " + answer.type());
   }
 
   /** The certificate that the node has shown; empty without TLS. */
@@ -173,7 +174,7 @@ public final class PeerClient implements Closeable {
         return expected.cast(frame.message());
       }
     } catch (ProtocolException | ClassCastException e) {
-      throw new IOException(where + " answers what makes no sense: " + e.getMessage(), e);
+      throw new IOException(where + " sent an invalid answer: " + e.getMessage(), e);
     }
   }
 

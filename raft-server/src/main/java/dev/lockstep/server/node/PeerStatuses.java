@@ -4,7 +4,7 @@ import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.OpenConnection;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.node.NodeConfig.Member;
-import dev.lockstep.server.service.NodeStatuses;
+import dev.lockstep.server.request.NodeStatuses;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.lockstep.server.node;
 
-import dev.lockstep.server.database.StateCopy;
+import dev.lockstep.server.state.StateCopy;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -2,17 +2,23 @@ package dev.lockstep.server.node;
 
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
-import dev.lockstep.server.database.Replica;
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeStartException.Reason;
+import dev.lockstep.server.state.ApplyingMark;
+import dev.lockstep.server.state.SkippedEntries;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Has a node go on alone when a majority of the members is lost for good. What only the others had
  * acknowledged is gone then, so a person must want it.
  */
 public final class Recovery {
+  private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
   private static final int ANSWER_MILLIS = 2_000;
 
   private Recovery() {}
@@ -22,8 +28,10 @@ public final class Recovery {
    *
    * @param node its id
    * @param appliedIndex last entry of the log in its state; the log may have more
+   * @param unfinishedIndex the entry that it was applying when its process ended; 0 if none
    */
-  public record Survivor(String node, String cluster, long appliedIndex, long appliedTerm) {}
+  public record Survivor(
+      String node, String cluster, long appliedIndex, long appliedTerm, long unfinishedIndex) {}
 
   /**
    * Looks at a stopped node.
@@ -33,11 +41,43 @@ public final class Recovery {
   public static Survivor look(Path data) throws NodeStartException {
     NodeConfig config = stored(data);
     try (DataDirectory directory = DataDirectory.openStopped(data, config.database());
-        Replica replica = Replica.open(NodeParts.replicaOptions(config, directory))) {
+        Replica replica =
+            Replica.open(PartOptions.state(config, directory), config.transactions())) {
       return new Survivor(
-          config.node(), config.cluster(), replica.applied().index(), replica.applied().term());
+          config.node(),
+          config.cluster(),
+          replica.applied().index(),
+          replica.applied().term(),
+          ApplyingMark.read(directory.stateOf(config.database())));
     } catch (IOException | RuntimeException e) {
       throw new NodeStartException(Reason.FAILED, e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Has a stopped node record an entry of the log as failed, without running it. All nodes must be
+   * told the same before any of them starts, or they differ.
+   *
+   * @throws NodeStartException if the directory is not that of a stopped node, or it has applied
+   *     the entry
+   */
+  public static void skipEntry(Path data, long index) throws NodeStartException {
+    Survivor survivor = look(data);
+    if (index <= survivor.appliedIndex()) {
+      throw new NodeStartException(
+          Reason.FAILED,
+          "node "
+              + survivor.node()
+              + " has applied the entry at index "
+              + index
+              + " already: it cannot be skipped any more");
+    }
+    NodeConfig config = stored(data);
+    try (DataDirectory directory = DataDirectory.openStopped(data, config.database())) {
+      SkippedEntries.add(directory.stateOf(config.database()), index);
+    } catch (IOException e) {
+      throw new NodeStartException(
+          Reason.FAILED, "data directory " + data + " cannot be written: " + e, e);
     }
   }
 
@@ -72,6 +112,24 @@ public final class Recovery {
     }
   }
 
+  /** Takes a snapshot behind an entry that is skipped, so that no new member ever runs it. */
+  static void snapshotAfter(long skipped, Replica replica, ReplicatedLog log) {
+    replica.whenApplied(
+        skipped,
+        stopped -> {
+          if (stopped != null) {
+            return;
+          }
+          LOG.warn("the entry at index {} was skipped; a snapshot is taken", skipped);
+          log.snapshot(
+              failure -> {
+                if (failure != null) {
+                  LOG.warn("no snapshot was taken after the skipped entry: {}", failure.message());
+                }
+              });
+        });
+  }
+
   private static NodeConfig stored(Path data) throws NodeStartException {
     NodeConfig config = KnownCluster.stored(data);
     if (config == null) {
@@ -88,9 +146,7 @@ public final class Recovery {
       return client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers()).leader();
     } catch (PeerClient.RefusedException e) {
       throw new NodeStartException(
-          Reason.FAILED,
-          member.id() + " answers, but does not say who leads: " + e.getMessage(),
-          e);
+          Reason.FAILED, member.id() + " answers, but knows no leader: " + e.getMessage(), e);
     } catch (IOException e) {
       return "";
     }

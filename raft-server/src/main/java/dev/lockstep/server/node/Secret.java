@@ -19,7 +19,7 @@ public record Secret(String text) {
       String first = lines.findFirst().orElse("");
       if (first.isBlank() || first.length() > CHARACTERS_MAX) {
         throw new IOException(
-            file + ": its first line is to be a secret of 1 to " + CHARACTERS_MAX + " characters");
+            file + ": its first line must be a secret of 1 to " + CHARACTERS_MAX + " characters");
       }
       return new Secret(first);
     } catch (NoSuchFileException e) {

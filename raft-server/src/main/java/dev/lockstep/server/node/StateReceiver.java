@@ -3,12 +3,12 @@ package dev.lockstep.server.node;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SessionId;
-import dev.lockstep.server.database.AppliedState;
-import dev.lockstep.server.database.NoRoomException;
-import dev.lockstep.server.database.ReplicaOptions;
-import dev.lockstep.server.database.StateCopy;
 import dev.lockstep.server.log.TransferPace;
 import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.NoRoomException;
+import dev.lockstep.server.state.StateCopy;
+import dev.lockstep.server.state.StateOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ final class StateReceiver implements Rebuild.Source {
   private final NodeConfig config;
   private final Members members;
   private final Path directory;
-  private final ReplicaOptions options;
+  private final StateOptions options;
   private final StateRoom room;
 
   /** Leaves disk and network to the clients. */
@@ -49,7 +49,7 @@ final class StateReceiver implements Rebuild.Source {
    * @param log where the node keeps its log
    */
   StateReceiver(
-      NodeConfig config, Members members, Path directory, Path log, ReplicaOptions options) {
+      NodeConfig config, Members members, Path directory, Path log, StateOptions options) {
     this.config = config;
     this.members = members;
     this.directory = directory;
@@ -79,7 +79,7 @@ final class StateReceiver implements Rebuild.Source {
           // Of this node itself: the others' states are no smaller.
           throw e;
         } catch (IOException e) {
-          LOG.warn("the state does not come from {}: {}", member.id(), e.getMessage());
+          LOG.warn("copying the state of {} failed: {}", member.id(), e.getMessage());
           if (failure != null) {
             e.addSuppressed(failure);
           }

@@ -1,7 +1,7 @@
 package dev.lockstep.server.node;
 
-import dev.lockstep.server.database.DiskRoom;
-import dev.lockstep.server.database.NoRoomException;
+import dev.lockstep.server.state.DiskRoom;
+import dev.lockstep.server.state.NoRoomException;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.lockstep.server.node;
 
-import dev.lockstep.server.database.ReplicaListener;
+import dev.lockstep.server.apply.ReplicaListener;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.sql.StatementAnalyzer;
 import java.nio.file.Path;

@@ -21,9 +21,8 @@ public record WorkLimits(
     long databaseBytesMax,
     int slowStatementMillis,
     boolean slowStatementParameters) {
-  /** An eighth of the heap, but room for four of the largest answers; in whole MiB. */
-  private static final long DEFAULT_RESULT_BYTES =
-      Math.max(64, Runtime.getRuntime().maxMemory() / 8 >> 20) << 20;
+  /** In whole MiB. */
+  private static final long DEFAULT_RESULT_BYTES = Math.max(1, defaultResultBytesMax() >> 20) << 20;
 
   public static final WorkLimits DEFAULT =
       new WorkLimits(0, Command.BYTES_MAX, DEFAULT_RESULT_BYTES, 0, 1_000, false);
@@ -34,6 +33,15 @@ public record WorkLimits(
     check("resultBytesMax", resultBytesMax, 1, Long.MAX_VALUE);
     check("databaseBytesMax", databaseBytesMax, 0, Long.MAX_VALUE);
     check("slowStatementMillis", slowStatementMillis, 0, Integer.MAX_VALUE);
+  }
+
+  /**
+   * An eighth of the heap, but room for two of the largest rows, unless that were more than a
+   * quarter.
+   */
+  private static long defaultResultBytesMax() {
+    long heap = Runtime.getRuntime().maxMemory();
+    return Math.max(heap / 8, Math.min(64L << 20, heap / 4));
   }
 
   private static void check(String name, long value, long min, long max) {

@@ -37,16 +37,33 @@ public interface ObjectStore extends AutoCloseable {
 
   /** Finds the stores of one kind; looked for on the class path. */
   interface Provider {
-    /** Does not ask the store for anything yet. */
-    ObjectStore open(StoreLocation location);
+    /**
+     * Does not ask the store for anything yet.
+     *
+     * @param patient whether to wait for minutes where the store is away for a while
+     */
+    ObjectStore open(StoreLocation location, boolean patient);
   }
 
   /**
-   * Opens a store; whether it is there shows when it is used.
+   * Opens a store; whether it is there shows when it is used. Errors come soon: for who tries again
+   * himself.
    *
    * @throws IOException if its library is not on the class path
    */
   static ObjectStore open(StoreLocation location) throws IOException {
+    return open(location, false);
+  }
+
+  /**
+   * As {@link #open(StoreLocation)}, for work that takes long, and must not be begun again because
+   * the store was away for some minutes.
+   */
+  static ObjectStore openPatiently(StoreLocation location) throws IOException {
+    return open(location, true);
+  }
+
+  private static ObjectStore open(StoreLocation location, boolean patient) throws IOException {
     return ServiceLoader.load(Provider.class, Provider.class.getClassLoader())
         .findFirst()
         .orElseThrow(
@@ -55,6 +72,6 @@ public interface ObjectStore extends AutoCloseable {
                     location
                         + " cannot be used here: only the installed program 'lockstep' has the"
                         + " library for it. Give a directory"))
-        .open(location);
+        .open(location, patient);
   }
 }

@@ -42,7 +42,7 @@ public record StoreLocation(
       throw new IllegalArgumentException(
           "'"
               + url.replaceFirst("://.*", "://")
-              + "…' is no store that is known: give a directory or s3://BUCKET/PATH, which many"
+              + "…' is not a known store: give a directory or s3://BUCKET/PATH, which many"
               + " stores understand");
     }
     int question = url.indexOf('?');

@@ -142,14 +142,14 @@ public final class NodeTls {
       if (!now.equals(seen)) {
         seen = now;
         material = TlsMaterial.read(files);
-        LOG.info("TLS: {} was read anew, valid until {}", files.certificate(), expires());
+        LOG.info("TLS: reloaded {}, valid until {}", files.certificate(), expires());
       }
       warnOfExpiry();
     } catch (TlsException e) {
       LOG.error("{}; the former certificate stays in use until {}", e.getMessage(), expires());
     } catch (RuntimeException e) {
       // Nobody waits for this thread.
-      LOG.error("TLS: the files could not be looked at", e);
+      LOG.error("TLS: the certificate files could not be read", e);
     }
   }
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -16,14 +17,18 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** A file in the form of RFC 7468: blocks with labels, and text between them. */
 record PemFile(Path path, String text) {
   private static final long BYTES_MAX = 1 << 20;
-  private static final Pattern BLOCK =
-      Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----\\s+([^-]*)-----END \\1-----");
+  private static final String BEGIN = "-----BEGIN ";
+  private static final String END = "-----END ";
+  private static final String DASHES = "-----";
+
+  /** Stands before the content of a key with a password in its own form (RFC 1421). */
+  private static final String ENCRYPTED = "Proc-Type: 4,ENCRYPTED";
+
+  private record Block(String label, String content) {}
 
   static PemFile read(Path path) throws TlsException {
     try {
@@ -40,13 +45,31 @@ record PemFile(Path path, String text) {
     }
   }
 
+  /** The blocks that have an end; takes time in proportion to the text, whatever is in it. */
+  private List<Block> blocks() {
+    List<Block> blocks = new ArrayList<>();
+    int begin = text.indexOf(BEGIN);
+    while (begin >= 0) {
+      int labelEnd = text.indexOf(DASHES, begin + BEGIN.length());
+      int end = labelEnd < 0 ? -1 : text.indexOf(DASHES, labelEnd + DASHES.length());
+      if (end < 0) {
+        break;
+      }
+      String label = text.substring(begin + BEGIN.length(), labelEnd);
+      if (text.startsWith(label + DASHES, end + END.length()) && text.startsWith(END, end)) {
+        blocks.add(new Block(label, text.substring(labelEnd + DASHES.length(), end)));
+      }
+      begin = text.indexOf(BEGIN, end);
+    }
+    return blocks;
+  }
+
   /** All certificates, in their order; at least one. */
   List<X509Certificate> certificates() throws TlsException {
     List<X509Certificate> certificates = new ArrayList<>();
-    Matcher block = BLOCK.matcher(text);
-    while (block.find()) {
-      if (block.group(1).endsWith("CERTIFICATE")) {
-        certificates.add(certificate(bytes(block.group(2))));
+    for (Block block : blocks()) {
+      if (block.label().endsWith("CERTIFICATE")) {
+        certificates.add(certificate(bytes(block.content())));
       }
     }
     if (certificates.isEmpty()) {
@@ -55,26 +78,31 @@ record PemFile(Path path, String text) {
     return certificates;
   }
 
-  /** The first private key, which has to be of this kind, such as RSA or EC. */
-  PrivateKey key(String algorithm) throws TlsException {
-    Matcher block = BLOCK.matcher(text);
-    while (block.find()) {
-      switch (block.group(1)) {
+  /** The first private key, which has to be of the same kind as this public one. */
+  PrivateKey key(PublicKey publicKey) throws TlsException {
+    String algorithm = publicKey.getAlgorithm();
+    for (Block block : blocks()) {
+      switch (block.label()) {
         case "PRIVATE KEY" -> {
-          return key(algorithm, bytes(block.group(2)));
+          return key(algorithm, bytes(block.content()));
         }
-        case "ENCRYPTED PRIVATE KEY" ->
-            throw new TlsException(path, "the key has a password; it must have none");
-        case "RSA PRIVATE KEY", "EC PRIVATE KEY" ->
-            throw new TlsException(
-                path,
-                "the key is not in PKCS#8 form; convert it with: openssl pkcs8 -topk8 -nocrypt -in "
-                    + path
-                    + " -out key.pem");
+        case "ENCRYPTED PRIVATE KEY" -> throw encrypted();
+        case "RSA PRIVATE KEY", "EC PRIVATE KEY" -> {
+          if (block.content().contains(ENCRYPTED)) {
+            throw encrypted();
+          }
+          return key(algorithm, PlainKey.toPkcs8(bytes(block.content()), publicKey));
+        }
         default -> {}
       }
     }
     throw new TlsException(path, "has no private key (-----BEGIN PRIVATE KEY-----)");
+  }
+
+  private TlsException encrypted() {
+    return new TlsException(
+        path,
+        "the key has a password; it must have none: openssl pkey -in " + path + " -out key.pem");
   }
 
   private X509Certificate certificate(byte[] encoded) throws TlsException {

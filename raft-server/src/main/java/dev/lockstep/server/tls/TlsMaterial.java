@@ -13,6 +13,10 @@ import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAKey;
+import java.security.spec.AlgorithmParameterSpec;
+import java.security.spec.MGF1ParameterSpec;
+import java.security.spec.PSSParameterSpec;
 import java.util.Date;
 import java.util.List;
 import javax.net.ssl.SSLException;
@@ -43,7 +47,7 @@ record TlsMaterial(
     if (own.getNotAfter().before(new Date())) {
       throw new TlsException(files.certificate(), "expired at " + own.getNotAfter().toInstant());
     }
-    PrivateKey key = PemFile.read(files.key()).key(own.getPublicKey().getAlgorithm());
+    PrivateKey key = PemFile.read(files.key()).key(own.getPublicKey());
     checkPair(files, own, key);
     X509TrustManager trust = trust(files.authority());
     checkSigned(files, chain, trust);
@@ -119,10 +123,10 @@ record TlsMaterial(
     try {
       byte[] challenge = new byte[32];
       new SecureRandom().nextBytes(challenge);
-      Signature signer = Signature.getInstance(algorithm);
+      Signature signer = signature(algorithm, key);
       signer.initSign(key);
       signer.update(challenge);
-      Signature verifier = Signature.getInstance(algorithm);
+      Signature verifier = signature(algorithm, key);
       verifier.initVerify(own.getPublicKey());
       verifier.update(challenge);
       if (verifier.verify(signer.sign())) {
@@ -132,6 +136,20 @@ record TlsMaterial(
       // Not a pair either.
     }
     throw new TlsException(files.key(), "is not the key of the certificate " + files.certificate());
+  }
+
+  private static Signature signature(String algorithm, PrivateKey key)
+      throws GeneralSecurityException {
+    Signature signature = Signature.getInstance(algorithm);
+    if (algorithm.equals("RSASSA-PSS")) {
+      // It has no parameters of its own, and the key has some only if it is restricted to them.
+      AlgorithmParameterSpec own = ((RSAKey) key).getParams();
+      signature.setParameter(
+          own != null
+              ? own
+              : new PSSParameterSpec("SHA-256", "MGF1", MGF1ParameterSpec.SHA256, 32, 1));
+    }
+    return signature;
   }
 
   private static void checkSigned(

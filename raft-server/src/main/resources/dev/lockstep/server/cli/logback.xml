@@ -4,7 +4,9 @@
   <appender name="TEXT" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>
-      <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0} - %msg%n%ex{12}</pattern>
+      <!-- Strangers choose names that stand in messages: none begins a line of its own, or steers a
+           terminal. In an exception a line break stays before what belongs to its stack trace. -->
+      <pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{0} - %replace(%msg){'[\x00-\x08\x0a-\x1f\x7f-\x9f\u2028\u2029]','?'}%n%replace(%ex{12}){'[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029]|[\r\n]+(?![\r\n]|\t|Caused by: |Wrapped by: |\z)','?'}</pattern>
     </encoder>
   </appender>
   <appender name="JSON" class="ch.qos.logback.core.ConsoleAppender">

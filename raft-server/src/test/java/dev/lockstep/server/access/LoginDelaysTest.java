@@ -2,6 +2,7 @@ package dev.lockstep.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Who guesses waits. */
@@ -32,5 +33,30 @@ final class LoginDelaysTest {
     assertThat(delays.hasFailedTooOften(HOST, "bob", 0)).isFalse();
     // Whoever comes now has waited.
     assertThat(delays.hasFailedTooOften(HOST, "ann", delays.failures(HOST, "ann"))).isFalse();
+  }
+
+  @Test
+  void tryingOtherNamesMakesNoneForgotten() {
+    for (int i = 0; i < 3; i++) {
+      delays.failed(HOST, "ann", 0);
+    }
+    for (int i = 0; i < 30_000; i++) {
+      delays.failed(HOST, "name" + i, 0);
+    }
+
+    assertThat(delays.begin(HOST, "ann", 0)).isEqualTo(200);
+    assertThat(delays.size()).isLessThanOrEqualTo(10_000);
+  }
+
+  @Test
+  void whoeverFailedLongAgoMakesRoomFirst() {
+    long later = TimeUnit.MINUTES.toNanos(2);
+    for (int i = 0; i < 10_000; i++) {
+      delays.failed(HOST, "name" + i, 0);
+      delays.failed(HOST, "name" + i, 0);
+    }
+    delays.failed(HOST, "ann", later);
+
+    assertThat(delays.size()).isEqualTo(1);
   }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class EntryArchiveTest {
-  private static final long PATIENCE_MILLIS = 20_000;
+  private static final long PATIENCE_MILLIS = 300_000;
 
   /** Each cut is a life of an archive, with its fsyncs. */
   private static final int CUT_STEP = 5;
@@ -151,7 +151,7 @@ final class EntryArchiveTest {
 
     assertThatThrownBy(() -> indexesAfter(0))
         .isInstanceOf(BackupException.class)
-        .hasMessageContaining(first.getFileName() + " is cut off after index 3");
+        .hasMessageContaining(first.getFileName() + " ends early, after index 3");
   }
 
   @Test
@@ -218,7 +218,7 @@ final class EntryArchiveTest {
       archive.offer(new CommittedEntry(4, 1, new byte[] {4}, null));
       await()
           .atMost(Duration.ofMillis(PATIENCE_MILLIS))
-          .until(() -> archive.failure().contains("wait to be carried"));
+          .until(() -> archive.failure().contains("are waiting for"));
       assertThat(archive.archived()).isEqualTo(3);
 
       Files.delete(waiting);

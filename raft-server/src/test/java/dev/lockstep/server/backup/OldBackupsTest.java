@@ -5,7 +5,7 @@ import static dev.lockstep.server.backup.TestArchives.openReplica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.server.database.Replica;
+import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.store.DirectoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a new base backup removes from the place where the archive is kept. */
 final class OldBackupsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir Path directory;
   private Path work;
@@ -37,6 +37,8 @@ final class OldBackupsTest {
         List.of(
             Segment.storedName(0, 1),
             Segment.storedName(0, 2),
+            // Left when the one before was made of it and others.
+            Segment.storedName(1, 2),
             Segment.storedName(2, 4),
             Segment.storedName(4, 5),
             // Its manifest is damaged.

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class SegmentUploadTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir Path directory;
   private Path spool;
@@ -31,18 +31,53 @@ final class SegmentUploadTest {
   }
 
   @Test
-  void fileThatGrowsIsCarriedAgainAndTheShorterOneRemoved() throws Exception {
+  void whatIsNewIsCarriedAndJoinedWithWhatIsNotLarger() throws Exception {
     try (SegmentWriter writer = SegmentWriter.create(spool, 0, "c1", "shop")) {
       writer.append(entries(0, 1, 3));
       carry(3);
-      assertThat(stored).isDirectoryContaining("glob:**/*0-*3.entries");
+      assertThat(names(stored)).containsExactly(Segment.storedName(0, 3));
 
       writer.append(entries(3, 4));
       carry(4);
+      assertThat(names(stored)).containsExactly(Segment.storedName(0, 3), Segment.storedName(3, 4));
+
+      writer.append(entries(4, 5));
+      carry(5);
     }
 
-    assertThat(names(stored)).containsExactly(Segment.storedName(0, 4));
-    assertThat(indexesIn(stored)).containsExactly(1L, 3L, 4L);
+    assertThat(names(stored)).containsExactly(Segment.storedName(0, 5));
+    assertThat(indexesIn(stored)).containsExactly(1L, 3L, 4L, 5L);
+  }
+
+  /** A store with versions keeps what is removed. */
+  @Test
+  void eachEntryIsCarriedAFewTimesOnly() throws Exception {
+    int count = 32;
+    try (SegmentWriter writer = SegmentWriter.create(spool, 0, "c1", "shop")) {
+      for (int i = 1; i <= count; i++) {
+        writer.append(
+            List.of(new Segment.Entry(i - 1, new CommittedEntry(i, 1, new byte[10_000], null))));
+        carry(i);
+      }
+    }
+
+    assertThat(store.bytesPut()).isLessThan(4L * count * 10_000);
+    assertThat(names(stored)).hasSizeLessThan(7);
+    assertThat(indexesIn(stored)).hasSize(count);
+  }
+
+  /** As after a process that was killed before it had removed the parts. */
+  @Test
+  void partsThatAreLeftBesideTheWholeAreNoMatter() throws Exception {
+    write(0, 1, 2, 3);
+    carry(3);
+    Files.copy(Segment.fileAfter(spool, 0), stored.resolve(Segment.storedName(0, 2)));
+    Files.copy(Segment.fileAfter(spool, 0), stored.resolve(Segment.storedName(2, 3)));
+
+    write(3, 4);
+    carry(4);
+
+    assertThat(indexesIn(stored)).containsExactly(1L, 2L, 3L, 4L);
   }
 
   @Test

@@ -3,11 +3,13 @@ package dev.lockstep.server.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.store.DirectoryStore;
 import dev.lockstep.server.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,37 @@ final class StoreMirrorTest {
       }
 
       assertThat(files).extracting(Files::readString).containsExactly("1 2 3", "4 5 6");
+    }
+  }
+
+  @Test
+  void fileThatWasJoinedWithOthersAfterTheListIsReadFromTheWhole() throws Exception {
+    Path whole = stored.resolve("whole");
+    try (SegmentWriter writer = SegmentWriter.create(directory, 0, "c1", "shop")) {
+      for (long index = 1; index <= 4; index++) {
+        CommittedEntry entry = new CommittedEntry(index, 1, new byte[1], null);
+        writer.append(List.of(new Segment.Entry(index - 1, entry)));
+      }
+      writer.finish();
+    }
+    Files.move(Segment.fileAfter(directory, 0), whole);
+    Path first = stored.resolve(Segment.storedName(0, 2));
+    Path second = stored.resolve(Segment.storedName(2, 3));
+    SegmentWriter.copyAfter(0, whole, first);
+    SegmentWriter.copyAfter(2, whole, second);
+    try (StoreMirror mirror = mirror()) {
+      mirror.outline(ArchiveDirectory::isArchived, ArchiveDirectory::isManifest);
+      Files.move(whole, stored.resolve(Segment.storedName(0, 4)));
+      Files.delete(first);
+      Files.delete(second);
+
+      List<Long> indexes = new ArrayList<>();
+      try (ArchivedEntries entries = ArchivedEntries.after(mirror.directory(), 2, mirror)) {
+        for (Segment.Entry next = entries.next(); next != null; next = entries.next()) {
+          indexes.add(next.index());
+        }
+      }
+      assertThat(indexes).containsExactly(3L, 4L);
     }
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.server.backup.BackupManifest.Form;
 import dev.lockstep.server.command.Digest;
-import dev.lockstep.server.database.AppliedState;
+import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.store.DirectoryStore;
 import dev.lockstep.server.store.ObjectStore;
 import dev.lockstep.server.store.StoreLocation;
@@ -59,7 +59,7 @@ final class StoredBackupTest {
     stored.put(backup("first"));
 
     assertThatThrownBy(stored::requireFree)
-        .hasMessage("s3://backups/monday.db exists; a backup replaces nothing");
+        .hasMessage("s3://backups/monday.db already exists; a backup never overwrites files");
     BackupFile late = backup("late");
     assertThatThrownBy(() -> stored.put(late)).isInstanceOf(BackupException.class);
     assertThat(contentIn(bucket)).isEqualTo("first");

@@ -1,11 +1,11 @@
 package dev.lockstep.server.backup;
 
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.OpenSession;
-import dev.lockstep.server.database.Replica;
-import dev.lockstep.server.database.ReplicaOptions;
-import dev.lockstep.server.database.TransactionOptions;
 import dev.lockstep.server.log.CommittedEntry;
+import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.server.transaction.TransactionOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -19,7 +19,7 @@ final class TestArchives {
   private TestArchives() {}
 
   static Replica openReplica(Path state) {
-    return Replica.open(new ReplicaOptions(state, "c1", "shop", TransactionOptions.DEFAULT));
+    return Replica.open(new StateOptions(state, "c1", "shop"), TransactionOptions.DEFAULT);
   }
 
   /** Has base backups made where they are needed, and each day. */

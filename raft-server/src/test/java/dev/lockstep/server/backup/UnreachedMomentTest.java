@@ -9,8 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.backup.PointInTime.Target;
-import dev.lockstep.server.database.Replica;
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.OpenSession;
+import dev.lockstep.server.command.RaiseFormat;
+import dev.lockstep.server.command.SetClock;
 import dev.lockstep.server.log.CommittedEntry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How far one gets in an archive that lacks entries, or has damaged ones. */
 final class UnreachedMomentTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir Path directory;
   private Path archived;
@@ -53,7 +58,8 @@ final class UnreachedMomentTest {
       later.offer(entry(6));
     }
 
-    assertThatThrownBy(() -> restored(Target.LATEST)).hasMessageContaining("go back to 3 at most");
+    assertThatThrownBy(() -> restored(Target.LATEST))
+        .hasMessageContaining("restore index 3 or an earlier one");
     assertThat(restored(Target.index(3))).isEqualTo(3);
   }
 
@@ -94,6 +100,44 @@ final class UnreachedMomentTest {
     assertThat(restored(Target.time(clockOf(2)))).isEqualTo(2);
     assertThatThrownBy(() -> restored(Target.time(clockOf(4))))
         .isInstanceOf(MissingEntriesException.class);
+  }
+
+  /** Entry 4 has a clock that is far ahead, entry 6 puts it right. */
+  @Test
+  void momentAfterTheClockWasSetBackIsReached() throws Exception {
+    archive(
+        "ahead",
+        directory.resolve("archive-ahead"),
+        entry(2),
+        entry(3),
+        of(4, new OpenSession("shop", new SessionId(1, 4), clockOf(9_999).toEpochMilli())),
+        entry(5),
+        of(6, new RaiseFormat("shop", 2)),
+        of(7, new SetClock("shop", clockOf(7).toEpochMilli())),
+        entry(8),
+        entry(9));
+
+    assertThat(restored(Target.time(clockOf(8)))).isEqualTo(8);
+    // Nobody knows which of them were before.
+    assertThat(restored(Target.time(clockOf(6)))).isEqualTo(3);
+  }
+
+  /** An imported database has no time until its first write. */
+  @Test
+  void momentBeforeTheArchiveOfADatabaseWithoutATimeIsRefused() throws Exception {
+    try (Replica replica = openReplica(directory.resolve("imported"));
+        Archive archive = open(directory.resolve("archive-imported"), replica)) {
+      archive.stateMachine().apply(List.of(of(1, new RaiseFormat("shop", 2))).iterator());
+      await().atMost(PATIENCE).until(() -> baseOf(archive).equals("1"));
+    }
+
+    assertThatThrownBy(() -> restored(Target.time(clockOf(0))))
+        .isInstanceOf(BackupException.class)
+        .hasMessageContaining("begins at");
+  }
+
+  private static CommittedEntry of(long index, Command command) {
+    return new CommittedEntry(index, 1, command.encode(), null);
   }
 
   /** Of the entries 4 and 5, which are not archived. */

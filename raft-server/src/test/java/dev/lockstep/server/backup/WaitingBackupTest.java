@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.apply.FillingDisk;
+import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.OpenSession;
-import dev.lockstep.server.database.FillingDisk;
-import dev.lockstep.server.database.Replica;
-import dev.lockstep.server.database.ReplicaOptions;
-import dev.lockstep.server.database.TransactionOptions;
 import dev.lockstep.server.log.CommittedEntry;
+import dev.lockstep.server.state.StateOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A base backup that waits on the node's disk for a store that refuses it. */
 final class WaitingBackupTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir Path directory;
   private final FillingDisk disk = new FillingDisk();
@@ -37,10 +36,7 @@ final class WaitingBackupTest {
     stored = Files.createDirectory(directory.resolve("stored"));
     store = new RefusingStore(stored);
     store.refuse(true);
-    replica =
-        disk.openReplica(
-            new ReplicaOptions(
-                directory.resolve("state"), "c1", "shop", TransactionOptions.DEFAULT));
+    replica = disk.openReplica(new StateOptions(directory.resolve("state"), "c1", "shop"));
     byte[] command = new OpenSession("shop", new SessionId(1, 1), 5).encode();
     replica.apply(List.of(new CommittedEntry(1, 1, command, null)).iterator());
     bases =

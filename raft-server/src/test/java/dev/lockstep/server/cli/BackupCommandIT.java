@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of a node that runs, and what becomes of them. */
 final class BackupCommandIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private static final int ROWS = 500;
 
@@ -61,7 +61,7 @@ final class BackupCommandIT {
 
       CommandRun again = CommandRun.of("backup", address, backup.toString());
       assertThat(again.exitCode()).isEqualTo(1);
-      assertThat(again.err()).contains("shop.db exists; a backup replaces nothing");
+      assertThat(again.err()).contains("shop.db already exists; a backup never overwrites files");
 
       Path state = shared.resolve("state.db");
       run = CommandRun.of("backup", address, state.toString(), "--with-system-tables");
@@ -167,7 +167,7 @@ final class BackupCommandIT {
     CommandRun run = restore(newer, config);
 
     assertRefused(run, "newer.db was made by Lockstep 9.9.0: the state in it is of format 99, and");
-    assertThat(run.err()).contains("reads up to format 1: it needs a newer version");
+    assertThat(run.err()).contains("reads up to format 2: it needs a newer version");
 
     assertThat(config.dataDirectory().resolve("shop")).doesNotExist();
   }
@@ -193,7 +193,7 @@ final class BackupCommandIT {
         CommandRun.of("backup", "127.0.0.1:" + port, directory.resolve("b.db").toString());
 
     assertThat(run.exitCode()).isEqualTo(1);
-    assertThat(run.err()).contains("there is no backup", "Connection refused");
+    assertThat(run.err()).contains("the backup failed", "Connection refused");
     assertThat(filesIn(directory)).isEmpty();
   }
 

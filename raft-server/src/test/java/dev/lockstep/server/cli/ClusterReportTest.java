@@ -36,6 +36,17 @@ final class ClusterReportTest {
   }
 
   @Test
+  void nodeThatRefusesToAnswerIsNotTakenForOneThatIsGone() {
+    Member starting =
+        new Member("n3", "db3:7400", Map.of(ClusterReport.RUNS, "true"), "it knows no users yet");
+
+    assertThat(report(LEADER, FOLLOWER, starting).problems())
+        .singleElement()
+        .asString()
+        .startsWith("n3 runs, but its status is not available: it knows no users yet.");
+  }
+
+  @Test
   void withoutMajorityNothingIsWritten() {
     ClusterReport report = report(FOLLOWER, GONE, new Member("n1", "db1:7400", Map.of(), "gone"));
 
@@ -54,25 +65,76 @@ final class ClusterReportTest {
   }
 
   @Test
+  void whoeverJoinsIsNeitherCountedNorMissed() {
+    String joining = "n2=12500000/226000000,n3=0/0";
+    Member leader =
+        member("n1", "role", "LEADER", "members.voters", "n1", "members.joining", joining);
+    Member n2 = new Member("n2", "db2:7400", Map.of(), "this node does not know any users yet");
+
+    ClusterReport report = report(leader, n2, member("n3", "applied.index", "0"));
+
+    assertThat(report.summary())
+        .endsWith("takes writes, n1 leads; no node may fail; n2 joins: 12 of 226 MB; n3 joins");
+    assertThat(report.problems()).isEmpty();
+    assertThat(ClusterReportText.forPeople(report))
+        .anyMatch(line -> line.startsWith("  n2 ") && line.endsWith("  joins"))
+        .anyMatch(line -> line.startsWith("  n3 ") && line.contains("  joins  "));
+  }
+
+  @Test
   void missingLeaderIsToldIfThereIsAMajority() {
     assertThat(report(FOLLOWER, member("n1", "role", "CANDIDATE")).problems())
         .singleElement()
         .asString()
-        .startsWith("No node leads.");
+        .startsWith("There is no leader.");
   }
 
   @Test
   void eachTroubleOfANodeIsTold() {
     assertTold("fault", "the file is damaged", "n2 is out of service: the file is damaged");
-    assertTold("rebuild", "31 %", "n2 takes its state anew from another node: 31 %");
-    assertTold("disk.full", "3 MiB left", "n2 has no room on its disk: 3 MiB left");
-    assertTold("clock.aheadMillis", "2500", "The clock of n2 is at least 2500 ms slow");
+    assertTold("rebuild", "31 %", "n2 is copying the state of another node: 31 %");
+    assertTold("disk.full", "3 MiB left", "The disk of n2 is full: 3 MiB left");
     assertTold("snapshot.failure", "no room", "n2 cannot take snapshots");
     assertTold("archive.failure", "no such disk", "n2 does not archive: no such disk. Until");
     assertTold("archive.lagMillis", "61000", "n2 does not archive: it is 61 s behind.");
     assertTold("applied.index", "1", "n2 is 19,999 log entries behind");
     assertTold("version.lockstep", "0.2.0", "The nodes run different versions: 0.1.0 with");
     assertTold("members.trouble", "n9 is unknown", "n2: n9 is unknown");
+  }
+
+  @Test
+  void clockThatIsWrongIsNamedAndNotTheRightOnes() {
+    assertThat(
+            report(clocks("n1", 0, 90_000), clocks("n2", 90_000, 0), clocks("n3", 0, 0)).problems())
+        .containsExactly("The clock of n2 is 90 s ahead of the others'. Use NTP.");
+    assertThat(report(clocks("n1", 0, 0), clocks("n2", -2_500, 2_500)).problems())
+        .containsExactly("The clocks of n1 and n2 differ by 2500 ms. Use NTP on both.");
+  }
+
+  @Test
+  void timeOfTheDatabaseThatIsAheadOfAllClocksIsToldWithTheWayBack() {
+    long year = 31_536_001_000L;
+
+    assertThat(report(clocks("n1", 0, year), clocks("n2", 5, year - 5)).problems())
+        .singleElement()
+        .asString()
+        .startsWith("The time of the database is 365 days ahead of all clocks")
+        .endsWith("'lockstep reset-clock HOST:PORT' puts it right.");
+  }
+
+  /**
+   * @param aheadMillis of whoever asks
+   * @param databaseAheadMillis time of the database before the node's
+   */
+  private static Member clocks(String id, long aheadMillis, long databaseAheadMillis) {
+    return member(
+        id,
+        "role",
+        id.equals("n1") ? "LEADER" : "FOLLOWER",
+        ClockReport.OFFSET,
+        String.valueOf(aheadMillis),
+        "clock.aheadMillis",
+        String.valueOf(databaseAheadMillis));
   }
 
   @Test
@@ -83,9 +145,9 @@ final class ClusterReportTest {
 
     assertThat(report(leader, old, GONE).problems())
         .contains(
-            "What is new in format 2 is not available, and the cluster stays at format 1, until all"
-                + " nodes read it: n2 runs 0.1.0, n3 does not answer. Upgrade and start them, or"
-                + " remove them.");
+            "Features of format 2 are not available, and the cluster stays at format 1, until all"
+                + " nodes can read it: n2 runs 0.1.0, n3 does not answer. Upgrade and start them,"
+                + " or remove them.");
     // It is raised within seconds.
     assertThat(report(leader, upgraded).problems()).isEmpty();
   }

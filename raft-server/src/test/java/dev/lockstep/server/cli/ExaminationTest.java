@@ -62,12 +62,12 @@ final class ExaminationTest {
     node("n3", "disk.full", "3 MiB are free", "version.lockstep", "0.2.0");
     node("n4", "applied.index", "100");
     assertThat(examine(5))
-        .contains("nobody leads; 4 of 5 nodes answer")
+        .contains("there is no leader; 4 of 5 nodes answer")
         .contains("the nodes' clocks differ by 59998 ms")
         .contains("n2           out of service: the disk fails")
         .contains("n3           3 MiB are free")
         .contains("{0.1.0=n1, n2, n4, 0.2.0=n3}")
-        .contains("is 49900 entries of the log behind");
+        .contains("is 49900 log entries behind");
     assertThat(findings.bad()).isEqualTo(4);
     assertThat(findings.warnings()).isEqualTo(2);
   }
@@ -76,7 +76,7 @@ final class ExaminationTest {
   void evenNumberOfNodesIsNoBetterThanOneLess() {
     node("n1");
     node("n2");
-    assertThat(examine(2)).contains("2 nodes stand the loss of no more than 1 do");
+    assertThat(examine(2)).contains("2 nodes survive no more failures than 1 do");
   }
 
   @Test
@@ -94,14 +94,20 @@ final class ExaminationTest {
   void diskIsMeasuredAndLeftAsItWas(@TempDir Path directory) throws Exception {
     new MachineExamination(findings).run(directory);
     assertThat(text.toString())
-        .contains("a forced write of 4 KiB takes")
+        .contains("an fsync of 4 KiB takes")
         .contains("GiB are free")
         .contains("files may be open")
-        .contains("a node can begin there");
+        .contains("a node can start there");
     assertThat(directory).isEmptyDirectory();
+
+    // By a start that has failed, such as one without its certificate.
+    Files.createFile(directory.resolve("node.lock"));
+    Files.createDirectory(directory.resolve("node.libraries"));
+    new MachineExamination(findings).run(directory);
+    assertThat(text.toString()).doesNotContain("not empty");
 
     Files.writeString(directory.resolve("letter.txt"), "not a node's");
     new MachineExamination(findings).run(directory);
-    assertThat(text.toString()).contains("neither empty nor a node's");
+    assertThat(text.toString()).contains("not empty, and not a node's data directory");
   }
 }

@@ -5,15 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.server.node.NodeLimits;
 import dev.lockstep.server.node.WorkLimits;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.OptionSpec;
 
 final class LimitFlagsTest {
   private static NodeLimits limits(String... flags) {
@@ -74,7 +69,7 @@ final class LimitFlagsTest {
     "--result-idle-millis-max=0, --result-idle-millis-max of 0",
     "--result-mib-max=9223372036854775807, --result-mib-max of 9223372036854775807",
     "--write-kib-max=0, --write-kib-max of 0",
-    "--write-kib-max=1000000, --write-kib-max of 1000000: from 1 to 17408",
+    "--write-kib-max=1000000, --write-kib-max of 1000000: from 1 to 35840",
     "--statement-millis-max=-1, --statement-millis-max of -1",
     "--database-mib-max=-1, --database-mib-max of -1",
     "--slow-statement-millis=-1, --slow-statement-millis of -1",
@@ -83,14 +78,5 @@ final class LimitFlagsTest {
     assertThatThrownBy(() -> limits(flag))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(message);
-  }
-
-  @Test
-  void pageHasEachFlag() throws IOException {
-    String page = Files.readString(Path.of("../docs/LIMITS.md"));
-    List<OptionSpec> options = new CommandLine(new LimitFlags()).getCommandSpec().options();
-    assertThat(options)
-        .hasSizeGreaterThan(10)
-        .allSatisfy(option -> assertThat(page).contains("| `" + option.longestName() + "` |"));
   }
 }

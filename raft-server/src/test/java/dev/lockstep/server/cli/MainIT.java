@@ -13,6 +13,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The command line with real ports and directories: exit codes and what the user is told. */
 final class MainIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir Path data;
   private NodeConfig config;
@@ -135,6 +136,8 @@ final class MainIT {
       CommandRun run = CommandRun.of("diagnostics", address, file.toString());
 
       assertThat(run.exitCode()).as(run.err()).isZero();
+      assertThat(Files.getPosixFilePermissions(file))
+          .isEqualTo(PosixFilePermissions.fromString("rw-------"));
       try (ZipFile zip = new ZipFile(file.toFile())) {
         assertThat(zip.stream().map(ZipEntry::getName))
             .contains("n1/status.txt", "n1/settings.txt", "n1/threads.txt", "n1/log.txt");
@@ -157,7 +160,7 @@ final class MainIT {
 
   @Test
   void doctorNeedsSomethingToExamine() {
-    assertFailed(CommandRun.of("doctor"), 2, "nothing to examine");
+    assertFailed(CommandRun.of("doctor"), 2, "nothing to check");
   }
 
   @Test

@@ -16,10 +16,10 @@ final class MainTest {
     return Stream.of(
         wrong("Missing required subcommand"),
         wrong("'begin'", "begin"),
-        wrong("'stat'; do you mean start?", "stat"),
-        wrong("do you mean --members?", start(MEMBER, "--member", MEMBER)),
-        wrong("'--clustr'; do you mean --cluster?", "start", "--clustr", "c"),
-        wrong("'--dat=d'; do you mean --data?", "start", "--node=n1", "--dat=d"),
+        wrong("'stat'; did you mean start?", "stat"),
+        wrong("did you mean --members?", start(MEMBER, "--member", MEMBER)),
+        wrong("'--clustr'; did you mean --cluster?", "start", "--clustr", "c"),
+        wrong("'--dat=d'; did you mean --data?", "start", "--node=n1", "--dat=d"),
         wrong("--colour", start(MEMBER, "--colour", "red")),
         wrong("--members", "start", "--cluster", "c", "--node", "n1", "--data", "unused"),
         wrong("--data", "start", "--cluster", "c", "--node", "n1", "--members", MEMBER),
@@ -73,6 +73,17 @@ final class MainTest {
     assertThat(run.err().lines()).hasSize(1);
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.out()).isEmpty();
+  }
+
+  /** Whoever starts nodes again by themselves must not take it for a wrong option. */
+  @Test
+  void certificateThatCannotBeUsedNowHasACodeOfItsOwn() {
+    String[] tls = {"--tls-cert", "renewed.crt", "--tls-key", "node.key", "--tls-ca", "ca.crt"};
+
+    CommandRun run = CommandRun.of(start(MEMBER, tls));
+
+    assertThat(run.err()).isEqualToIgnoringNewLines("lockstep: TLS: renewed.crt: does not exist");
+    assertThat(run.exitCode()).isEqualTo(5);
   }
 
   @Test

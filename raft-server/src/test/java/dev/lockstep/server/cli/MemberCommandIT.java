@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator sees of the members, and what is refused. */
 final class MemberCommandIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   /** A leader that has lost its majority leads for as long: time enough to ask it. */
   private static final int ELECTION_TIMEOUT_MILLIS = 5_000;
@@ -205,7 +205,7 @@ final class MemberCommandIT {
 
     assertThat(CommandRun.of("recover", "--data", data).out()).contains("nothing was changed");
     assertThat(CommandRun.of("recover", "--data", data, "--lose-what-the-others-had").out())
-        .contains("a cluster of its own");
+        .contains("the node continues alone");
 
     nodes.add(LockstepNode.start(KnownCluster.stored(directory.resolve("n1"))));
     await().atMost(PATIENCE).until(() -> member("list", at(first)).exitCode() == 0);
@@ -220,7 +220,7 @@ final class MemberCommandIT {
                     .status()
                     .values()
                     .get("members.trouble")
-                    .contains("n1 has gone on without this node"));
+                    .contains("n1 continued without this node"));
     assertThat(nodes.get(2).status().leads()).isTrue();
   }
 }

@@ -79,8 +79,9 @@ final class SettingsCommandTest {
     if (Boolean.getBoolean("renew")) {
       String page = Files.readString(PAGE);
       int begin = page.indexOf("| setting | default | |");
-      int end = page.indexOf("\n\n", begin) + 1;
-      Files.writeString(PAGE, page.substring(0, begin) + table + page.substring(end));
+      int end = page.indexOf("\n\n", begin);
+      String rest = end < 0 ? "" : page.substring(end + 1);
+      Files.writeString(PAGE, page.substring(0, begin) + table + rest);
     }
     return table;
   }

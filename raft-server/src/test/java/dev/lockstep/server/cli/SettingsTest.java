@@ -60,13 +60,13 @@ final class SettingsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "snapshot-entires = 5 | line 8: 'snapshot-entires' is no setting; do you mean"
+        "snapshot-entires = 5 | line 8: 'snapshot-entires' is not a setting; did you mean"
             + " snapshot-entries?",
-        "--node = n2 | line 8: '--node' is no setting",
-        "config = other | line 8: 'config' is no setting",
-        "help = true | line 8: 'help' is no setting",
+        "--node = n2 | line 8: '--node' is not a setting",
+        "config = other | line 8: 'config' is not a setting",
+        "help = true | line 8: 'help' is not a setting",
         "cluster | line 8: 'cluster' is not of the form name = value",
-        "node = n2 | line 8: 'node' stands already at",
+        "node = n2 | line 8: 'node' is already set at",
         "snapshot-entries = many | 'many' is not a long (",
       })
   void mistakesAreToldWithTheirLine(String line, String told) throws IOException {
@@ -98,17 +98,18 @@ final class SettingsTest {
     assertRefused(
         start(COMPLETE, Map.of("LOCKSTEP_SNAPSHOT_ENTRY", "1")),
         "variable LOCKSTEP_SNAPSHOT_ENTRY",
-        "do you mean LOCKSTEP_SNAPSHOT_ENTRIES?");
+        "did you mean LOCKSTEP_SNAPSHOT_ENTRIES?");
   }
 
   @Test
-  void variablesOfKubernetesAndEmptyOnesAreNoSettings() throws IOException {
+  void variablesOfOthersAndEmptyOnesAreNoSettings() throws IOException {
     Map<String, String> environment =
         Map.of(
             "LOCKSTEP_PORT", "tcp://10.0.0.1:7400",
             "LOCKSTEP_PORT_7400_TCP_ADDR", "10.0.0.1",
             "LOCKSTEP_CLIENTS_SERVICE_HOST", "10.0.0.1",
             "LOCKSTEP_SERVICE_PORT_CLIENTS", "7400",
+            "LOCKSTEP_HOME", "/opt/lockstep",
             "LOCKSTEP_ELECTION_TIMEOUT_MILLIS", "");
 
     assertRefused(start(COMPLETE, environment), "election timeout of 5 ms");

@@ -3,8 +3,8 @@ package dev.lockstep.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.server.database.TransactionLimits;
-import dev.lockstep.server.database.TransactionOptions;
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.transaction.TransactionOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,7 +50,7 @@ final class TransactionFlagsTest {
         "--transaction-steps-max=0",
         "--transaction-steps-max=10001",
         "--transaction-script-kib-max=0",
-        "--transaction-script-kib-max=12289",
+        "--transaction-script-kib-max=33793",
         "--transaction-script-kib-max=2147483647",
         "--transaction-result-kib-max=0",
         "--transaction-result-kib-max=15361",

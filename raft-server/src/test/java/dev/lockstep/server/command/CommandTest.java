@@ -12,6 +12,7 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.command.CommandResult.Cause;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Executed;
@@ -19,6 +20,8 @@ import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.sql.RandomKey;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -42,6 +45,9 @@ final class CommandTest {
       "12 ac02 01 49 03 02"
           + " 00 01 02 02 bff8000000000000"
           + " 03 02 c3a9 01 ffffffffffffffffff01 04 02 0708 ";
+
+  /** An hour ahead of UTC, from ten hours after the beginning of 1970 on two hours behind it. */
+  private static final byte[] ZONE = {(byte) 0x90, 0x1c, 2, 1, 10, 3};
 
   static final OpenSession OPEN = new OpenSession("shop", SESSION, 1_000);
   static final CloseSession CLOSE = new CloseSession("shop", SESSION, 1_000);
@@ -85,10 +91,62 @@ final class CommandTest {
             List.of(new ClusterMember("n1", "db1", 7300, 7400, ClusterMember.Role.LEARNER, "a"))),
         "01 08 04 73686f70 03 632d31 01 02 6e31 03 646231 8439 e839 01 01 61");
     check(new RaiseFormat("shop", 2), "01 09 04 73686f70 02");
+    check(
+        new RaiseFormat("shop", 2, new RandomKey(HexFormat.of().parseHex("5a".repeat(32)))),
+        "02 09 04 73686f70 02 20 " + "5a".repeat(32));
     check(RENEW, "01 07 04 73686f70 " + SESSION_HEX + "e807");
     check(
         new ExecuteCommand("shop", SESSION, 5, 1_000, -2, false, true, List.of(INSERT)),
         "01 03 04 73686f70 " + SESSION_HEX + "05 e807 fffffffffffffffe 02 01 " + INSERT_HEX);
+  }
+
+  @Test
+  void commandsOfFormat2HaveFixedBytes() {
+    check(new SetClock("shop", 1_000), "02 0a 04 73686f70 e807");
+    check(
+        EXECUTE.withOperationsMax(300),
+        "02 03 04 73686f70 " + SESSION_HEX + "05 e807 fffffffffffffffe 05 ac02 01 " + INSERT_HEX);
+    check(
+        new TransactionCommand("shop", SESSION, 6, 1_000, 3, 300, 300, false, TRANSACTION.steps()),
+        "02 04 04 73686f70 "
+            + SESSION_HEX
+            + "06 e807 0000000000000003 ac02 03 ac02 01"
+            + " 0000000000000002 0000000000000003 01 01 00 01 53 00 01");
+  }
+
+  @Test
+  void aStatementOfAnotherTimeZoneHasFixedBytes() {
+    ZoneOffsets zone = ZoneOffsets.parse(Base64.getEncoder().encodeToString(ZONE));
+
+    check(
+        executing(new StatementCommand(new StatementCall("I"), Kind.CHANGE, Rows.RESULT, 0, zone)),
+        "02 03 04 73686f70 "
+            + SESSION_HEX
+            + "05 e807 fffffffffffffffe 01 01 19 00 06 901c 02 01 0a 03 01 49 00 01");
+    check(
+        executing(
+            new StatementCommand(
+                new StatementCall("I"), Kind.CHANGE, Rows.NONE, 0, ZoneOffsets.LEFT_OUT)),
+        "02 03 04 73686f70 " + SESSION_HEX + "05 e807 fffffffffffffffe 01 01 18 00 00 01 49 00 01");
+  }
+
+  private static ExecuteCommand executing(StatementCommand statement) {
+    return new ExecuteCommand("shop", SESSION, 5, 1_000, -2, true, List.of(statement));
+  }
+
+  @Test
+  void onlyCallsOfNextvalNeedFormat2() {
+    assertThat(formatOf("INSERT INTO t VALUES (\"NextVal\" /* of s */ ('s'))")).isEqualTo(2);
+    // What the version before has applied goes on during an update.
+    assertThat(formatOf("UPDATE counter SET nextvalue = nextval + 1")).isEqualTo(1);
+    assertThat(formatOf("INSERT INTO t VALUES ('nextval(')")).isEqualTo(1);
+    assertThat(formatOf("UPDATE s SET n = n + 1 RETURNING n AS `nextval('s')`")).isEqualTo(1);
+  }
+
+  private static int formatOf(String sql) {
+    List<StatementCommand> statements =
+        List.of(new StatementCommand(new StatementCall(sql), Kind.CHANGE));
+    return new ExecuteCommand("shop", SESSION, 5, 1_000, -2, true, statements).entryFormat();
   }
 
   private static void check(Command command, String hex) {
@@ -117,6 +175,7 @@ final class CommandTest {
         new Failed(Cause.TRANSACTION_LOST, "40001", 19, "lost", 1, 300),
         "02 03 05 3430303031 13 04 6c6f7374 01 ac02");
     check(new CommandResult.LockBusy("job", 300), "03 03 6a6f62 ac02");
+    check(new CommandResult.OverBudget(300), "04 ac02");
   }
 
   private static void check(CommandResult result, String hex) {
@@ -138,11 +197,11 @@ final class CommandTest {
   @Test
   void newerVersionIsRefusedInWordsForAPerson() {
     byte[] entry = OPEN.encode();
-    entry[0] = 2;
+    entry[0] = 3;
     assertThatThrownBy(() -> Command.decode(entry))
         .isInstanceOf(ProtocolException.class)
         .hasMessage(
-            "command of format version 2; this node reads up to version 1: it needs a newer"
+            "command of format version 3; this node reads up to version 2: it needs a newer"
                 + " Lockstep");
   }
 

@@ -7,12 +7,21 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 final class RecoveringLogTest {
   /** Takes what is proposed. */
   private static final class TakingLog implements ReplicatedLog {
     private final List<Proposal> taken = new ArrayList<>();
+    private boolean outOfRoom;
+
+    @Override
+    public boolean ranOutOfRoom() {
+      return outOfRoom;
+    }
 
     @Override
     public void propose(long term, Proposal proposal) {
@@ -99,5 +108,69 @@ final class RecoveringLogTest {
     assertThat(readable.failures()).isEmpty();
     assertThat(newer.failures())
         .containsExactly(new LogFailure(LogFailure.Kind.NOT_READABLE, "too new"));
+  }
+
+  /** The room that was missing may have been given back at once. */
+  @Test
+  void logThatRanOutOfRoomIsOpenedAgainThoughNobodyHasSeenTheDiskFull() throws Exception {
+    TakingLog full = new TakingLog();
+    full.outOfRoom = true;
+    Openings openings = new Openings(full, new TakingLog());
+    try (RecoveringLog log = RecoveringLog.open("shop", openings, new PickyMachine())) {
+      openings.drives.get(0).stopped("EIO");
+
+      openings.awaitAll();
+      // Waits until it is open.
+      log.close();
+      assertThat(log.status().leads()).isTrue();
+    }
+  }
+
+  @Test
+  void logThatStopsWhileItIsBeingOpenedAgainIsOpenedOnceMore() throws Exception {
+    TakingLog first = new TakingLog();
+    TakingLog second = new TakingLog();
+    first.outOfRoom = true;
+    second.outOfRoom = true;
+    Openings openings = new Openings(first, second, new TakingLog());
+    openings.stopsAtOnce = second;
+    try (RecoveringLog log = RecoveringLog.open("shop", openings, new PickyMachine())) {
+      openings.drives.get(0).stopped("EIO");
+
+      openings.awaitAll();
+      // Waits until it is open.
+      log.close();
+      assertThat(log.status().leads()).isTrue();
+    }
+  }
+
+  /** Gives one log after the other. */
+  private static final class Openings implements RecoveringLog.Opening {
+    private final List<TakingLog> logs;
+    private final List<StateMachine> drives = new CopyOnWriteArrayList<>();
+    private final CountDownLatch left;
+
+    /** Has failed before it is given. */
+    private TakingLog stopsAtOnce;
+
+    Openings(TakingLog... logs) {
+      this.logs = List.of(logs);
+      this.left = new CountDownLatch(logs.length);
+    }
+
+    @Override
+    public ReplicatedLog open(StateMachine machine) {
+      TakingLog next = logs.get(drives.size());
+      drives.add(machine);
+      if (next == stopsAtOnce) {
+        machine.stopped("EIO");
+      }
+      left.countDown();
+      return next;
+    }
+
+    void awaitAll() throws InterruptedException {
+      assertThat(left.await(60, TimeUnit.SECONDS)).isTrue();
+    }
   }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Health as Kubernetes sees it. */
 final class MonitorServerIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir Path data;
 

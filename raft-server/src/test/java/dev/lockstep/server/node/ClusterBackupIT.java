@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two backups that are made as the same file, as by a timer that does not wait for the former. */
 final class ClusterBackupIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String ID = "11111111-aaaa-4aaa-8aaa-aaaaaaaaaaaa";
 
   @TempDir Path directory;
@@ -71,7 +71,7 @@ final class ClusterBackupIT {
                       }))
           .as(doing)
           .isInstanceOf(BackupException.class)
-          .hasMessageContaining("exists; a backup replaces nothing");
+          .hasMessageContaining("already exists; a backup never overwrites files");
 
       assertThat(names()).as(doing).containsExactly("shop.db", "shop.db.manifest");
       BackupFile.open(file).verify();

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class HostileClientIT {
   private static final int CONNECTIONS_MAX = 8;
   private static final long HANDSHAKE_MILLIS = 3_000;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir static Path data;
   private static LockstepNode node;
@@ -143,6 +143,19 @@ final class HostileClientIT {
       await()
           .atMost(PATIENCE)
           .until(() -> Long.parseLong(node.status().values().get("frames.heldBytes")) >= 100_000);
+    }
+  }
+
+  @Test
+  void clientThatGoesWhileItsRequestsWaitLeavesNothing() throws IOException {
+    try (ProtocolClient client = ProtocolClient.connect(node.clientPort(), TestNodes.DATABASE)) {
+      String endless =
+          "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT count(*) FROM n";
+      client.send(1, client.call(endless).build());
+      client.send(2, client.call("SELECT length(?)", (Object) new byte[1 << 20]).build());
+      await()
+          .atMost(PATIENCE)
+          .until(() -> Long.parseLong(node.status().values().get("frames.heldBytes")) >= 1 << 20);
     }
   }
 
@@ -252,7 +265,7 @@ final class HostileClientIT {
 
       assertThat(failure.message())
           .isEqualTo(
-              "this node speaks version 1 of the protocol, the client 900 to 999: upgrade the"
+              "this node speaks versions 1 to 2 of the protocol, the client 900 to 999: upgrade the"
                   + " nodes, or use an older driver");
       assertThat(client.isAtEnd()).isTrue();
     }

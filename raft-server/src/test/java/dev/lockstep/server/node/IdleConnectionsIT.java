@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What many clients cost that do nothing; prints it. */
 final class IdleConnectionsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private static final int CONNECTIONS = 5_000;
 

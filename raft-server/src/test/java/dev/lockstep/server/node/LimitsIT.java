@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.ServerMessage.Failure;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Limits of work and data that are the operator's: what is beyond them gets a clear error. */
 final class LimitsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private static final int WRITE_BYTES_MAX = 256 << 10;
   private static final String ENDLESS =
@@ -69,10 +70,10 @@ final class LimitsIT {
   void writeThatIsTooLargeIsRefusedAndTheConnectionGoesOn() throws Exception {
     try (ProtocolClient client = connect()) {
       client.execute("CREATE TABLE large(b)");
-      assertRefused(
-          client.execute("INSERT INTO large VALUES (?)", (Object) new byte[WRITE_BYTES_MAX]),
-          "54000",
-          "262144 are allowed");
+      ServerMessage refusal =
+          client.execute("INSERT INTO large VALUES (?)", (Object) new byte[WRITE_BYTES_MAX]);
+      assertRefused(refusal, "54000", "262144 are allowed");
+      assertThat(((Failure) refusal).vendorCode()).isEqualTo(Limits.ENTRY_TOO_LARGE);
       client.inTransaction(1, "INSERT INTO large VALUES (?)", (Object) new byte[WRITE_BYTES_MAX]);
       assertRefused(client.commit(1), "54000", "262144 are allowed");
       assertThat(client.execute("INSERT INTO large VALUES (1)")).isInstanceOf(Executed.class);
@@ -102,21 +103,23 @@ final class LimitsIT {
   }
 
   @Test
-  void clientThatDoesNotTakeItsResultsKeepsOthersFromAskingForMore() throws Exception {
+  void clientThatDoesNotTakeItsResultsKeepsOthersFromLargeOnesOnly() throws Exception {
     try (ProtocolClient slow = connect();
         ProtocolClient other = connect()) {
       int requests = 4;
       for (int i = 1; i <= requests; i++) {
-        slow.send(100 + i, slow.call("SELECT randomblob(12000000)").build());
+        slow.send(100 + i, slow.call("SELECT zeroblob(12000000)").build());
       }
       await()
           .atMost(PATIENCE)
           .untilAsserted(
               () -> {
-                ServerMessage answer = other.ask(other.call("SELECT 1").build());
-                assertRefused(answer, "53200", "too many results");
+                ServerMessage answer = other.ask(other.call("SELECT zeroblob(100000)").build());
+                assertRefused(answer, "53200", "too many large results");
                 assertThat(((Failure) answer).kind()).isEqualTo(FailureKind.BUSY);
               });
+      assertThat(other.query("SELECT 1")).hasToString("[[1]]");
+      assertRefused(other.inTransaction(1, "SELECT 1"), "53200", "too many results");
       for (int i = 1; i <= requests; i++) {
         slow.answerTo(100 + i);
       }

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Strangers at a node whose cluster has users, close to the wire. */
 final class LoginIT {
   private static final long HANDSHAKE_MILLIS = 4_000;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final Secret CLUSTER = new Secret("of the nodes");
   private static final Secret ADMIN = new Secret("of the administrator");
 

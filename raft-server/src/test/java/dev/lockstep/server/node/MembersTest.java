@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
-import dev.lockstep.server.database.MemberList;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeConfig.Origin;
+import dev.lockstep.server.state.MemberList;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -69,6 +69,19 @@ final class MembersTest {
           .hasValueSatisfying(why -> assertThat(why).contains("member remove n2"));
       assertThatThrownBy(() -> Members.open(founding, directory))
           .hasMessageContaining("what it had is not in");
+    }
+  }
+
+  @Test
+  void founderThatWasRemovedIsToldToJoin() throws Exception {
+    NodeConfig founding =
+        joining().withOrigin(new Origin(CLUSTER_ID, false, false, false, List.of()));
+    try (DataDirectory directory = DataDirectory.open(founding)) {
+      Members members = Members.open(founding, directory);
+
+      members.membersChanged(new MemberList(CLUSTER_ID, 9, List.of(voter("n1", 1, "a"))));
+
+      assertThat(members.loss()).hasValueSatisfying(why -> assertThat(why).contains("--join"));
     }
   }
 

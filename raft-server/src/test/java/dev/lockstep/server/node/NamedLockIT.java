@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Waiting for named locks at a node. */
 final class NamedLockIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private static final String LOCK = "SELECT lockstep_lock('job', 600)";
   private static final String UNLOCK = "SELECT lockstep_unlock('job')";

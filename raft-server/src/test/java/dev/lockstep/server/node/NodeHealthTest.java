@@ -2,12 +2,12 @@ package dev.lockstep.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.server.database.Replica;
-import dev.lockstep.server.database.ReplicaOptions;
-import dev.lockstep.server.database.TransactionOptions;
+import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.Proposal;
 import dev.lockstep.server.log.ReplicatedLog;
+import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.server.transaction.TransactionOptions;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,9 +60,7 @@ final class NodeHealthTest {
 
   @BeforeEach
   void open() {
-    replica =
-        Replica.open(
-            new ReplicaOptions(directory, "test", "shop", TransactionOptions.DEFAULT, 1 << 20));
+    replica = Replica.open(new StateOptions(directory, "test", "shop"), TransactionOptions.DEFAULT);
   }
 
   @AfterEach

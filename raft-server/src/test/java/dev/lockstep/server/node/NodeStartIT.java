@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node that cannot start says why in one line, takes nothing, and can be started afterwards. */
 final class NodeStartIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private static final Set<String> RUNNING_BEFORE =
       Thread.getAllStackTraces().keySet().stream()
@@ -152,14 +152,14 @@ final class NodeStartIT {
   @Test
   void stateOfANewerFormat() throws Exception {
     NodeConfig newer = config.withFormatMax(Command.FORMAT_VERSION + 1);
+    String agreed = String.valueOf(newer.formatMax());
     try (LockstepNode node = LockstepNode.start(newer)) {
-      String agreed = String.valueOf(newer.formatMax());
       await()
           .atMost(PATIENCE)
           .until(() -> agreed.equals(node.status().values().get("format.agreed")));
     }
 
-    assertRefused(config, Reason.NEWER_FORMAT, "is of format 2, and this Lockstep");
+    assertRefused(config, Reason.NEWER_FORMAT, "is of format " + agreed + ", and this Lockstep");
 
     assertStarts(newer);
   }

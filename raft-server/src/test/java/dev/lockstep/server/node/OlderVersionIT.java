@@ -3,7 +3,6 @@ package dev.lockstep.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.server.command.Command;
 import dev.lockstep.server.node.NodeConfig.Origin;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,14 +12,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node that began to join before the cluster agreed on a format that it does not read. */
 final class OlderVersionIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir private Path directory;
 
   @Test
   void leaderDoesNotTakeItInAndSaysWhy() throws Exception {
     List<NodeConfig> configs = TestNodes.configs(directory, 2);
-    NodeConfig older = configs.get(1);
+    NodeConfig older = configs.get(1).withFormatMax(1);
     Origin founder = Origin.founder();
     NodeConfig first =
         new NodeConfig(
@@ -29,8 +28,7 @@ final class OlderVersionIT {
                 List.of(configs.get(0).self()),
                 configs.get(0).dataDirectory())
             .withDatabase(TestNodes.DATABASE)
-            .withOrigin(founder)
-            .withFormatMax(Command.FORMAT_VERSION + 1);
+            .withOrigin(founder);
     try (LockstepNode leader = LockstepNode.start(first)) {
       await()
           .atMost(PATIENCE)

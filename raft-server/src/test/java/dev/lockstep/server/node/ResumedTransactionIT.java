@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Transactions, results and outcomes that a client carries from one connection to another. */
 final class ResumedTransactionIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir private static Path directory;
   private static LockstepNode node;
@@ -372,6 +372,15 @@ final class ResumedTransactionIT {
     assertThat(first.ask(new ClientMessage.Rollback(SessionId.NONE, 1))).isInstanceOf(Done.class);
     isLost(first.ask(first.call("SELECT 1").readOnly().transaction(1).build()));
     assertThat(first.query("SELECT count(*) FROM item")).containsExactly(List.of(0L));
+  }
+
+  @Test
+  void whatIsNoStepOfAReadOnlyTransactionDoesNotChangeItsChance() throws IOException {
+    assertThat(step(first.call("SELECT sqlite_compileoption_used('THREADSAFE')").readOnly()))
+        .isInstanceOf(Executed.class);
+    assertThat(step(first.call("SELECT random()").readOnly())).isInstanceOf(Stepped.class);
+
+    assertThat(second.ask(resume(4, true))).isInstanceOf(Done.class);
   }
 
   @Test

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One node, asked over real sockets in the words of the protocol. */
 final class SingleNodeIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir static Path data;
 

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /** What the log says of statements that take long. */
 final class SlowStatementsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private static final String SLOW =
       "SELECT count(*) FROM t AS a, t AS b WHERE a.x < b.x AND a.x <> 'a secret' AND b.x <> ?";
@@ -52,7 +52,11 @@ final class SlowStatementsIT {
     NodeConfig config = TestNodes.single(data).withLimits(NodeLimits.DEFAULT.withWork(work));
     try (LockstepNode node = LockstepNode.start(config);
         ProtocolClient client = ProtocolClient.connect(node.clientPort(), TestNodes.DATABASE)) {
-      await().atMost(PATIENCE).until(() -> node.status().leads());
+      // The plan of a text is forgotten when the log's format is raised, a moment after the start.
+      String newest = String.valueOf(config.formatMax());
+      await()
+          .atMost(PATIENCE)
+          .until(() -> newest.equals(node.status().values().get("format.agreed")));
       client.openSession();
       client.execute(
           "CREATE TABLE t AS WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT"

@@ -1,8 +1,7 @@
 package dev.lockstep.server.node;
 
+import dev.lockstep.server.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,24 +23,12 @@ public final class TestNodes {
   }
 
   static List<NodeConfig> configs(Path data, int count) throws IOException {
-    List<ServerSocket> sockets = new ArrayList<>();
+    List<Integer> ports = FreePorts.find(2 * count);
     List<NodeConfig.Member> members = new ArrayList<>();
-    try {
-      for (int i = 0; i < 2 * count; i++) {
-        sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-      }
-      for (int i = 0; i < count; i++) {
-        members.add(
-            new NodeConfig.Member(
-                "n" + (i + 1),
-                "127.0.0.1",
-                sockets.get(2 * i).getLocalPort(),
-                sockets.get(2 * i + 1).getLocalPort()));
-      }
-    } finally {
-      for (ServerSocket socket : sockets) {
-        socket.close();
-      }
+    for (int i = 0; i < count; i++) {
+      members.add(
+          new NodeConfig.Member(
+              "n" + (i + 1), "127.0.0.1", ports.get(2 * i), ports.get(2 * i + 1)));
     }
     return members.stream()
         .map(

@@ -45,7 +45,7 @@ final class StoreLocationTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "gs://shop/a | 'gs://…' is no store that is known",
+        "gs://shop/a | 'gs://…' is not a known store",
         "s3:///a | needs the name of a bucket",
         "s3://KEY:sesame@shop/a | keys and passwords come from the environment",
         "s3://shop?secret=sesame | s3://…?secret is not known; there are endpoint, region",

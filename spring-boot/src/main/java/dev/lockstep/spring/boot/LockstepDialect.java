@@ -1,5 +1,7 @@
 package dev.lockstep.spring.boot;
 
+import java.time.ZoneId;
+import java.util.Collection;
 import org.springframework.data.jdbc.core.dialect.JdbcDialect;
 import org.springframework.data.relational.core.dialect.AbstractDialect;
 import org.springframework.data.relational.core.dialect.IdGeneration;
@@ -12,12 +14,22 @@ import org.springframework.data.relational.core.sql.LockOptions;
 
 /** SQLite's SQL, as far as Spring Data has to know it. */
 final class LockstepDialect extends AbstractDialect implements JdbcDialect {
-  static final LockstepDialect INSTANCE = new LockstepDialect();
-
   private static final IdentifierProcessing IDENTIFIERS =
       IdentifierProcessing.create(Quoting.ANSI, LetterCasing.AS_IS);
 
-  private LockstepDialect() {}
+  private final ZoneId zone;
+
+  /**
+   * @param zone in which the connection stores instants
+   */
+  LockstepDialect(ZoneId zone) {
+    this.zone = zone;
+  }
+
+  @Override
+  public Collection<Object> getConverters() {
+    return MomentConverters.of(zone);
+  }
 
   @Override
   public String getName() {

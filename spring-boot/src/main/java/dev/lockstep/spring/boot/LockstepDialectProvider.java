@@ -2,6 +2,8 @@ package dev.lockstep.spring.boot;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Optional;
 import org.springframework.data.jdbc.core.dialect.DialectResolver.JdbcDialectProvider;
 import org.springframework.data.relational.core.dialect.Dialect;
@@ -15,7 +17,13 @@ public final class LockstepDialectProvider implements JdbcDialectProvider {
     return Optional.ofNullable(
         operations.execute(
             (ConnectionCallback<Dialect>)
-                connection -> isLockstep(connection) ? LockstepDialect.INSTANCE : null));
+                connection ->
+                    isLockstep(connection) ? new LockstepDialect(zone(connection)) : null));
+  }
+
+  private static ZoneId zone(Connection connection) throws SQLException {
+    String zone = connection.getClientInfo("timeZone");
+    return zone == null ? ZoneOffset.UTC : ZoneId.of(zone);
   }
 
   private static boolean isLockstep(Connection connection) throws SQLException {

@@ -11,9 +11,10 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Gives defaults to an application whose data source is Lockstep: the driver's class, which Spring
- * Boot knows by itself of some databases only; Hibernate's dialect, if that is there; and, for
- * Hikari's pool, that read-only transactions read at followers what this process has written and
- * seen. Whatever the application sets, in its settings or in the URL, stands before them.
+ * Boot knows by itself of some databases only; Hibernate's dialect, if that is there; schemas of
+ * libraries that have none for SQLite; and, for Hikari's pool, that read-only transactions read at
+ * followers what this process has written and seen. Whatever the application sets, in its settings
+ * or in the URL, stands before them.
  */
 public final class LockstepEnvironmentPostProcessor implements EnvironmentPostProcessor, Ordered {
   static final String DEFAULTS = "lockstepDefaults";
@@ -23,6 +24,14 @@ public final class LockstepEnvironmentPostProcessor implements EnvironmentPostPr
   private static final String OF_POOL = "spring.datasource.hikari.data-source-properties.";
   private static final Map<String, String> DRIVER_PROPERTIES =
       Map.of("targetServerType", "preferFollower", "readConsistency", "process");
+
+  /** Which of their scripts these libraries load: they have none for SQLite. */
+  private static final Map<String, String> SCRIPTS =
+      Map.of("spring.integration.jdbc.platform", "h2", "spring.quartz.jdbc.platform", "h2");
+
+  /** It knows what to do by the name of the database alone. */
+  private static final String MODULITH =
+      "org.springframework.modulith.events.jdbc.JdbcEventPublicationAutoConfiguration";
 
   /** After the application's own settings were read. */
   @Override
@@ -43,7 +52,12 @@ public final class LockstepEnvironmentPostProcessor implements EnvironmentPostPr
       // Which of two dialects Hibernate takes by itself depends on the order of the class path.
       defaults.put("spring.jpa.database-platform", "dev.lockstep.hibernate.LockstepDialect");
     }
-    DRIVER_PROPERTIES.forEach(
+    defaults.putAll(SCRIPTS);
+    Map<String, String> driverProperties = new LinkedHashMap<>(DRIVER_PROPERTIES);
+    if (ClassUtils.isPresent(MODULITH, application.getClassLoader())) {
+      driverProperties.put("databaseProductName", "H2");
+    }
+    driverProperties.forEach(
         (name, value) -> {
           if (!url.contains("?" + name + "=") && !url.contains("&" + name + "=")) {
             defaults.put(OF_POOL + name, value);

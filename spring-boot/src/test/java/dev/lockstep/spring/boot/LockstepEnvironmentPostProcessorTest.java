@@ -33,6 +33,19 @@ class LockstepEnvironmentPostProcessorTest {
   }
 
   @Test
+  void librariesWithoutAScriptForSqliteLoadAnother() {
+    StandardEnvironment environment =
+        of(
+            Map.of(
+                "spring.datasource.url",
+                "jdbc:lockstep://a/shop",
+                "spring.integration.jdbc.platform",
+                "hsqldb"));
+    assertThat(environment.getProperty("spring.quartz.jdbc.platform")).isEqualTo("h2");
+    assertThat(environment.getProperty("spring.integration.jdbc.platform")).isEqualTo("hsqldb");
+  }
+
+  @Test
   void urlStandsBeforeDefaults() {
     StandardEnvironment environment =
         of(

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TimeZone;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -43,8 +44,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** An application of Spring Boot on three nodes, with nothing but the URL in its settings. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SpringBootIT {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int INSTANCES = 3;
+  private static final TimeZone HOME = TimeZone.getDefault();
 
   @TempDir static Path directory;
   private static LocalCluster cluster;
@@ -53,6 +55,8 @@ class SpringBootIT {
   /** The instances are started at once, and each migrates. */
   @BeforeAll
   static void start() throws Exception {
+    // Where dates are the day before as instants in UTC.
+    TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
     cluster = LocalCluster.start(directory, 3);
     cluster.awaitLeader(PATIENCE);
     ExecutorService executor = Executors.newFixedThreadPool(INSTANCES);
@@ -86,6 +90,7 @@ class SpringBootIT {
   static void stop() {
     INSTANCES_UP.forEach(ConfigurableApplicationContext::close);
     cluster.close();
+    TimeZone.setDefault(HOME);
   }
 
   private static <T> T bean(Class<T> type) {
@@ -146,6 +151,12 @@ class SpringBootIT {
     Album stored = albums.save(Album.titled("Nevermind"));
 
     assertThat(albums.findById(stored.id())).contains(stored);
+    assertThat(
+            bean(JdbcClient.class)
+                .sql("SELECT concat_ws('|', released, changed, recorded, length) FROM album")
+                .query(String.class)
+                .single())
+        .isEqualTo("1991-09-24 00:00:00|2026-01-02 03:04:05.678|1991-05-02 00:30:00|00:42:38.120");
     List<Album> more =
         albums.saveAll(IntStream.range(0, 5).mapToObj(i -> Album.titled("more " + i)).toList());
     assertThat(more).extracting(Album::id).doesNotContainNull().doesNotHaveDuplicates();

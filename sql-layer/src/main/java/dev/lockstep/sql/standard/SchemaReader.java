@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Asks SQLite for what a translation must know of the schema. Executes nothing of a statement. */
-final class SchemaReader {
+public final class SchemaReader {
   /**
    * A column of a table.
    *
@@ -19,8 +19,11 @@ final class SchemaReader {
    * @param generated whether it is computed from others
    * @param defaultText its default as it was written, or null
    */
-  record TableColumn(
+  public record TableColumn(
       String name, String declaredType, int primaryKey, boolean generated, String defaultText) {}
+
+  /** A trigger, and the statement that makes it. */
+  record Trigger(String name, String sql) {}
 
   private static final int GENERATED_VIRTUAL = 2;
 
@@ -35,7 +38,7 @@ final class SchemaReader {
    *
    * @throws InvalidStatementException if SQLite refuses the query
    */
-  List<String> labels(String query) throws InvalidStatementException, SQLException {
+  public List<String> labels(String query) throws InvalidStatementException, SQLException {
     try (PreparedStatement statement = connection.prepareStatement(query)) {
       ResultSetMetaData columns = statement.getMetaData();
       List<String> labels = new ArrayList<>();
@@ -44,16 +47,21 @@ final class SchemaReader {
       }
       return labels;
     } catch (SQLException e) {
-      SqlFailure failure = SqlErrors.classify(e);
-      if (failure.isStatementError()) {
-        throw new InvalidStatementException(failure.error().sqlState(), failure.error().message());
-      }
-      throw e;
+      throw refusal(e);
     }
   }
 
+  /** What SQLite says against a statement; other failures go on as they are. */
+  private static InvalidStatementException refusal(SQLException e) throws SQLException {
+    SqlFailure failure = SqlErrors.classify(e);
+    if (!failure.isStatementError()) {
+      throw e;
+    }
+    return new InvalidStatementException(failure.error().sqlState(), failure.error().message());
+  }
+
   /** All columns of a table or view in their order; empty if there is none of this name. */
-  List<TableColumn> columns(String table) throws SQLException {
+  public List<TableColumn> columns(String table) throws SQLException {
     List<TableColumn> columns = new ArrayList<>();
     try (PreparedStatement statement =
         connection.prepareStatement(
@@ -74,18 +82,107 @@ final class SchemaReader {
     return columns;
   }
 
+  /**
+   * Compiles a statement.
+   *
+   * @throws InvalidStatementException if SQLite refuses it
+   */
+  void check(String sql) throws InvalidStatementException, SQLException {
+    try {
+      connection.prepareStatement(sql).close();
+    } catch (SQLException e) {
+      throw refusal(e);
+    }
+  }
+
+  /** Whether SQLite understands a statement. */
+  boolean compiles(String sql) throws SQLException {
+    try {
+      check(sql);
+      return true;
+    } catch (InvalidStatementException e) {
+      return false;
+    }
+  }
+
+  /** The definition of an ordinary table, or null if there is none of this name. */
+  TableDefinition definition(String table) throws SQLException {
+    try (PreparedStatement statement =
+        connection.prepareStatement(
+            "SELECT name, sql FROM sqlite_schema WHERE type = 'table' AND rootpage > 0"
+                + " AND name = ? COLLATE NOCASE AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\'")) {
+      statement.setString(1, table);
+      try (ResultSet row = statement.executeQuery()) {
+        return row.next() ? new TableDefinition(row.getString(1), row.getString(2)) : null;
+      }
+    }
+  }
+
+  /** The statements that make a table's indexes and triggers. */
+  List<String> indexesAndTriggers(String table) throws SQLException {
+    List<String> definitions = new ArrayList<>();
+    try (PreparedStatement statement =
+        connection.prepareStatement(
+            "SELECT sql FROM sqlite_schema WHERE type = 'index' AND sql NOT NULL"
+                + " AND tbl_name = ? COLLATE NOCASE ORDER BY rowid")) {
+      statement.setString(1, table);
+      try (ResultSet row = statement.executeQuery()) {
+        while (row.next()) {
+          definitions.add(row.getString(1));
+        }
+      }
+    }
+    triggers(table).forEach(trigger -> definitions.add(trigger.sql()));
+    return definitions;
+  }
+
+  /** A table's triggers, in the order in which they were made. */
+  List<Trigger> triggers(String table) throws SQLException {
+    List<Trigger> triggers = new ArrayList<>();
+    try (PreparedStatement statement =
+        connection.prepareStatement(
+            "SELECT name, sql FROM sqlite_schema WHERE type = 'trigger'"
+                + " AND tbl_name = ? COLLATE NOCASE ORDER BY rowid")) {
+      statement.setString(1, table);
+      try (ResultSet row = statement.executeQuery()) {
+        while (row.next()) {
+          triggers.add(new Trigger(row.getString(1), row.getString(2)));
+        }
+      }
+    }
+    return triggers;
+  }
+
+  /** The name if nothing has it, else the same with a number. */
+  String unusedName(String name) throws SQLException {
+    String unused = name;
+    for (int i = 1; isUsed(unused); i++) {
+      unused = name + i;
+    }
+    return unused;
+  }
+
+  /**
+   * Whether a table, a view or an index has this name. Asks for what SQLite has in memory, since
+   * its list of them is not complete on a copy that a text is analysed with.
+   */
+  boolean isUsed(String name) throws SQLException {
+    return exists("SELECT 1 FROM pragma_table_list(?) WHERE schema = 'main'", name)
+        || exists("SELECT 1 FROM pragma_index_xinfo(?)", name);
+  }
+
   /** Whether it is an ordinary table. */
-  boolean isTable(String name) throws SQLException {
+  public boolean isTable(String name) throws SQLException {
     return exists(
         "SELECT 1 FROM pragma_table_list(?) WHERE schema = 'main' AND type = 'table'", name);
   }
 
-  boolean isWithoutRowid(String table) throws SQLException {
+  public boolean isWithoutRowid(String table) throws SQLException {
     return exists("SELECT 1 FROM pragma_table_list(?) WHERE schema = 'main' AND wr", table);
   }
 
   /** Whether something happens before or instead of an INSERT. */
-  boolean hasInsertTrigger(String table) throws SQLException {
+  public boolean hasInsertTrigger(String table) throws SQLException {
     return exists(
         "SELECT 1 FROM sqlite_schema WHERE type = 'trigger' AND tbl_name = ? COLLATE NOCASE"
             + " AND sql LIKE '%INSERT%ON%BEGIN%'",
@@ -93,7 +190,7 @@ final class SchemaReader {
   }
 
   /** Whether the primary key has an index of its own, so that it is not the rowid. */
-  boolean hasPrimaryKeyIndex(String table) throws SQLException {
+  public boolean hasPrimaryKeyIndex(String table) throws SQLException {
     return exists("SELECT 1 FROM pragma_index_list(?) WHERE origin = 'pk'", table);
   }
 

@@ -1,16 +1,11 @@
 package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.SqlError;
-import dev.lockstep.sql.SqlToken;
-import dev.lockstep.sql.SqlTokens;
 import dev.lockstep.sql.StatementException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.sql.SqlMerge;
-import org.apache.calcite.sql.SqlNode;
-import org.apache.calcite.sql.parser.SqlParseException;
+import java.util.ServiceLoader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,32 +19,45 @@ public final class StandardSql {
   /** Calcite's time for an expression grows with the square of its terms. */
   private static final int TOKENS_MAX = 32_768;
 
+  /** Null if none is installed. */
+  private static final QueryTranslator QUERIES =
+      ServiceLoader.load(QueryTranslator.class, StandardSql.class.getClassLoader())
+          .findFirst()
+          .orElse(null);
+
   private StandardSql() {}
+
+  /** Whether queries are translated, too, and not only definitions. */
+  public static boolean hasQueries() {
+    return QUERIES != null;
+  }
 
   /**
    * Translates a statement that SQLite has refused.
    *
    * @param error SQLite's
    * @param connection to ask for the schema; nothing of the statement is executed
-   * @return SQLite's text, or null if the statement is not standard SQL either
+   * @return SQLite's text, or null if the statement is not standard SQL either. After a definition
+   *     there may be more texts, which belong to it and are to be executed as they are
    * @throws StatementException if it is wrong by the standard's own rules, or has no translation
    */
-  public static String translate(String sql, SqlError error, Connection connection)
+  public static List<String> translate(String sql, SqlError error, Connection connection)
       throws StatementException, SQLException {
     try {
-      List<SqlToken> tokens = SqlTokens.of(sql);
-      if (tokens.size() > TOKENS_MAX || isNoToken(error)) {
+      Words words = Words.of(sql);
+      if (words.size() > TOKENS_MAX || isNoToken(error)) {
         return null;
       }
-      String truncated = Truncation.translate(sql, tokens);
-      if (truncated != null) {
-        return truncated;
+      SchemaReader schema = new SchemaReader(connection);
+      String next = Sequences.next(words, schema);
+      if (next != null) {
+        return List.of(next);
       }
-      int begin = Prefix.end(sql, tokens);
-      int end = Suffix.begin(sql, tokens);
-      return sql.substring(0, begin)
-          + statement(sql.substring(begin, end), connection)
-          + (end < sql.length() ? " " + sql.substring(end) : "");
+      String called = Sequences.withCalls(words);
+      if (called != null && schema.compiles(called)) {
+        return List.of(called);
+      }
+      return translate(called == null ? words : Words.of(called), schema);
     } catch (InvalidStatementException e) {
       throw new StatementException(e.sqlState(), SQLITE_ERROR, e.getMessage());
     } catch (UntranslatableException e) {
@@ -57,9 +65,6 @@ public final class StandardSql {
           error.sqlState(),
           error.vendorCode(),
           error.message() + "; as standard SQL it is not supported: " + e.getMessage());
-    } catch (SqlParseException e) {
-      LOG.debug("not standard SQL: {}", e.getMessage());
-      return null;
     } catch (RuntimeException | StackOverflowError e) {
       // Calcite's parser meets texts here that nobody has tried on it.
       LOG.debug("Calcite failed", e);
@@ -67,25 +72,46 @@ public final class StandardSql {
     }
   }
 
+  private static List<String> translate(Words words, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    String truncated = Truncation.translate(words.sql(), words.tokens());
+    if (truncated != null) {
+      return List.of(truncated);
+    }
+    List<String> definition = Definitions.translate(words, schema);
+    if (definition != null) {
+      return definition;
+    }
+    String sql = words.sql();
+    int begin = Prefix.end(sql, words.tokens());
+    int end = Suffix.begin(sql, words.tokens());
+    String query = hasQueries() ? QUERIES.translate(sql.substring(begin, end), schema) : null;
+    if (query == null) {
+      return null;
+    }
+    return List.of(
+        sql.substring(0, begin) + query + (end < sql.length() ? " " + sql.substring(end) : ""));
+  }
+
+  /**
+   * The UPDATE that takes the next number of a sequence for a statement that does nothing else.
+   *
+   * @return null if it does more
+   * @throws StatementException if there is no such sequence
+   */
+  public static String nextValue(String sql, Connection connection)
+      throws StatementException, SQLException {
+    try {
+      return Sequences.next(Words.of(sql), new SchemaReader(connection));
+    } catch (InvalidStatementException e) {
+      throw new StatementException(e.sqlState(), SQLITE_ERROR, e.getMessage());
+    } catch (UntranslatableException e) {
+      return null;
+    }
+  }
+
   /** What SQLite cannot cut into tokens is no standard SQL either, but for PostgreSQL's casts. */
   private static boolean isNoToken(SqlError error) {
     return error.message().startsWith("unrecognized token") && !error.message().contains("\":\"");
-  }
-
-  private static String statement(String sql, Connection connection)
-      throws UntranslatableException, SqlParseException, SQLException {
-    ParserText text = ParserText.of(sql);
-    SqliteDialect dialect = new SqliteDialect(text.slots());
-    Rewriter rewriter = new Rewriter(dialect, new SchemaReader(connection));
-    SqlNode parsed = StandardParser.parse(text);
-    if (!parsed.isA(SqlKind.QUERY) && !parsed.isA(SqlKind.DML)) {
-      // Calcite knows definitions too, with words that SQLite lacks for good reasons.
-      return sql;
-    }
-    Labels.addTo(parsed, sql);
-    if (parsed instanceof SqlMerge merge) {
-      return new MergeStatement(rewriter, merge).translate();
-    }
-    return dialect.write(rewriter.rewrite(parsed));
   }
 }

@@ -14,7 +14,7 @@ import java.util.List;
  * What SQLite itself tells of a query's columns: a view of it is made in a copy of the schema, and
  * SQLite asked for its columns.
  */
-final class AffinityTypes {
+public final class AffinityTypes {
   private static final String VIEW = "lockstep_types";
 
   private AffinityTypes() {}
@@ -23,7 +23,7 @@ final class AffinityTypes {
    * @param copy a database whose content is of no interest
    * @return null if SQLite makes no view of the query
    */
-  static List<ResultColumn> columns(Connection copy, String query) {
+  public static List<ResultColumn> columns(Connection copy, String query) {
     try (Statement statement = copy.createStatement()) {
       statement.execute("CREATE VIEW " + VIEW + " AS " + withoutParameters(query));
       try {
@@ -64,7 +64,7 @@ final class AffinityTypes {
   }
 
   /** Of the name that SQLite gives: a declaration, or that of an affinity. */
-  static ResultColumn column(String name) {
+  public static ResultColumn column(String name) {
     ValueType type =
         switch (name == null ? "" : name) {
           case "", "BLOB" -> ValueType.ANY;

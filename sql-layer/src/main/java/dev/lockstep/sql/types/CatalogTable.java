@@ -1,5 +1,6 @@
 package dev.lockstep.sql.types;
 
+import dev.lockstep.sql.SqlNames;
 import java.util.List;
 
 /**
@@ -26,7 +27,7 @@ public record CatalogTable(String name, List<Column> columns, String view) {
       boolean rowid,
       boolean hidden,
       boolean generated) {
-    ValueType type() {
+    public ValueType type() {
       return rowid ? ValueType.BIGINT : ValueType.declared(declaration);
     }
   }
@@ -36,9 +37,9 @@ public record CatalogTable(String name, List<Column> columns, String view) {
   }
 
   /** Null if there is none. */
-  Column column(String wanted) {
+  public Column column(String wanted) {
     for (Column column : columns) {
-      if (column.name().equalsIgnoreCase(wanted)) {
+      if (SqlNames.same(column.name(), wanted)) {
         return column;
       }
     }

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.types;
 
-import java.util.Locale;
+import dev.lockstep.sql.SqlNames;
 import java.util.Map;
 
 /** What values of a type have in common, as far as the rules for expressions go. */
@@ -38,10 +38,10 @@ public enum Family {
           Map.entry("VARBINARY", BLOB));
 
   /** Of a declaration such as {@code DECIMAL(10,2)}; the empty text is none. */
-  static Family of(String declaration) {
+  public static Family of(String declaration) {
     int parenthesis = declaration.indexOf('(');
     String name = parenthesis < 0 ? declaration : declaration.substring(0, parenthesis);
-    String upper = name.strip().replaceAll("\\s+", " ").toUpperCase(Locale.ROOT);
+    String upper = SqlNames.upper(name.strip().replaceAll("\\s+", " "));
     Family named = NAMED.get(upper);
     return named != null ? named : byAffinity(upper);
   }
@@ -64,7 +64,7 @@ public enum Family {
     return upper.startsWith("NUM") || upper.startsWith("DEC") ? NUMERIC : ANY;
   }
 
-  boolean isNumber() {
+  public boolean isNumber() {
     return this == BOOLEAN || this == INTEGER || this == NUMERIC || this == REAL;
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.types;
 
+import dev.lockstep.sql.SqlNames;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -7,7 +8,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -33,7 +33,7 @@ public final class SqlCatalog {
 
   /** The table of a name, letter case ignored; null if SQLite knows none. */
   public CatalogTable table(String name) throws SQLException {
-    String key = name.toLowerCase(Locale.ROOT);
+    String key = SqlNames.lower(name);
     CatalogTable table = tables.get(key);
     if (table == null) {
       table = read(name);
@@ -54,7 +54,7 @@ public final class SqlCatalog {
       statement.setString(1, name);
       try (ResultSet row = statement.executeQuery()) {
         while (row.next()) {
-          boolean isRowid = row.getString(1).equalsIgnoreCase(rowid);
+          boolean isRowid = SqlNames.same(row.getString(1), rowid);
           int hidden = row.getInt(4);
           columns.add(
               new CatalogTable.Column(

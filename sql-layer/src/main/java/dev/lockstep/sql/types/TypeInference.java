@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,6 +17,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class TypeInference {
   private static final Logger LOG = LoggerFactory.getLogger(TypeInference.class);
+
+  /** Null if Calcite is not installed. */
+  private static final ExpressionTypes.Provider PROVIDER =
+      ServiceLoader.load(ExpressionTypes.Provider.class, TypeInference.class.getClassLoader())
+          .findFirst()
+          .orElse(null);
 
   /** Makes a database of the same schema in which a view may be created. */
   @FunctionalInterface
@@ -28,7 +35,7 @@ public final class TypeInference {
   private final SchemaSource schema;
 
   /** Null until Calcite is needed. */
-  private CalciteTypes calcite;
+  private ExpressionTypes calcite;
 
   public TypeInference(SqlCatalog catalog, SchemaSource schema) {
     this.catalog = catalog;
@@ -76,8 +83,11 @@ public final class TypeInference {
   private List<ResultColumn> byCalcite(
       String query, ParameterTypes parameters, List<CatalogTable.Column> targets)
       throws SQLException {
+    if (PROVIDER == null) {
+      return null;
+    }
     if (calcite == null) {
-      calcite = new CalciteTypes(catalog);
+      calcite = PROVIDER.of(catalog);
     }
     try {
       return calcite.columns(query, parameters, targets);

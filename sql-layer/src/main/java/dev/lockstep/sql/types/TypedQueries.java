@@ -11,9 +11,9 @@ import java.util.Map;
  * The queries whose types tell those of a statement: itself if it is one; else a query for what it
  * returns, and others in which its parameters meet what they meet in the statement.
  */
-final class TypedQueries {
+public final class TypedQueries {
   /** A function that exists only here: the second argument is stored in the first, a column. */
-  static final String ASSIGN = "lockstep_assign";
+  public static final String ASSIGN = "lockstep_assign";
 
   /**
    * A query for the sake of its parameters.
@@ -41,7 +41,7 @@ final class TypedQueries {
     this.catalog = catalog;
   }
 
-  static TypedQueries of(String statement, SqlCatalog catalog) throws SQLException {
+  public static TypedQueries of(String statement, SqlCatalog catalog) throws SQLException {
     NumberedText text = NumberedText.of(statement);
     TypedQueries queries = new TypedQueries(text, catalog);
     queries.read();

@@ -1,14 +1,14 @@
 package dev.lockstep.sql.types;
 
 /** Calcite has no words for a statement; nothing is wrong with the statement. */
-final class UntypedException extends Exception {
+public final class UntypedException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  UntypedException(String message) {
+  public UntypedException(String message) {
     super(message);
   }
 
-  UntypedException(Throwable cause) {
+  public UntypedException(Throwable cause) {
     super(cause);
   }
 }

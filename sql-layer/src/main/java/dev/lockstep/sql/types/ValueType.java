@@ -1,7 +1,7 @@
 package dev.lockstep.sql.types;
 
+import dev.lockstep.sql.SqlNames;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 
 /**
@@ -47,11 +47,11 @@ public record ValueType(String declaration, Family family) {
 
   /** Whether there is something to tell, if only a declared name that SQLite has no type for. */
   public boolean isKnown() {
-    return !declaration.equalsIgnoreCase(ANY_NAME);
+    return !SqlNames.same(declaration, ANY_NAME);
   }
 
   /** The type of something that is either of this or of another type. */
-  ValueType or(ValueType other) {
+  public ValueType or(ValueType other) {
     if (family == Family.NULL || equals(other)) {
       return other;
     }
@@ -75,12 +75,11 @@ public record ValueType(String declaration, Family family) {
   }
 
   private boolean isSmall() {
-    return family == Family.BOOLEAN
-        || SMALL_INTEGERS.contains(declaration.toUpperCase(Locale.ROOT));
+    return family == Family.BOOLEAN || SMALL_INTEGERS.contains(SqlNames.upper(declaration));
   }
 
   /** What SQLite computes with it: text and blobs count as the numbers they begin with. */
-  ValueType number() {
+  public ValueType number() {
     return switch (family) {
       case BOOLEAN, INTEGER -> BIGINT;
       case REAL -> REAL;
@@ -90,7 +89,7 @@ public record ValueType(String declaration, Family family) {
   }
 
   /** Of {@code + - * / %}: an integer only of two of them, a real of a real and any number. */
-  ValueType computedWith(ValueType other) {
+  public ValueType computedWith(ValueType other) {
     ValueType left = number();
     ValueType right = other.number();
     if (left.family == Family.NULL || right.family == Family.NULL) {

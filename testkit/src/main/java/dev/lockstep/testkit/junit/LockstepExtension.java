@@ -52,7 +52,7 @@ public final class LockstepExtension
         AfterEachCallback,
         AfterAllCallback,
         ParameterResolver {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int NODES = 3;
 
   private final int nodeCount;

@@ -42,7 +42,7 @@ public record Conditions(
         chance.between(100, chance.with(0.3) ? 200_000 : 10_000),
         chance.between(80_000, 300_000),
         chance.with(0.5) ? chance.between(1, 25) / 100.0 : 0,
-        chance.with(0.3) ? chance.between(1, 10) / 100.0 : 0,
+        chance.with(0.5) ? chance.between(1, 15) / 100.0 : 0,
         chance.between(0, 100) / 100.0,
         chance.with(0.3) ? (int) chance.between(1, 5) : 1_000,
         (int) chance.between(1, chance.with(0.5) ? 4 : 64),

@@ -22,6 +22,8 @@ final class Delivery {
   /** Something to do once the entry with the index is applied. */
   private record Marker(long index, String what, Step step) {}
 
+  private static final String LEADS_NO_MORE = "leads no more";
+
   private interface Step {
     void run() throws Exception;
   }
@@ -31,6 +33,10 @@ final class Delivery {
   private final Deque<Marker> markers = new ArrayDeque<>();
   private long delivered;
   private boolean scheduled;
+
+  /** Whether the state machine is being told something. */
+  private boolean telling;
+
   private PendingSnapshot pendingSnapshot;
   private long lastSnapshotIndex;
   private long gainedTerm;
@@ -69,7 +75,7 @@ final class Delivery {
   }
 
   void leadershipLost(LogStatus status) {
-    add(log.commit(), "leads no more", () -> loseLeadership(status));
+    add(log.commit(), LEADS_NO_MORE, () -> loseLeadership(status));
   }
 
   private void loseLeadership(LogStatus status) {
@@ -112,8 +118,27 @@ final class Delivery {
     }
   }
 
+  /** Somebody else works on the state machine: the end of a leadership does not wait for him. */
+  void meanwhile() {
+    Marker marker = markers.peek();
+    if (!telling
+        && marker != null
+        && marker.index <= delivered
+        && marker.what.equals(LEADS_NO_MORE)
+        && log.chance().with(0.02)) {
+      markers.remove();
+      log.note(marker.what + ", meanwhile");
+      try {
+        marker.step.run();
+      } catch (Exception failure) {
+        throw new SimulationFailure(log.id() + " cannot be told that it " + marker.what, failure);
+      }
+    }
+  }
+
   private void next() {
     scheduled = false;
+    telling = true;
     try {
       Marker marker = markers.peek();
       if (marker != null && marker.index <= delivered) {
@@ -129,6 +154,8 @@ final class Delivery {
     } catch (Exception | AssertionError failure) {
       log.broken(failure);
       return;
+    } finally {
+      telling = false;
     }
     if (log.running()) {
       poke();

@@ -113,6 +113,9 @@ final class SimulatedLog implements ReplicatedLog {
       Ticket ticket = queue.remove();
       if (role != Role.LEADER || ticket.term != disk.term) {
         refuse(ticket, LogFailure.Kind.NOT_LEADER);
+      } else if (chance().with(conditions().busy())) {
+        // It fails alone, while those behind it go on.
+        refuse(ticket, LogFailure.Kind.BUSY);
       } else {
         long index = disk.lastIndex() + 1;
         ticket.appended();
@@ -162,6 +165,22 @@ final class SimulatedLog implements ReplicatedLog {
       history().failed(ticket, failure);
       tellLater(ticket, failure);
     }
+  }
+
+  /**
+   * What other threads of the member may do while its state machine works: tell one of the
+   * proposers that have failed, or that the member does not lead any more.
+   */
+  void meanwhile() {
+    if (!running()) {
+      return;
+    }
+    if (!failing.isEmpty() && chance().with(0.2)) {
+      Ticket ticket = chance().pick(new ArrayList<>(failing.keySet()));
+      note("tells proposal " + ticket.number + " meanwhile");
+      ticket.fail(failing.remove(ticket));
+    }
+    delivery.meanwhile();
   }
 
   @Override

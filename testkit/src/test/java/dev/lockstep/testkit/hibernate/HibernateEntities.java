@@ -18,6 +18,8 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -137,6 +139,25 @@ final class HibernateEntities {
 
   /** What identifies a page. */
   record PageId(String book, Long number) {}
+
+  /** What HQL's date functions are asked about. */
+  @Entity(name = "Appointment")
+  static class Appointment {
+    @Id long id;
+    LocalDateTime at;
+    LocalDate day;
+    LocalTime time;
+
+    protected Appointment() {}
+
+    Appointment(long id, LocalDateTime at) {
+      this.id = id;
+      this.at = at;
+      this.day = at.toLocalDate();
+      // Hibernate rounds to milliseconds, and so to the next midnight.
+      this.time = at.toLocalTime().truncatedTo(ChronoUnit.MILLIS);
+    }
+  }
 
   /** One attribute of each type that applications store. */
   @Entity(name = "Sample")

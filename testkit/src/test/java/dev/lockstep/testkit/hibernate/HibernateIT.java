@@ -262,7 +262,7 @@ final class HibernateIT extends HibernateOnNodes {
     }
     tasks.add(
         () -> {
-          assertThat(third.await(2, TimeUnit.MINUTES)).isTrue();
+          assertThat(third.await(5, TimeUnit.MINUTES)).isTrue();
           replaceLeader();
           return null;
         });

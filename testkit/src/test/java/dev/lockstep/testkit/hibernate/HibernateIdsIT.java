@@ -75,7 +75,7 @@ final class HibernateIdsIT extends HibernateOnNodes {
     }
     tasks.add(
         () -> {
-          assertThat(third.await(2, TimeUnit.MINUTES)).isTrue();
+          assertThat(third.await(5, TimeUnit.MINUTES)).isTrue();
           replaceLeader();
           return null;
         });

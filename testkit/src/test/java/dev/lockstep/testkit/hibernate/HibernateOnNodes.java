@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("hibernate")
 abstract class HibernateOnNodes {
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir private static Path directory;
 
@@ -77,6 +78,15 @@ abstract class HibernateOnNodes {
    * @param definitions what is done with the tables
    */
   static SessionFactory sessions(String definitions, HikariDataSource pool) {
+    return sessions(definitions, pool, Map.of());
+  }
+
+  /**
+   * @param definitions what is done with the tables
+   * @param settings more of Hibernate's
+   */
+  static SessionFactory sessions(
+      String definitions, HikariDataSource pool, Map<String, Object> settings) {
     Configuration configuration = new Configuration();
     for (Class<?> entity : HibernateEntities.class.getDeclaredClasses()) {
       if (entity.isAnnotationPresent(jakarta.persistence.Entity.class)) {
@@ -89,6 +99,7 @@ abstract class HibernateOnNodes {
             .applySetting("hibernate.hbm2ddl.auto", definitions)
             .applySetting("hibernate.jdbc.batch_size", "50")
             .applySetting("hibernate.order_inserts", "true")
+            .applySettings(settings)
             .build());
   }
 

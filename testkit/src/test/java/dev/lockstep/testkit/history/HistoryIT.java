@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
@@ -20,9 +21,10 @@ import org.slf4j.LoggerFactory;
  * serializable, does anything but 40001 reach them? {@code -Dlockstep.history.rounds=N} makes it
  * longer.
  */
+@Tag("slow")
 final class HistoryIT {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryIT.class);
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int ROUNDS = Integer.getInteger("lockstep.history.rounds", 1);
   private static final int OPERATIONS_BETWEEN = 200;
   private static final int THREADS_EACH = 3;

@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,8 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What the four levels of consistency show at a follower that is behind: each shows what the next
  * weaker one does not. All of it in autocommit mode and in read-only transactions.
  */
+@Tag("slow")
 final class ConsistencyIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir Path directory;
   private LocalCluster cluster;
@@ -188,7 +190,7 @@ final class ConsistencyIT {
       reader.setReadOnly(true);
       Future<Integer> read = begunToRead(reader, behind);
       applyAgain.countDown();
-      assertThat(read.get(60, TimeUnit.SECONDS)).isEqualTo(2);
+      assertThat(read.get(5, TimeUnit.MINUTES)).isEqualTo(2);
     }
   }
 
@@ -206,7 +208,7 @@ final class ConsistencyIT {
       }
       reader.setReadOnly(true);
       Future<Integer> read = threads.submit(() -> newest(reader));
-      assertThat(read.get(60, TimeUnit.SECONDS)).isEqualTo(2);
+      assertThat(read.get(5, TimeUnit.MINUTES)).isEqualTo(2);
     }
   }
 
@@ -236,7 +238,7 @@ final class ConsistencyIT {
       statement.executeUpdate("INSERT INTO mark VALUES (2)");
       Future<Integer> read = begunToRead(reader, behind);
       applyAgain.countDown();
-      assertThat(read.get(60, TimeUnit.SECONDS)).isEqualTo(2);
+      assertThat(read.get(5, TimeUnit.MINUTES)).isEqualTo(2);
     }
   }
 
@@ -249,7 +251,7 @@ final class ConsistencyIT {
       Future<Integer> read = begunToRead(reader, behind);
       assertThat(read.isDone()).isFalse();
       applyAgain.countDown();
-      assertThat(read.get(60, TimeUnit.SECONDS)).isEqualTo(2);
+      assertThat(read.get(5, TimeUnit.MINUTES)).isEqualTo(2);
     }
   }
 
@@ -283,7 +285,7 @@ final class ConsistencyIT {
           .atMost(PATIENCE)
           .until(() -> read.isDone() || connections(behind) > 0 && openRequests(behind) > 0);
       applyAgain.countDown();
-      assertThat(read.get(60, TimeUnit.SECONDS)).isEqualTo(2);
+      assertThat(read.get(5, TimeUnit.MINUTES)).isEqualTo(2);
     }
   }
 

@@ -13,6 +13,8 @@ import org.w3c.dom.NodeList;
  *
  * @param urlTemplate with {@code {host}}, {@code {port}} and {@code {database}}
  * @param library path of the jar
+ * @param anonymous whether DBeaver asks for no user
+ * @param properties what connections begin with
  * @param parameters what DBeaver is to do with it
  */
 record DBeaverDriver(
@@ -21,6 +23,8 @@ record DBeaverDriver(
     String urlTemplate,
     int port,
     String library,
+    boolean anonymous,
+    Map<String, String> properties,
     Map<String, String> parameters) {
   private static final Path FILE = Path.of("../docs/tools/dbeaver/drivers.xml");
 
@@ -31,19 +35,25 @@ record DBeaverDriver(
             .parse(FILE.toFile())
             .getDocumentElement();
     Element driver = only(root, "driver");
-    Map<String, String> parameters = new TreeMap<>();
-    NodeList all = driver.getElementsByTagName("parameter");
-    for (int i = 0; i < all.getLength(); i++) {
-      Element parameter = (Element) all.item(i);
-      parameters.put(parameter.getAttribute("name"), parameter.getAttribute("value"));
-    }
     return new DBeaverDriver(
         only(root, "provider").getAttribute("id"),
         driver.getAttribute("class"),
         driver.getAttribute("url"),
         Integer.parseInt(driver.getAttribute("port")),
         only(driver, "library").getAttribute("path"),
-        parameters);
+        driver.getAttribute("anonymous").equals("true"),
+        values(driver, "property"),
+        values(driver, "parameter"));
+  }
+
+  private static Map<String, String> values(Element driver, String tag) {
+    Map<String, String> values = new TreeMap<>();
+    NodeList all = driver.getElementsByTagName(tag);
+    for (int i = 0; i < all.getLength(); i++) {
+      Element element = (Element) all.item(i);
+      values.put(element.getAttribute("name"), element.getAttribute("value"));
+    }
+    return values;
   }
 
   private static Element only(Element parent, String name) {

@@ -37,6 +37,11 @@ final class DBeaverDriverTest {
   }
 
   @Test
+  void usersCanLogIn() throws Exception {
+    assertThat(DBeaverDriver.read().anonymous()).isFalse();
+  }
+
+  @Test
   void thePageOfPropertiesHasDescriptionsAndChoices() throws Exception {
     DBeaverDriver definition = DBeaverDriver.read();
     DriverPropertyInfo[] all =

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.testkit.LocalCluster;
+import java.io.ByteArrayInputStream;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -15,6 +17,7 @@ import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.sql.Statement;
+import java.sql.Types;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,6 +121,7 @@ final class DBeaverIT {
   }
 
   private static Connection open(Properties properties) throws Exception {
+    definition.properties().forEach(properties::setProperty);
     String url = nodes.jdbcUrl();
     String hosts = url.substring(url.indexOf("//") + 2, url.lastIndexOf('/'));
     return definition
@@ -226,7 +230,7 @@ final class DBeaverIT {
           .hasSize(9)
           .startsWith(
               "TrackId -5 INTEGER 19 0 0 10 null null 1 YES NO null null",
-              "Name 12 VARCHAR 200 0 null null null null 2 NO NO null 800");
+              "Name 12 VARCHAR(200) 200 0 null null null null 2 NO NO null 800");
       assertThat(
               read(
                   meta.getPrimaryKeys(null, schema, "PlaylistTrack"),
@@ -411,10 +415,108 @@ final class DBeaverIT {
     assertThat(change("DELETE FROM Artist WHERE ArtistId=?", 1L)).isEqualTo(1);
   }
 
+  /** It reads by getObject, edits a text of that, and writes it by setObject; bytes by setBytes. */
+  @Test
+  void editedValuesKeepTheirForm() throws Exception {
+    change(
+        "CREATE TABLE Cell(id INTEGER PRIMARY KEY, day DATE, hour TIME, at TIMESTAMP, price"
+            + " DECIMAL(10,2), picture BLOB)");
+    try {
+      change(
+          "INSERT INTO Cell VALUES (1, '2024-02-29', '23:59:58', '2024-02-29 23:59:58', 19.9,"
+              + " x'00ff')");
+      try (Statement statement = main.createStatement();
+          ResultSet row = statement.executeQuery("SELECT * FROM Cell")) {
+        assertThat(row.next()).isTrue();
+        assertThat(row.getObject(2)).isEqualTo("2024-02-29");
+        assertThat(row.getObject(3)).isEqualTo("23:59:58");
+        assertThat(row.getObject(4)).isEqualTo("2024-02-29 23:59:58");
+        assertThat(row.getObject(5)).isEqualTo(new BigDecimal("19.90"));
+        assertThat(row.getObject(6)).isEqualTo(new byte[] {0, -1});
+        change(
+            "UPDATE Cell SET day=?, hour=?, at=?, price=?, picture=? WHERE id=?",
+            ((String) row.getObject(2)).replace("29", "28"),
+            ((String) row.getObject(3)).replace("58", "57"),
+            row.getObject(4),
+            ((BigDecimal) row.getObject(5)).add(BigDecimal.ONE).toPlainString(),
+            new byte[] {1, 2, 3},
+            row.getObject(1));
+      }
+      assertThat(query("SELECT concat_ws('|', day, hour, at, price, hex(picture)) FROM Cell"))
+          .containsExactly("2024-02-28|23:59:57|2024-02-29 23:59:58|20.9|010203");
+      assertThatThrownBy(() -> change("UPDATE Cell SET price=? WHERE id=?", "99999999999999.99", 1))
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("22003"));
+    } finally {
+      change("DROP TABLE Cell");
+    }
+  }
+
+  /** A cell without a value is bound with its type's name, the content of a file as a stream. */
+  @Test
+  void bytesComeFromAFileAndGoAgain() throws Exception {
+    change("CREATE TABLE Picture(id INTEGER PRIMARY KEY, content BLOB)");
+    try (PreparedStatement update =
+        main.prepareStatement("UPDATE Picture SET content=? WHERE id=?")) {
+      change("INSERT INTO Picture (id) VALUES(?)", 1);
+      update.setBinaryStream(1, new ByteArrayInputStream(new byte[] {1, 2, 3}));
+      update.setObject(2, 1);
+      assertThat(update.executeUpdate()).isOne();
+      assertThat(query("SELECT hex(content) FROM Picture")).containsExactly("010203");
+      update.setNull(1, Types.BLOB, "BLOB");
+      assertThat(update.executeUpdate()).isOne();
+      assertThat(query("SELECT typeof(content) FROM Picture")).containsExactly("null");
+    } finally {
+      change("DROP TABLE Picture");
+    }
+  }
+
+  /** Where a table has no key, all columns say which row is meant, as they were read. */
+  @Test
+  void aRowWithoutAKeyIsFoundByItsValues() throws Exception {
+    change("CREATE TABLE Visit(day DATE, price DECIMAL(10,2), note TEXT)");
+    try {
+      change("INSERT INTO Visit VALUES ('2024-02-29', 19.9, NULL), ('2024-03-01', 19.9, 'x')");
+      try (Statement statement = main.createStatement();
+          ResultSet row = statement.executeQuery("SELECT * FROM Visit")) {
+        assertThat(row.next()).isTrue();
+        assertThat(
+                change(
+                    "UPDATE Visit SET note=? WHERE day=? AND price=? AND note IS NULL",
+                    "y",
+                    row.getObject(1),
+                    row.getObject(2)))
+            .isOne();
+      }
+    } finally {
+      change("DROP TABLE Visit");
+    }
+  }
+
+  @Test
+  void columnsAndTablesAreAddedAndRenamedInTheTableEditor() throws Exception {
+    change("CREATE TABLE Draft (\n\tColumn1 INTEGER NOT NULL\n)");
+    change("ALTER TABLE Draft ADD Column2 VARCHAR(100)");
+    change("ALTER TABLE Draft RENAME COLUMN Column2 TO Title");
+    change("ALTER TABLE Draft RENAME TO Final");
+    assertThat(
+            read(
+                metadata.getMetaData().getColumns(null, "main", "Final", "%"),
+                "COLUMN_NAME",
+                "TYPE_NAME",
+                "COLUMN_SIZE"))
+        .containsExactly("Column1 INTEGER 10", "Title VARCHAR(100) 100");
+    change("DROP TABLE Final");
+  }
+
   private int change(String sql, Object... values) throws SQLException {
     try (PreparedStatement statement = main.prepareStatement(sql)) {
       for (int i = 0; i < values.length; i++) {
-        statement.setObject(i + 1, values[i]);
+        if (values[i] instanceof byte[] bytes) {
+          statement.setBytes(i + 1, bytes);
+        } else {
+          statement.setObject(i + 1, values[i]);
+        }
       }
       statement.execute();
       return statement.getUpdateCount();
@@ -450,7 +552,7 @@ final class DBeaverIT {
               });
       // The button may be pressed before the query has begun, and then does nothing.
       await()
-          .atMost(Duration.ofSeconds(60))
+          .atMost(Duration.ofMinutes(5))
           .until(
               () -> {
                 statement.cancel();

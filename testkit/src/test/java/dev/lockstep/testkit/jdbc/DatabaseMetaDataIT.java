@@ -279,7 +279,7 @@ final class DatabaseMetaDataIT {
             "16 p 12 VARCHAR 120 null null 480 YES NO 'it''s'",
             "17 q 12 TEXT 2147483647 null null 2147483647 YES NO null",
             "18 r 2005 CLOB 2147483647 null null 2147483647 YES NO null",
-            "19 s 12  2147483647 null null 2147483647 YES NO null",
+            "19 s 12 ANY 2147483647 null null 2147483647 YES NO null",
             "20 t 12 JSON 2147483647 null null 2147483647 YES NO null",
             "21 u 4 INT 10 0 10 null YES YES null",
             "22 v 4 INT 10 0 10 null YES YES null");

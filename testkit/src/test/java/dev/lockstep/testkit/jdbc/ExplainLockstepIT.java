@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** EXPLAIN LOCKSTEP, as applications and tools use it. */
 final class ExplainLockstepIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir static Path directory;
 

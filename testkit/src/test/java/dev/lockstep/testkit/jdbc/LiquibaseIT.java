@@ -2,12 +2,16 @@ package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.liquibase.LockstepDatabase;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.testkit.LocalCluster;
 import java.io.File;
 import java.io.StringWriter;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -17,7 +21,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -33,6 +39,10 @@ import liquibase.changelog.ChangeSet;
 import liquibase.changelog.DatabaseChangeLog;
 import liquibase.changelog.FastCheckService;
 import liquibase.changelog.visitor.AbstractChangeExecListener;
+import liquibase.command.CommandFactory;
+import liquibase.command.CommandStep;
+import liquibase.command.core.AbstractUpdateCommandStep;
+import liquibase.command.core.UpdateCommandStep;
 import liquibase.database.Database;
 import liquibase.exception.LockException;
 import liquibase.lockservice.LockService;
@@ -52,7 +62,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Liquibase with Lockstep's extension on three real nodes. */
 final class LiquibaseIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final List<String> CHANGE_SETS = List.of("tables", "city", "rows");
 
   @TempDir private static Path directory;
@@ -262,7 +272,7 @@ final class LiquibaseIT {
         programs.add(startProgram(log(i)));
       }
       for (int i = 0; i < programs.size(); i++) {
-        assertThat(programs.get(i).waitFor(3, TimeUnit.MINUTES)).isTrue();
+        assertThat(programs.get(i).waitFor(5, TimeUnit.MINUTES)).isTrue();
         assertThat(programs.get(i).exitValue()).as("%s", Files.readString(log(i))).isZero();
       }
     } finally {
@@ -292,13 +302,94 @@ final class LiquibaseIT {
                 }));
       }
       for (Future<?> update : updates) {
-        update.get(2, TimeUnit.MINUTES);
+        update.get(5, TimeUnit.MINUTES);
       }
     } finally {
       threads.shutdownNow();
     }
     assertThat(executed()).isEqualTo(CHANGE_SETS);
     assertThat(strings("SELECT name FROM customer")).containsExactly("Bob");
+  }
+
+  /**
+   * Liquibase has one object for the updates of all threads. When one of them gets the lock, it
+   * notes there that the lock is taken, and another that looks just then does not ask for it.
+   */
+  @Test
+  void nobodyUpdatesWithAnotherThreadsLock() throws Exception {
+    ExecutorService threads = Executors.newSingleThreadExecutor();
+    try (Connection connection = connect();
+        Liquibase holder = LiquibaseProgram.on(connection);
+        Connection real = connect()) {
+      LockService lock = LockServiceFactory.getInstance().getLockService(holder.getDatabase());
+      Liquibase other =
+          LiquibaseProgram.on(
+              calledBack(
+                  real,
+                  () -> {
+                    if (looksForWhatIsToDo() && lock.acquireLock()) {
+                      noteThatTheLockIsTaken();
+                    }
+                    return null;
+                  }));
+      Future<?> update =
+          threads.submit(
+              () -> {
+                other.update();
+                return null;
+              });
+      await().atMost(PATIENCE).until(() -> update.isDone() || lock.hasChangeLogLock() && waits());
+      assertThat(update.isDone()).isFalse();
+      assertThat(executed()).isEmpty();
+
+      lock.releaseLock();
+      update.get(5, TimeUnit.MINUTES);
+      other.close();
+    } finally {
+      threads.shutdownNow();
+    }
+    assertThat(executed()).isEqualTo(CHANGE_SETS);
+  }
+
+  /** A connection that calls before anything is done with it. */
+  private static Connection calledBack(Connection real, Callable<?> call) {
+    return (Connection)
+        Proxy.newProxyInstance(
+            LiquibaseIT.class.getClassLoader(),
+            new Class<?>[] {Connection.class},
+            (proxy, method, arguments) -> {
+              call.call();
+              try {
+                return method.invoke(real, arguments);
+              } catch (InvocationTargetException e) {
+                throw e.getCause();
+              }
+            });
+  }
+
+  /** Whether this thread does so without the lock, before it asks for it. */
+  private static boolean looksForWhatIsToDo() {
+    return Arrays.stream(Thread.currentThread().getStackTrace())
+        .anyMatch(frame -> frame.getClassName().equals(FastCheckService.class.getName()));
+  }
+
+  private static void noteThatTheLockIsTaken() throws Exception {
+    Method note = AbstractUpdateCommandStep.class.getDeclaredMethod("setDBLock", boolean.class);
+    note.setAccessible(true);
+    for (CommandStep step :
+        Scope.getCurrentScope()
+            .getSingleton(CommandFactory.class)
+            .getCommandDefinition(UpdateCommandStep.COMMAND_NAME)
+            .getPipeline()) {
+      if (step instanceof AbstractUpdateCommandStep) {
+        note.invoke(step, true);
+      }
+    }
+  }
+
+  private static boolean waits() {
+    return nodes.running().stream()
+        .anyMatch(node -> !nodes.status(node).values().get("locks.waiting").equals("0"));
   }
 
   private Path log(int program) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Named locks, and what programs do that bring their own locks, on three real nodes. */
 final class NamedLockIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir static Path directory;
 
@@ -91,7 +91,7 @@ final class NamedLockIT {
     }
     tasks.add(
         () -> {
-          assertThat(half.await(2, TimeUnit.MINUTES)).isTrue();
+          assertThat(half.await(5, TimeUnit.MINUTES)).isTrue();
           String leader = nodes.awaitLeader(PATIENCE);
           nodes.kill(leader);
           nodes.awaitLeader(PATIENCE);

@@ -26,14 +26,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Pools with their habits, with leaders that are killed under them. */
+@Tag("slow")
 final class PoolsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(120);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int WORKERS = 4;
 
   @TempDir static Path directory;
@@ -120,7 +122,7 @@ final class PoolsIT {
         tally.enough.set(true);
       }
       for (CompletableFuture<Void> worker : workers) {
-        worker.get(120, TimeUnit.SECONDS);
+        worker.get(5, TimeUnit.MINUTES);
       }
     }
     assertThat(tally.errors).isEmpty();

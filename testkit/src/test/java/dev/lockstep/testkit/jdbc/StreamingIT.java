@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Large results: what they take of client and node while they are read, and what is left then. */
 final class StreamingIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int CURSOR_IDLE_MILLIS = 4_000;
   private static final long ROWS = 2_000_000;
 
@@ -129,6 +129,58 @@ final class StreamingIT {
       assertThat(read).isEqualTo(ROWS);
       assertThat(late - early).isLessThan(HEAP_BYTES_MORE);
     }
+  }
+
+  /** As many rows as the greatest id in the table says. */
+  private static final String AS_MANY_ROWS =
+      LARGE.replace("i < " + ROWS, "i < (SELECT max(id) FROM t)");
+
+  private long readAll(Statement statement) throws SQLException {
+    long read = 0;
+    try (ResultSet rows = statement.executeQuery(AS_MANY_ROWS)) {
+      while (rows.next()) {
+        read++;
+        assertThat(rows.getLong(1)).isEqualTo(read);
+        if (read == 5_000) {
+          try (Connection other = DriverManager.getConnection(cluster.jdbcUrl());
+              Statement writer = other.createStatement()) {
+            writer.executeUpdate("INSERT INTO t VALUES (1, 'other')");
+          }
+        }
+      }
+    }
+    return read;
+  }
+
+  private void assertRefused(String sql, String sqlState) {
+    assertThatThrownBy(() -> update(sql))
+        .isInstanceOfSatisfying(
+            SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo(sqlState));
+  }
+
+  @Test
+  void aTransactionThatHasNotWrittenReadsAResultOfAnySize() throws SQLException {
+    String write = "INSERT INTO t VALUES (2, 'own')";
+    update("INSERT INTO t VALUES (300000, 'many')");
+    connection.setAutoCommit(false);
+    try (Statement statement = connection.createStatement()) {
+      statement.setFetchSize(1_000);
+      assertThat(count()).isEqualTo(1);
+      assertThat(readAll(statement)).isEqualTo(300_000);
+      assertThat(count()).isEqualTo(1);
+      assertRefused(write, "25006");
+      connection.commit();
+
+      // The next one begins for a large result, and finds a small one.
+      assertThat(update("DELETE FROM t WHERE id > 1")).isEqualTo(1);
+      connection.commit();
+      assertThat(readAll(statement)).isEqualTo(1);
+      assertRefused(write, "40001");
+      assertThat(readAll(statement)).isEqualTo(1);
+      assertThat(update(write)).isEqualTo(1);
+      connection.commit();
+    }
+    assertThat(count()).isEqualTo(2);
   }
 
   @Test

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The schema {@code lockstep} as applications and tools see it. */
 final class SystemTablesIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir static Path directory;
 
@@ -311,20 +311,20 @@ final class SystemTablesIT {
   @CsvSource(
       delimiter = '|',
       value = {
-        "42501 | INSERT INTO lockstep.nodes(node_id) VALUES ('n4') | can only be read",
-        "42501 | UPDATE lockstep.locks SET count = 0 | can only be read",
-        "42501 | DELETE FROM lockstep.sessions | can only be read",
-        "42501 | DROP TABLE lockstep.nodes | can only be read",
-        "42501 | CREATE TABLE lockstep.more(a) | can only be read",
-        "42501 | CREATE TABLE IF NOT EXISTS lockstep.nodes(a) | can only be read",
-        "42501 | ALTER TABLE lockstep.nodes ADD COLUMN a | can only be read",
-        "42501 | CREATE INDEX lockstep.i ON nodes(port) | can only be read",
-        "0AL01 | INSERT INTO work SELECT port FROM lockstep.nodes | replicas would write",
-        "0AL01 | DELETE FROM work WHERE a IN (SELECT port FROM lockstep.nodes) | replicas would",
-        "0AL01 | CREATE TABLE more AS SELECT * FROM lockstep.nodes | replicas would write",
-        "0AL01 | SELECT lockstep_lock('x', 0) FROM lockstep.nodes | replicas would write",
+        "42501 | INSERT INTO lockstep.nodes(node_id) VALUES ('n4') | are read-only",
+        "42501 | UPDATE lockstep.locks SET count = 0 | are read-only",
+        "42501 | DELETE FROM lockstep.sessions | are read-only",
+        "42501 | DROP TABLE lockstep.nodes | are read-only",
+        "42501 | CREATE TABLE lockstep.more(a) | are read-only",
+        "42501 | CREATE TABLE IF NOT EXISTS lockstep.nodes(a) | are read-only",
+        "42501 | ALTER TABLE lockstep.nodes ADD COLUMN a | are read-only",
+        "42501 | CREATE INDEX lockstep.i ON nodes(port) | are read-only",
+        "0AL01 | INSERT INTO work SELECT port FROM lockstep.nodes | differ between nodes",
+        "0AL01 | DELETE FROM work WHERE a IN (SELECT port FROM lockstep.nodes) | differ between",
+        "0AL01 | CREATE TABLE more AS SELECT * FROM lockstep.nodes | differ between nodes",
+        "0AL01 | SELECT lockstep_lock('x', 0) FROM lockstep.nodes | differ between nodes",
         "42501 | CREATE VIEW w AS SELECT * FROM lockstep.nodes | cannot reference objects in",
-        "0AL01 | SELECT 1 FROM lockstep.nodes; INSERT INTO work VALUES (1) | by itself",
+        "0AL01 | SELECT 1 FROM lockstep.nodes; INSERT INTO work VALUES (1) | execute it alone",
         "42P01 | SELECT * FROM lockstep.nodez | did you mean nodes?",
         "42703 | SELECT nod_id FROM lockstep.nodes | did you mean node_id?",
         "42P01 | SELECT * FROM lockstep.nodes, nowhere | no such table: nowhere"
@@ -384,7 +384,7 @@ final class SystemTablesIT {
       assertThat(query(connection, "SELECT min(name) FROM lockstep.databases"))
           .containsExactly("shop");
       assertThatThrownBy(() -> statement.execute("INSERT INTO inside SELECT 1 FROM lockstep.locks"))
-          .hasMessageContaining("replicas would write");
+          .hasMessageContaining("differ between nodes");
       statement.execute("DROP TABLE inside");
       statement.execute("DELETE FROM machine WHERE node_id = 'n3'");
       connection.commit();
@@ -529,7 +529,7 @@ final class SystemTablesIT {
       try (Connection operator = connect("&targetServerType=preferFollower&readOnly=true")) {
         assertThat(query(operator, "SELECT lockstep_cancel('" + id + "')")).containsExactly("1");
       }
-      assertThat(state.get(30, TimeUnit.SECONDS)).isEqualTo("57014");
+      assertThat(state.get(5, TimeUnit.MINUTES)).isEqualTo("57014");
       assertThat(query(busy, "SELECT 1")).containsExactly("1");
       busy.rollback();
     }

@@ -114,13 +114,11 @@ final class TypedTransactionIT {
 
   @Test
   void whatIsOutOfPlaceFailsAsInSqlite() throws SQLException {
-    assertFails("COMMIT", "25P01");
     assertFails("ROLLBACK", "25P01");
     assertFails("BEGIN sideways", "42601");
     run(connection, "BEGIN");
     assertFails("BEGIN", "25001");
     run(connection, "END");
-    assertFails("END", "25P01");
     try (Statement statement = connection.createStatement()) {
       assertThatThrownBy(() -> statement.executeQuery("BEGIN")).isInstanceOf(SQLException.class);
     }
@@ -157,6 +155,17 @@ final class TypedTransactionIT {
     run(connection, "ROLLBACK");
     run(connection, "INSERT INTO t VALUES (4, 4)");
     assertThat(count(other)).isEqualTo(1);
+  }
+
+  /** As PostgreSQL has it, whose scripts may end so. */
+  @Test
+  void commitOfNothingIsAWarning() throws SQLException {
+    run(connection, "COMMIT");
+    assertThat(connection.getWarnings().getSQLState()).isEqualTo("25P01");
+    connection.clearWarnings();
+    run(connection, "BEGIN");
+    run(connection, "END");
+    assertThat((Throwable) connection.getWarnings()).isNull();
   }
 
   @Test

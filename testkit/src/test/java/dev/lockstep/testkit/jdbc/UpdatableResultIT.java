@@ -301,15 +301,15 @@ final class UpdatableResultIT {
       value = {
         "SELECT a.id, a.name FROM t a JOIN t b ON a.id = b.id # joins",
         "SELECT a.id, a.name FROM t a, t b # joins",
-        "SELECT id, name FROM t UNION ALL SELECT id, name FROM t # composed",
+        "SELECT id, name FROM t UNION ALL SELECT id, name FROM t # UNION",
         "SELECT DISTINCT id, name FROM t # DISTINCT",
-        "SELECT id, name FROM t GROUP BY id # groups",
+        "SELECT id, name FROM t GROUP BY id # has GROUP BY",
         "SELECT id, name FROM (SELECT id, name FROM t) # does not select from a table",
-        "WITH t AS (SELECT 1 AS id) SELECT id FROM t # not one of a SELECT",
-        "SELECT id, max(price) FROM t # made of several",
-        "SELECT id, count(*) FILTER (WHERE id > 0) FROM t # made of several",
+        "WITH t AS (SELECT 1 AS id) SELECT id FROM t # does not come from a SELECT",
+        "SELECT id, max(price) FROM t # aggregate function",
+        "SELECT id, count(*) FILTER (WHERE id > 0) FROM t # aggregate function",
         "SELECT 1 AS id # selects from no table",
-        "SELECT id, name FROM v # one of a view",
+        "SELECT id, name FROM v # comes from a view",
         "SELECT name FROM sqlite_schema # no primary key",
         "SELECT value FROM json_each('[1]') # does not select from a table"
       })

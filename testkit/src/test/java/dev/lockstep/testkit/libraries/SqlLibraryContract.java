@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a library that sits on JDBC must be able to do, on a pool and three nodes. */
 abstract class SqlLibraryContract {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int WRITERS = 4;
   private static final int WRITES = 50;
   private static final int ATTEMPTS_MAX = 100;

@@ -68,9 +68,10 @@ final class SqliteStatementsIT {
   private static Outcome outcome(Connection connection, String sql) {
     try (Statement statement = connection.createStatement()) {
       List<String> shown = new ArrayList<>();
-      if (!statement.execute(sql)) {
+      String verb = sql.split(" ")[0];
+      // SQLite's driver shows the columns of the checks that SQLite makes for ALTER TABLE.
+      if (!statement.execute(sql) || verb.equals("ALTER")) {
         // What a definition changes is not told alike by all drivers.
-        String verb = sql.split(" ")[0];
         boolean counted = List.of("INSERT", "REPLACE", "UPDATE", "DELETE", "WITH").contains(verb);
         shown.add(counted ? statement.getUpdateCount() + " rows" : "done");
         return new Outcome(shown, 0, null, null);

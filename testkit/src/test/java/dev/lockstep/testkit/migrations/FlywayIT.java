@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Flyway with Lockstep's plug-in on three nodes; runs on each line of Flyway, see the POM. */
 @Tag("flyway")
 final class FlywayIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir private static Path nodesDirectory;
   @TempDir private Path migrations;
@@ -142,6 +142,35 @@ final class FlywayIT {
     assertThat(history()).containsExactly("1", "2", "3");
     assertThat(strings("SELECT count(*) FROM artist WHERE name LIKE 'NAME %'"))
         .containsExactly("1000");
+  }
+
+  /** In SQLite's documented way, which needs foreign keys off. */
+  @Test
+  void aParentTableIsRebuiltAndKeepsItsChildren() throws Exception {
+    file(
+        "V1__shop.sql",
+        """
+        CREATE TABLE artist (id INTEGER PRIMARY KEY, name TEXT);
+        CREATE TABLE album (id INTEGER PRIMARY KEY, artist REFERENCES artist ON DELETE CASCADE);
+        INSERT INTO artist VALUES (1, 'Ann'), (2, 'Bob');
+        INSERT INTO album VALUES (10, 1), (20, 2);
+        """);
+    file(
+        "V2__names.sql",
+        """
+        -- Names are needed from now on.
+        PRAGMA foreign_keys = OFF;
+        CREATE TABLE newer (id INTEGER PRIMARY KEY, name TEXT NOT NULL);
+        INSERT INTO newer SELECT id, name FROM artist;
+        DROP TABLE artist;
+        ALTER TABLE newer RENAME TO artist;
+        PRAGMA foreign_keys = ON;
+        """);
+
+    assertThat(flyway().load().migrate().migrationsExecuted).isEqualTo(2);
+
+    assertThat(strings("SELECT id FROM album ORDER BY id")).containsExactly("10", "20");
+    assertThat(strings("PRAGMA foreign_keys")).containsExactly("1");
   }
 
   @Test

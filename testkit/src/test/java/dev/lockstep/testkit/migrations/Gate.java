@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Holds up a migrator, which is a process of its own, until the test has done something. */
 final class Gate {
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-  private static final long WAIT_NANOS = TimeUnit.MINUTES.toNanos(3);
+  private static final long WAIT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   private final Path reached;
   private final Path open;

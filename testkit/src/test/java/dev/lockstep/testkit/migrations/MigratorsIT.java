@@ -21,6 +21,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Eight instances of an application, deployed at once, each with the same 30 migrations that write
  * 100,000 rows in total, while the leader's process is killed twice.
  */
+@Tag("slow")
 final class MigratorsIT {
   /** Each has three migrations: it is made, filled by SQL, and filled by Java. */
   static final int TABLES = 10;
@@ -59,7 +61,7 @@ final class MigratorsIT {
   private static final int MIGRATORS = 8;
   private static final int MIGRATIONS = 3 * TABLES;
   private static final int ROWS = 100_000;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir private Path directory;
   private ProcessCluster cluster;
@@ -177,7 +179,7 @@ final class MigratorsIT {
                 "-cp",
                 System.getProperty("java.class.path"),
                 program.getName(),
-                cluster.jdbcUrl(),
+                cluster.jdbcUrl() + "?failoverTimeout=5m&loginTimeout=5m",
                 migrations.toString(),
                 Integer.toString(rows))
             .redirectErrorStream(true)
@@ -207,7 +209,7 @@ final class MigratorsIT {
   private int awaitMigrators() throws Exception {
     int applied = 0;
     for (int i = 0; i < MIGRATORS; i++) {
-      assertThat(migrators.get(i).waitFor(4, TimeUnit.MINUTES)).isTrue();
+      assertThat(migrators.get(i).waitFor(5, TimeUnit.MINUTES)).isTrue();
       String output = Files.readString(output(i).toPath());
       assertThat(migrators.get(i).exitValue()).as(output).isZero();
       applied +=

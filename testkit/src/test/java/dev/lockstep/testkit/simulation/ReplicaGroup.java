@@ -1,18 +1,20 @@
 package dev.lockstep.testkit.simulation;
 
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.apply.SimulatedReplica;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandProposal;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.RaiseFormat;
-import dev.lockstep.server.database.Replica;
-import dev.lockstep.server.database.ReplicaOptions;
-import dev.lockstep.server.database.TransactionOptions;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.node.OtherVersion;
+import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.sql.RandomKey;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +26,10 @@ import java.util.function.BooleanSupplier;
 /** A simulated group of real replicas, each with its files on the disk. */
 final class ReplicaGroup implements Host {
   static final String DATABASE = "shop";
-  private static final int NEXT_FORMAT = Command.FORMAT_VERSION + 1;
+
+  /** The format that every state begins with, whatever its members read. */
+  static final int FIRST_FORMAT = 1;
+
   private static final long FIRST_CLOCK_MILLIS = 1_700_000_000_000L;
 
   final Simulation simulation;
@@ -77,14 +82,23 @@ final class ReplicaGroup implements Host {
     int format = OtherVersion.nextFormat(agreed, reads.get(leader), cluster.members(), answers);
     if (format > agreed) {
       ReplicatedLog log = logs.get(leader);
-      log.propose(log.status().term(), new Raise(new RaiseFormat(DATABASE, format).encode()));
+      log.propose(
+          log.status().term(), new Raise(new RaiseFormat(DATABASE, format, randomKey()).encode()));
     }
+  }
+
+  private RandomKey randomKey() {
+    ByteBuffer bytes = ByteBuffer.allocate(RandomKey.BYTES);
+    while (bytes.hasRemaining()) {
+      bytes.putLong(chance.bits());
+    }
+    return new RandomKey(bytes.array());
   }
 
   /** The entry as the next version of the product would write it, if the member may do that. */
   byte[] inNewestForm(String member, byte[] entry) {
     byte[] newer = entry.clone();
-    newer[0] = (byte) NEXT_FORMAT;
+    newer[0] = (byte) Command.FORMAT_VERSION;
     return replicas.get(member).refusal(newer).isEmpty() ? newer : entry;
   }
 
@@ -136,17 +150,27 @@ final class ReplicaGroup implements Host {
   @Override
   public StateMachine open(String member) {
     Replica replica =
-        Replica.open(
-            new ReplicaOptions(
+        SimulatedReplica.open(
+            new StateOptions(
                 homes.get(member),
                 "simulated",
                 DATABASE,
-                TransactionOptions.DEFAULT,
                 SnapshotRules.DEFAULT_BYTES_PER_SECOND,
                 reads.merge(
-                    member, chance.with(0.7) ? NEXT_FORMAT : Command.FORMAT_VERSION, Math::max)));
+                    member, chance.with(0.7) ? Command.FORMAT_VERSION : FIRST_FORMAT, Math::max)),
+            () -> simulation.nowMicros() * 1_000,
+            (nanos, task) -> simulation.after(nanos / 1_000, member + " looks at turns", task),
+            () -> meanwhile(member));
     replicas.put(member, replica);
     return replica;
+  }
+
+  /** Between two operations of SQLite on the member's writer. */
+  private void meanwhile(String member) {
+    SimulatedLog log = cluster.running(member);
+    if (log != null) {
+      guard(log::meanwhile);
+    }
   }
 
   /** Closes what a failed run has left open. */

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.Values;
+import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.CommandResult.Executed;
-import dev.lockstep.server.database.Replica;
 import dev.lockstep.testkit.ContentComparison;
 import dev.lockstep.testkit.simulation.ClientOperation.Type;
 import java.nio.file.Path;

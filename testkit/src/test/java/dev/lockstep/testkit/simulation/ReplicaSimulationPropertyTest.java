@@ -2,7 +2,6 @@ package dev.lockstep.testkit.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.server.command.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +9,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * shows what happens in it; {@code -Dlockstep.simulation.seeds=COUNT} runs that many, beginning
  * with {@code -Dlockstep.simulation.first=N}.
  */
+@Tag("slow")
 final class ReplicaSimulationPropertyTest {
   private static final int OPERATIONS = 120;
   private static final int EVENTS_MAX = 30_000;
@@ -158,7 +159,7 @@ final class ReplicaSimulationPropertyTest {
     totals.powerFailures += group.powerFailures;
     totals.terms += group.cluster.terms();
     totals.formatsRaised +=
-        group.replicas.values().iterator().next().format() > Command.FORMAT_VERSION ? 1 : 0;
+        group.replicas.values().iterator().next().format() > ReplicaGroup.FIRST_FORMAT ? 1 : 0;
   }
 
   private static void delete(Path place) throws IOException {

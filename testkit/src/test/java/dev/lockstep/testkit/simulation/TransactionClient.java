@@ -4,6 +4,7 @@ import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandProposal;
 import dev.lockstep.server.command.CommandResult;
@@ -15,22 +16,28 @@ import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
-import dev.lockstep.server.database.ProvisionalTransaction;
-import dev.lockstep.server.database.Replica;
-import dev.lockstep.server.database.SessionState;
-import dev.lockstep.server.database.StepResult;
-import dev.lockstep.server.database.TransactionLimits;
-import dev.lockstep.server.database.TransactionLostException;
-import dev.lockstep.server.database.TransactionMode;
-import dev.lockstep.server.database.TransactionStart;
+import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.ReplicatedLog;
+import dev.lockstep.server.state.SessionState;
+import dev.lockstep.server.transaction.Intent;
+import dev.lockstep.server.transaction.ProvisionalTransaction;
+import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.server.transaction.TransactionMode;
+import dev.lockstep.server.transaction.TransactionStart;
+import dev.lockstep.sql.StatementAnalyzer;
+import dev.lockstep.sql.StatementException;
+import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.testkit.history.ListTransaction;
 import dev.lockstep.testkit.history.ListTransaction.Outcome;
 import dev.lockstep.testkit.history.Micro;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -50,6 +57,7 @@ final class TransactionClient {
   int fenced;
 
   private final ReplicaGroup group;
+  private final Map<String, RowAccess> accesses = new HashMap<>();
   private final Chance chance;
   private final int number;
   private final long thinkMicros;
@@ -160,6 +168,8 @@ final class TransactionClient {
     private final long invoked = group.simulation.nowMicros();
     private final long seed = chance.bits();
     private final int giveUpAfter;
+    private final TransactionMode mode =
+        chance.with(0.5) ? TransactionMode.QUEUED : TransactionMode.OPTIMISTIC;
     private long clockMillis;
     private long writeSequence;
     private boolean commitSent;
@@ -225,8 +235,63 @@ final class TransactionClient {
 
     // ---- before the commit
 
+    /** What a request does when it may. */
+    private interface Request {
+      void run() throws TransactionLostException;
+    }
+
+    private Intent intentOf(StatementCommand statement) {
+      String sql = statement.call().sql();
+      return new Intent(
+          sql,
+          accesses.computeIfAbsent(sql, this::accessOf),
+          statement.call().parameterRows(),
+          false);
+    }
+
+    private RowAccess accessOf(String sql) {
+      try (StatementAnalyzer analyzer = StatementAnalyzer.open(replica.currentFile())) {
+        return analyzer.rowAccess(analyzer.analyze(sql).statements().get(0));
+      } catch (SQLException | StatementException e) {
+        throw new AssertionError(sql, e);
+      }
+    }
+
+    /** As on a thread of its own: never inside of what gives the turn away. */
+    private void inTurn(Intent intent, Request request) {
+      ProvisionalTransaction transaction = provisional;
+      transaction.whenTurn(
+          intent,
+          lost ->
+              group.simulation.after(
+                  0, "client " + number + " works", () -> run(transaction, lost, request)));
+    }
+
+    private void run(
+        ProvisionalTransaction transaction, TransactionLostException lost, Request request) {
+      boolean mine = current == this && provisional == transaction;
+      if (!mine || !isAlive()) {
+        transaction.requestEnded();
+        if (mine) {
+          step();
+        }
+        return;
+      }
+      try {
+        if (lost != null) {
+          throw lost;
+        }
+        request.run();
+      } catch (TransactionLostException e) {
+        lost(e);
+      } finally {
+        transaction.requestEnded();
+      }
+    }
+
     private void step() {
-      if (!isAlive() && !resume()) {
+      if (!isAlive()) {
+        resume();
         return;
       }
       if (script.size() == giveUpAfter) {
@@ -239,30 +304,17 @@ final class TransactionClient {
         return;
       }
       Micro next = plan.get(script.size());
-      boolean[] done = {false};
-      ProvisionalTransaction stepping = provisional;
-      stepping.whenTurn(
-          lost -> {
-            try {
-              if (lost != null) {
-                throw lost;
-              }
-              StepResult result = stepping.step(List.of(statement(next)));
-              script.add(new Step(List.of(statement(next)), result.seen()));
-              seen.add(
-                  next instanceof Micro.Read read
-                      ? new Micro.Read(read.key(), valuesOf(result.result()))
-                      : next);
-              done[0] = true;
-            } catch (TransactionLostException e) {
-              lost(e);
-            } finally {
-              stepping.requestEnded();
-            }
+      inTurn(
+          intentOf(statement(next)),
+          () -> {
+            StepResult result = provisional.step(List.of(statement(next)));
+            script.add(new Step(List.of(statement(next)), result.seen()));
+            seen.add(
+                next instanceof Micro.Read read
+                    ? new Micro.Read(read.key(), valuesOf(result.result()))
+                    : next);
+            later(this::ifCurrent);
           });
-      if (done[0]) {
-        later(this::ifCurrent);
-      }
     }
 
     private void ifCurrent() {
@@ -276,12 +328,12 @@ final class TransactionClient {
     }
 
     /** Begins the transaction, or goes on with its script, at whoever leads. */
-    private boolean resume() {
+    private void resume() {
       List<String> leaders = group.leaders();
       if (leaders.isEmpty()) {
         group.simulation.after(
             chance.between(1_000, 50_000), "client " + number + " looks", this::ifCurrent);
-        return false;
+        return;
       }
       member = chance.pick(leaders);
       replica = group.replicas.get(member);
@@ -293,33 +345,18 @@ final class TransactionClient {
               .transactions()
               .begin(
                   new TransactionStart(
-                      session,
-                      clockMillis,
-                      seed,
-                      TransactionMode.OPTIMISTIC,
-                      TransactionLimits.DEFAULT,
-                      script));
+                      session, clockMillis, seed, mode, TransactionLimits.DEFAULT, script));
       if (script.isEmpty()) {
-        return true;
+        step();
+        return;
       }
       resumed++;
-      boolean[] alike = {false};
-      ProvisionalTransaction replaying = provisional;
-      replaying.whenTurn(
-          lost -> {
-            try {
-              if (lost != null) {
-                throw lost;
-              }
-              replaying.replay();
-              alike[0] = true;
-            } catch (TransactionLostException e) {
-              lost(e);
-            } finally {
-              replaying.requestEnded();
-            }
+      inTurn(
+          Intent.unknown(null),
+          () -> {
+            provisional.replay();
+            later(this::ifCurrent);
           });
-      return alike[0];
     }
 
     private void lost(TransactionLostException e) {
@@ -387,38 +424,30 @@ final class TransactionClient {
       }
       ProvisionalTransaction committing = provisional;
       ReplicatedLog log = group.logs.get(member);
-      committing.whenTurn(
-          lost -> {
-            try {
-              if (lost != null) {
-                throw lost;
-              }
-              boolean proposed =
-                  committing.commit(
-                      session,
-                      writeSequence,
-                      entry -> {
-                        commitSent = true;
-                        group.simulation.note(
-                            "client "
-                                + number
-                                + " proposes write "
-                                + writeSequence
-                                + " at "
-                                + member);
-                        log.propose(
-                            log.status().term(),
-                            new Attempt(
-                                entry, committing::committed, this::committed, this::unanswered));
-                        return true;
-                      });
-              if (!proposed) {
-                end(Outcome.COMMITTED);
-              }
-            } catch (TransactionLostException e) {
-              lost(e);
-            } finally {
-              committing.requestEnded();
+      inTurn(
+          Intent.COMMIT,
+          () -> {
+            boolean proposed =
+                committing.commit(
+                    session,
+                    writeSequence,
+                    entry -> {
+                      commitSent = true;
+                      group.simulation.note(
+                          "client "
+                              + number
+                              + " proposes write "
+                              + writeSequence
+                              + " at "
+                              + member);
+                      log.propose(
+                          log.status().term(),
+                          new Attempt(
+                              entry, committing::committed, this::committed, this::unanswered));
+                      return true;
+                    });
+            if (!proposed) {
+              end(Outcome.COMMITTED);
             }
           });
     }

@@ -2,7 +2,7 @@ package dev.lockstep.testkit.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.server.database.Replica;
+import dev.lockstep.server.apply.Replica;
 import dev.lockstep.testkit.ContentComparison;
 import dev.lockstep.testkit.history.ListAppendChecker;
 import dev.lockstep.testkit.history.ListTransaction;
@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dlockstep.transactions.seeds=COUNT} that many, beginning with {@code
  * -Dlockstep.transactions.first=N}.
  */
+@Tag("slow")
 final class TransactionSimulationPropertyTest {
   private static final int TRANSACTIONS = 150;
   private static final int EVENTS_MAX = 60_000;

@@ -22,7 +22,7 @@ import javax.sql.DataSource;
  */
 final class Cashiers implements AutoCloseable {
   /** A write waits 30 s for a leader, and then fails. */
-  private static final int PATIENCE_SECONDS = 60;
+  private static final int PATIENCE_SECONDS = 300;
 
   private final DataSource dataSource;
   private final ExecutorService threads;

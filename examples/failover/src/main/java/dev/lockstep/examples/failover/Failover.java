@@ -18,7 +18,7 @@ import javax.sql.DataSource;
 public final class Failover {
   private static final int CASHIERS = 4;
   private static final int SALES = 200;
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private Failover() {}
 

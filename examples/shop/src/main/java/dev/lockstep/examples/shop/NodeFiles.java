@@ -2,9 +2,9 @@ package dev.lockstep.examples.shop;
 
 import java.io.IOException;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The files of all nodes, each with the same part of the log applied. */
 final class NodeFiles implements AutoCloseable {
@@ -19,11 +19,13 @@ final class NodeFiles implements AutoCloseable {
   /**
    * Waits until the files of all nodes have applied the same log index. Nobody may be writing.
    *
-   * @throws DemoFailure if they have not within the limit
+   * @param teller is told from time to time what this waits for
+   * @throws DemoFailure if nothing goes on any more
    */
-  static NodeFiles awaitEqualIndex(List<ShopNode> nodes, Duration limit)
+  static NodeFiles awaitEqualIndex(List<ShopNode> nodes, Consumer<String> teller)
       throws SQLException, IOException, InterruptedException {
-    long deadline = System.nanoTime() + limit.toNanos();
+    Patience patience =
+        new Patience("all nodes to catch up", Patience.LIMIT, System::nanoTime, teller);
     while (true) {
       NodeFiles files = open(nodes);
       List<Long> indexes = files.appliedIndexes();
@@ -31,13 +33,7 @@ final class NodeFiles implements AutoCloseable {
         return files;
       }
       files.close();
-      if (System.nanoTime() - deadline > 0) {
-        throw new DemoFailure(
-            "The nodes have not caught up within "
-                + limit.toSeconds()
-                + " s: their files are at log indexes "
-                + indexes);
-      }
+      patience.look("their files are at log indexes " + indexes);
       Thread.sleep(POLL_MILLIS);
     }
   }

@@ -6,11 +6,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Three nodes on this machine. Closing it ends their processes, whatever state they are in. */
@@ -71,43 +73,49 @@ final class ShopCluster implements AutoCloseable {
   /**
    * Waits until a node leads that runs, and all running nodes know it.
    *
-   * @throws DemoFailure if a node ended, or the time is over
+   * @param teller is told from time to time what this waits for
+   * @throws DemoFailure if a node ended, or nothing goes on any more
    */
-  ShopNode awaitLeader(Duration limit) throws InterruptedException {
+  ShopNode awaitLeader(Consumer<String> teller) throws InterruptedException {
     List<ShopNode> running = nodes.stream().filter(ShopNode::isRunning).toList();
-    long deadline = System.nanoTime() + limit.toNanos();
+    Patience patience =
+        new Patience("a leader that all nodes know", Patience.LIMIT, System::nanoTime, teller);
     while (true) {
       requireRunning(running);
-      Optional<ShopNode> leader = commonLeader(running);
+      Map<ShopNode, Topology> answers = new LinkedHashMap<>();
+      for (ShopNode node : running) {
+        Leadership.ask(node.address()).ifPresent(topology -> answers.put(node, topology));
+      }
+      Optional<ShopNode> leader = commonLeader(running, answers);
       if (leader.isPresent()) {
         return leader.get();
       }
-      if (System.nanoTime() - deadline > 0) {
-        throw new DemoFailure(
-            "No leader after "
-                + limit.toSeconds()
-                + " s. The end of "
-                + running.get(0).log()
-                + ":\n"
-                + running.get(0).lastLogLines(LOG_LINES));
-      }
+      patience.look(
+          running.stream()
+              .map(node -> state(node, answers.get(node)))
+              .collect(Collectors.joining(", ")));
       Thread.sleep(POLL_MILLIS);
     }
   }
 
-  private Optional<ShopNode> commonLeader(List<ShopNode> running) {
-    List<Topology> answers =
-        running.stream()
-            .map(node -> Leadership.ask(node.address()))
-            .flatMap(Optional::stream)
-            .sorted(Comparator.comparingLong(Topology::term))
-            .toList();
-    if (answers.size() < running.size()
-        || answers.stream().map(Topology::leader).distinct().count() != 1) {
+  private static Optional<ShopNode> commonLeader(
+      List<ShopNode> running, Map<ShopNode, Topology> answers) {
+    Set<String> leaders =
+        answers.values().stream().map(Topology::leader).collect(Collectors.toSet());
+    if (answers.size() < running.size() || leaders.size() != 1) {
       return Optional.empty();
     }
-    String leader = answers.get(0).leader();
-    return running.stream().filter(node -> node.address().id().equals(leader)).findFirst();
+    return running.stream().filter(node -> leaders.contains(node.address().id())).findFirst();
+  }
+
+  private static String state(ShopNode node, Topology answer) {
+    String id = node.address().id();
+    if (answer == null) {
+      return "%s does not answer yet (%d s of processor time)".formatted(id, node.cpuSeconds());
+    }
+    return answer.leader().isEmpty()
+        ? "%s knows no leader of term %d".formatted(id, answer.term())
+        : "%s follows %s in term %d".formatted(id, answer.leader(), answer.term());
   }
 
   private static void requireRunning(List<ShopNode> expected) {

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -38,8 +37,6 @@ import picocli.CommandLine.Option;
       ""
     })
 public final class ShopDemo implements Callable<Integer> {
-  private static final Duration LEADER_LIMIT = Duration.ofSeconds(60);
-  private static final Duration CATCH_UP_LIMIT = Duration.ofSeconds(60);
   private static final int TWO_KILLS_SECONDS_MIN = 15;
   private static final long SEED = 20_260_101;
 
@@ -131,6 +128,10 @@ public final class ShopDemo implements Callable<Integer> {
     }
   }
 
+  private void tell(String text) {
+    story.step("%s", text);
+  }
+
   private void checkOptions() {
     if (seconds < 5 || threads < 1 || port < 1 || port > 65_500) {
       throw new DemoFailure("--seconds from 5 on, --threads from 1 on, --port from 1 to 65500");
@@ -160,7 +161,7 @@ public final class ShopDemo implements Callable<Integer> {
           "%s  process %-7d  clients at %s  nodes at %s:%d",
           address.id(), node.pid(), address.forClients(), address.host(), address.raftPort());
     }
-    story.step("%s leads", cluster.awaitLeader(LEADER_LIMIT).address().id());
+    story.step("%s leads", cluster.awaitLeader(this::tell).address().id());
   }
 
   private HikariDataSource pool(String url) {
@@ -168,6 +169,10 @@ public final class ShopDemo implements Callable<Integer> {
     config.setPoolName("shop");
     config.setJdbcUrl(url);
     config.setMaximumPoolSize(threads);
+    String limit = Patience.LIMIT.toSeconds() + "s";
+    config.setConnectionTimeout(Patience.LIMIT.toMillis());
+    config.addDataSourceProperty("loginTimeout", limit);
+    config.addDataSourceProperty("failoverTimeout", limit);
     return new HikariDataSource(config);
   }
 
@@ -202,13 +207,13 @@ public final class ShopDemo implements Callable<Integer> {
     List<Outage> outages = new ArrayList<>();
     for (int i = 0; i < kills; i++) {
       sleepUntil(begin, (2 * i + 1) * share);
-      ShopNode leader = cluster.awaitLeader(LEADER_LIMIT);
+      ShopNode leader = cluster.awaitLeader(this::tell);
       outages.add(new Outage(leader.address().id(), System.nanoTime()));
       leader.kill();
       story.step(
           "Killed the leader %s with SIGKILL after %,d orders",
           leader.address().id(), customers.receiptCount());
-      ShopNode next = cluster.awaitLeader(LEADER_LIMIT);
+      ShopNode next = cluster.awaitLeader(this::tell);
       story.step("%s leads", next.address().id());
       sleepUntil(begin, (2 * i + 2) * share);
       leader.start();
@@ -243,7 +248,7 @@ public final class ShopDemo implements Callable<Integer> {
         customers.failures().stream().map(Customers.Failure::reference).collect(Collectors.toSet());
     int found;
     Map<String, Long> rows;
-    try (NodeFiles files = NodeFiles.awaitEqualIndex(cluster.nodes(), CATCH_UP_LIMIT)) {
+    try (NodeFiles files = NodeFiles.awaitEqualIndex(cluster.nodes(), this::tell)) {
       story.step("All three SQLite files are at log index %,d", files.any().appliedIndex());
       files.all().forEach(file -> story.detail("%s  %s", file.nodeId(), file.path()));
       found = proof.checkOrders(files.any(), receipts, unknown);

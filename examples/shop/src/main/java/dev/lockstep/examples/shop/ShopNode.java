@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -77,6 +78,11 @@ final class ShopNode {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
             .start();
+  }
+
+  /** Whole seconds: what a starting JVM uses soon, and one that waits for something does not. */
+  long cpuSeconds() {
+    return process.info().totalCpuDuration().map(Duration::toSeconds).orElse(0L);
   }
 
   /** SIGKILL: the node gets no chance to say goodbye. Returns when the process has gone. */

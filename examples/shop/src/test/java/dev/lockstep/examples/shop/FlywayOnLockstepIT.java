@@ -38,7 +38,7 @@ final class FlywayOnLockstepIT {
   private static final int MIGRATIONS = 3;
   private static final String HISTORY =
       "SELECT version FROM flyway_schema_history ORDER BY installed_rank";
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration LIMIT = Duration.ofMinutes(5);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   static Path directory;
@@ -48,9 +48,9 @@ final class FlywayOnLockstepIT {
 
   @BeforeAll
   static void startCluster() throws Exception {
-    cluster = new ShopCluster(directory, FreePorts.first());
+    cluster = new ShopCluster(directory, ShopPorts.first());
     cluster.start();
-    cluster.awaitLeader(LIMIT);
+    cluster.awaitLeader(System.out::println);
     HikariConfig config = new HikariConfig();
     config.setJdbcUrl(cluster.url());
     pool = new HikariDataSource(config);
@@ -93,7 +93,7 @@ final class FlywayOnLockstepIT {
   void historyAndDefaultsAreAlikeOnAllNodes() throws Exception {
     flyway(pool).migrate();
 
-    try (NodeFiles files = NodeFiles.awaitEqualIndex(cluster.nodes(), LIMIT)) {
+    try (NodeFiles files = NodeFiles.awaitEqualIndex(cluster.nodes(), System.out::println)) {
       Proof proof = new Proof();
       assertThat(proof.checkEqual(files.all())).containsKeys("flyway_schema_history", "note");
       assertThat(proof.faults()).isEmpty();
@@ -149,14 +149,14 @@ final class FlywayOnLockstepIT {
                         .migrationsExecuted));
       }
       await().atMost(LIMIT).ignoreExceptions().until(() -> strings(HISTORY).contains("1"));
-      ShopNode leader = cluster.awaitLeader(LIMIT);
+      ShopNode leader = cluster.awaitLeader(System.out::println);
       leader.kill();
-      cluster.awaitLeader(LIMIT);
+      cluster.awaitLeader(System.out::println);
       leader.start();
 
       int executed = 0;
       for (Future<Integer> result : results) {
-        executed += result.get(4, TimeUnit.MINUTES);
+        executed += result.get(5, TimeUnit.MINUTES);
       }
       assertThat(executed).isEqualTo(MIGRATIONS);
       assertThat(strings(HISTORY)).containsExactly("1", "2", "3");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The demonstration as its user starts it, a process of its own, but for a short time. */
 final class ShopDemoIT {
-  private static final int LIMIT_SECONDS = 240;
+  private static final int LIMIT_SECONDS = 600;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
@@ -34,7 +34,7 @@ final class ShopDemoIT {
             "--data",
             data.toString(),
             "--port",
-            "" + FreePorts.first());
+            "" + ShopPorts.first());
 
     assertThat(demo.output()).contains("PASSED").doesNotContain("\tat ");
     assertThat(demo.exitCode()).isZero();

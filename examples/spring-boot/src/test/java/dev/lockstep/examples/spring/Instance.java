@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** An instance of the service: a process of its own, at a port that the system chooses. */
 final class Instance {
   private static final Pattern STARTED = Pattern.compile("Tomcat started on port (\\d+)");
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int STOP_SECONDS = 10;
   private static final HttpClient HTTP = HttpClient.newHttpClient();
 

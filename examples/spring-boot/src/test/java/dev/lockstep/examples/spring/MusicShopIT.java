@@ -40,7 +40,7 @@ final class MusicShopIT {
   private static final int INSTANCES = 3;
   private static final int ORDERS = 60;
   private static final int TRACKS = 22;
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @RegisterExtension
   static final LockstepExtension LOCKSTEP = LockstepExtension.threeNodes().keepingData();

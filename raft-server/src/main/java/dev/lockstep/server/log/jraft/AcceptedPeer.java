@@ -22,7 +22,10 @@ final class AcceptedPeer extends PeerFrames {
   private Channel channel;
 
   /** Null until it is let in. */
-  private PeerGreeting caller;
+  private volatile PeerGreeting caller;
+
+  /** Whether the caller knows which cluster this member is of. */
+  private volatile boolean toldLineage;
 
   /** Who is to prove that it knows the cluster's secret, and the challenge; null if nobody is. */
   private PeerGreeting asked;
@@ -70,7 +73,13 @@ final class AcceptedPeer extends PeerFrames {
 
   private void answer(
       ChannelHandlerContext context, PeerGreeting greeting, String refusal, String proof) {
-    ByteBuf answer = new PeerGreeting.Reply(refusal, proof).encode(context.alloc());
+    String lineage = refusal.isEmpty() ? server.lineage(greeting) : "";
+    PeerGreeting.Reply reply =
+        refusal.isEmpty()
+            ? PeerGreeting.Reply.welcome(proof, lineage)
+            : new PeerGreeting.Reply(refusal, proof);
+    ByteBuf answer = reply.encode(context.alloc());
+    toldLineage = !lineage.isEmpty();
     if (refusal.isEmpty()) {
       caller = greeting;
       context.writeAndFlush(answer);
@@ -78,6 +87,14 @@ final class AcceptedPeer extends PeerFrames {
     } else {
       PeerComplaints.warn(host(), "is refused as " + greeting + ": " + refusal);
       context.writeAndFlush(answer).addListener(ChannelFutureListener.CLOSE);
+    }
+  }
+
+  /** From any thread. */
+  void introduceAnew() {
+    PeerGreeting known = caller;
+    if (known != null && !toldLineage && !server.lineage(known).isEmpty()) {
+      channel.close();
     }
   }
 

@@ -3,6 +3,7 @@ package dev.lockstep.server.log.jraft;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -20,6 +21,9 @@ final class AppendQueue {
 
   private static final int REQUEST_BYTES = 512;
 
+  /** Requests of more take so long that the event loop, with heartbeats, must not wait for them. */
+  private static final long LARGE_BYTES = 1 << 20;
+
   private final AppendRequests requests;
   private final EventLoop eventLoop;
   private final Executor executor;
@@ -31,6 +35,15 @@ final class AppendQueue {
   private record Entry(AppendEntriesRequest request, PeerAnswer answer) {
     long bytes() {
       return REQUEST_BYTES + request.getSerializedSize();
+    }
+
+    boolean isLarge() {
+      return request.getData().size() > LARGE_BYTES;
+    }
+
+    /** Unlike those that ask how far a member is. */
+    boolean isHeartbeat() {
+      return request.getEntriesCount() == 0 && !request.hasData();
     }
   }
 
@@ -63,12 +76,18 @@ final class AppendQueue {
 
   private void handle(Entry entry) {
     Member member = memberFor(entry.request);
-    if (member != null && member.beginAppend(entry.request)) {
+    if (member != null && !entry.isLarge() && member.beginAppend(entry.request)) {
       try {
         requests.handleRequest(entry.answer, entry.request);
       } finally {
         member.endAppend();
       }
+      return;
+    }
+    long term = entry.request.getTerm();
+    if (member != null && entry.isHeartbeat() && member.isAppendingIn(term)) {
+      entry.answer.sendResponse(
+          AppendEntriesResponse.newBuilder().setTerm(term).setSuccess(true).build());
       return;
     }
     busy = true;
@@ -83,7 +102,16 @@ final class AppendQueue {
 
   private void handleElsewhere(Member member, Entry entry) {
     try {
-      requests.handleRequest(entry.answer, entry.request);
+      if (member != null && entry.isLarge()) {
+        member.awaitAppend(entry.request);
+        try {
+          requests.handleRequest(entry.answer, entry.request);
+        } finally {
+          member.endAppend();
+        }
+      } else {
+        requests.handleRequest(entry.answer, entry.request);
+      }
       if (member != null) {
         member.settled(entry.request.getTerm());
       }

@@ -19,7 +19,7 @@ final class CommittedBatch implements Iterator<CommittedEntry> {
   static final int BYTES_MAX = 8 << 20;
 
   private final com.alipay.sofa.jraft.Iterator engine;
-  private final CheckedLogStorage log;
+  private final EntryStorage log;
   private int given;
   private long givenBytes;
   private long commandBytes;
@@ -27,7 +27,7 @@ final class CommittedBatch implements Iterator<CommittedEntry> {
   private boolean standsOnGiven;
   private boolean ended;
 
-  CommittedBatch(com.alipay.sofa.jraft.Iterator engine, CheckedLogStorage log) {
+  CommittedBatch(com.alipay.sofa.jraft.Iterator engine, EntryStorage log) {
     this.engine = engine;
     this.log = log;
   }

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.LongConsumer;
 
 /**
  * The state machine as the engine sees it. All methods are called by the engine's one thread for
@@ -39,6 +40,7 @@ final class EngineCallbacks extends StateMachineAdapter {
 
   private volatile Throwable failure;
   private volatile EngineFailure onFailure = reason -> {};
+  private volatile LongConsumer onApplied = index -> {};
 
   /** Index of the last snapshot that was begun or loaded; the next one is counted from it. */
   private long snapshotIndex;
@@ -73,6 +75,11 @@ final class EngineCallbacks extends StateMachineAdapter {
     started = true;
   }
 
+  /** Has somebody told up to where all commands are applied. */
+  void whenApplied(LongConsumer listener) {
+    onApplied = listener;
+  }
+
   /** Why the state machine could not go on, or null. */
   Throwable failure() {
     return failure;
@@ -98,6 +105,7 @@ final class EngineCallbacks extends StateMachineAdapter {
           throw new IllegalStateException(
               "the state machine left entries of a batch after index " + batch.lastIndex());
         }
+        onApplied.accept(batch.lastIndex());
       }
     } catch (Throwable t) {
       // Errors too: whatever it was, going on could skip an entry. The engine stops the member.
@@ -150,7 +158,7 @@ final class EngineCallbacks extends StateMachineAdapter {
       state.write(stateDirectory);
       for (Path file : SnapshotFiles.in(stateDirectory)) {
         String name = directory.relativize(file).toString().replace('\\', '/');
-        if (!engine.addFile(name)) {
+        if (!engine.addFile(name, PartialSnapshot.markOf(file))) {
           throw new IOException("the engine refused the file " + name);
         }
       }
@@ -247,7 +255,7 @@ final class EngineCallbacks extends StateMachineAdapter {
     try {
       machine.stopped(reason);
     } catch (RuntimeException unexpected) {
-      JRaftLog.LOG.error("the state machine did not accept that it is stopped", unexpected);
+      JRaftLog.LOG.error("the state machine threw an exception when it was stopped", unexpected);
     }
   }
 

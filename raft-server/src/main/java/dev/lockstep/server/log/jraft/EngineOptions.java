@@ -9,18 +9,16 @@ import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.TransferPace;
 import java.nio.file.Path;
 
-/** What the engine is told for one member; docs/ARCHITECTURE.md has the reasons. */
+/** What the engine is told for one member, with the reasons. */
 final class EngineOptions {
-  /** Commands that the engine appends and replicates together at most. */
+  /** Commands that the engine appends and replicates together; more save rounds under load. */
   private static final int APPEND_ENTRIES_MAX = 128;
 
   /** Entries not yet applied that may be kept in memory before new ones are refused. */
-  private static final long ENTRIES_IN_MEMORY_BYTES_MAX = 256L << 20;
+  private static final long ENTRIES_IN_MEMORY_BYTES_MAX =
+      Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 4);
 
-  /**
-   * Requests on their way to one member, and entries in each. All of them are made at once, on the
-   * event loop that heartbeats wait for, when a member begins to catch up.
-   */
+  /** Requests on their way to one member, and entries in each; see also {@link SendWindow}. */
   private static final int REQUESTS_MAX = 32;
 
   private static final int REQUEST_ENTRIES_MAX = 256;
@@ -58,8 +56,11 @@ final class EngineOptions {
     // Snapshots are begun by the log, see SnapshotRules.
     engine.setSnapshotIntervalSecs(0);
     engine.setSnapshotThrottle(new PacedThrottle(pace));
+    // Whoever reaches the port could change the members by it.
     engine.setDisableCli(true);
     engine.setEnableMetrics(false);
+    // A full queue refuses, and never blocks an event loop. The log counts proposals itself, so
+    // that this queue does not fill up before.
     engine.setApplyTaskMode(ApplyTaskMode.NonBlocking);
     engine.setSharedElectionTimer(true);
     engine.setSharedVoteTimer(true);
@@ -75,8 +76,10 @@ final class EngineOptions {
   }
 
   private static RaftOptions raft(LogOptions options) {
-    RaftOptions raft = new RaftOptions();
+    RaftOptions raft = new SendWindow();
+    // An entry is acknowledged when a majority has it on disk.
     raft.setSync(true);
+    // A vote that a power failure takes back could be cast twice: two leaders in one term.
     raft.setSyncMeta(true);
     raft.setReplicatorPipeline(true);
     raft.setMaxReplicatorInflightMsgs(REQUESTS_MAX);
@@ -85,9 +88,12 @@ final class EngineOptions {
     raft.setDisruptorBufferSize(Math.max(QUEUE_MIN, powerOfTwoFrom(options.proposalsMax())));
     raft.setMaxLogsInMemoryBytes(ENTRIES_IN_MEMORY_BYTES_MAX);
     raft.setMaxElectionDelayMs(Math.max(50, options.electionTimeoutMillis() / 2));
+    // A round of heartbeats for each read index; a lease would depend on clocks.
     raft.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe);
     raft.setOpenStatistics(false);
-    raft.setEnableLogEntryChecksum(true);
+    // It is computed byte by byte, several times and under locks that heartbeats wait for: 12 MB
+    // take a tenth of a second each time. Messages and the log's files have checksums of their own.
+    raft.setEnableLogEntryChecksum(false);
     return raft;
   }
 

@@ -1,6 +1,8 @@
 package dev.lockstep.server.log.jraft;
 
-import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
+import com.alipay.sofa.jraft.JRaftServiceFactory;
+import com.alipay.sofa.jraft.entity.codec.LogEntryCodecFactory;
+import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
@@ -8,6 +10,8 @@ import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.StateMachine;
+import dev.lockstep.server.log.entries.EntryLog;
+import dev.lockstep.server.log.entries.FileDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,9 +20,12 @@ import java.nio.file.Path;
  * The stores of one member, which refuse to open what is damaged or incomplete: a member that has
  * lost entries, or its vote, without knowing it breaks what the majority relies on.
  */
-final class EngineStorage extends DefaultJRaftServiceFactory {
+final class EngineStorage implements JRaftServiceFactory {
   static final String WHAT_TO_DO =
-      "this member must not go on from it, see \"A member that has lost its log\" in FAULTS.md";
+      "do not start the node from it: see \"A node has lost its log\" in OPERATIONS.md";
+
+  /** With less than this what could not be written may have found no room: some was given back. */
+  private static final long WRITTEN_AT_ONCE_BYTES_MAX = 64 << 20;
 
   private final Path directory;
   private final StateMachine machine;
@@ -26,8 +33,11 @@ final class EngineStorage extends DefaultJRaftServiceFactory {
   /** Last entry in the state machine's stored state, 0 if it is empty. */
   private final long appliedIndex;
 
-  private CheckedLogStorage log;
+  private EntryStorage log;
+  private volatile VoteFile vote;
+  private volatile VerifiedSnapshots snapshots;
   private IOException refusal;
+  private volatile boolean outOfRoom;
 
   EngineStorage(LogOptions options, StateMachine machine) {
     this.directory = options.directory();
@@ -36,7 +46,7 @@ final class EngineStorage extends DefaultJRaftServiceFactory {
   }
 
   static Path logIn(Path directory) {
-    return directory.resolve("log");
+    return directory.resolve("entries");
   }
 
   static Path metaIn(Path directory) {
@@ -57,12 +67,32 @@ final class EngineStorage extends DefaultJRaftServiceFactory {
     JRaftLog.LOG.error("the member's files cannot be used: {}", reason.getMessage());
   }
 
+  /**
+   * Something could not be written. To be called at once, because the room tells why, and others
+   * may give some back at any moment.
+   */
+  void notWritten() {
+    if (directory.toFile().getUsableSpace() < WRITTEN_AT_ONCE_BYTES_MAX) {
+      outOfRoom = true;
+    }
+  }
+
+  /** Whether something could not be written because the disk was full. */
+  boolean isOutOfRoom() {
+    return outOfRoom;
+  }
+
   boolean hasEntries() {
-    return log.getLastLogIndex() > 0;
+    return log.getLastLogIndex() >= log.getFirstLogIndex();
+  }
+
+  private EntryLog openEntries(Path entries) throws IOException {
+    check();
+    return EntryLog.open(FileDisk.in(entries), appliedIndex);
   }
 
   /** Looks for what is missing as a whole. */
-  void check() throws IOException {
+  private void check() throws IOException {
     boolean hasVote = Files.exists(metaIn(directory).resolve(VoteFile.NAME));
     if (!hasVote && appliedIndex > 0) {
       throw new IOException(
@@ -73,7 +103,7 @@ final class EngineStorage extends DefaultJRaftServiceFactory {
               + "; "
               + WHAT_TO_DO);
     }
-    if (hasVote && !CheckedLogStorage.existsIn(logIn(directory))) {
+    if (hasVote && !FileDisk.hasLog(logIn(directory))) {
       throw new IOException(
           logIn(directory) + " is missing, though this member has voted; " + WHAT_TO_DO);
     }
@@ -99,11 +129,21 @@ final class EngineStorage extends DefaultJRaftServiceFactory {
     }
   }
 
-  CheckedLogStorage log() {
+  EntryStorage log() {
     return log;
   }
 
-  /** For a start that failed; the engine does not give back what it did not start. */
+  /** The term that this member is in; a later one is stored before it says a word in it. */
+  long term() {
+    VoteFile known = vote;
+    return known == null ? -1 : known.getTerm();
+  }
+
+  VerifiedSnapshots snapshots() {
+    return snapshots;
+  }
+
+  /** Idempotent. The engine does not give back what it did not start. */
   void close() {
     if (log != null) {
       log.shutdown();
@@ -112,17 +152,25 @@ final class EngineStorage extends DefaultJRaftServiceFactory {
 
   @Override
   public LogStorage createLogStorage(String uri, RaftOptions options) {
-    log = new CheckedLogStorage(Path.of(uri), snapshotsIn(directory), options, this);
+    Path entries = Path.of(uri);
+    log = new EntryStorage(entries, snapshotsIn(directory), () -> openEntries(entries), this);
     return log;
   }
 
   @Override
+  public LogEntryCodecFactory createLogEntryCodecFactory() {
+    return LogEntryV2CodecFactory.getInstance();
+  }
+
+  @Override
   public SnapshotStorage createSnapshotStorage(NodeOptions options) {
-    return new VerifiedSnapshots(options.getSnapshotUri(), options.getRaftOptions(), machine);
+    snapshots = new VerifiedSnapshots(options.getSnapshotUri(), options.getRaftOptions(), machine);
+    return snapshots;
   }
 
   @Override
   public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions options) {
-    return new VoteFile(Path.of(uri), this);
+    vote = new VoteFile(Path.of(uri), this);
+    return vote;
   }
 }

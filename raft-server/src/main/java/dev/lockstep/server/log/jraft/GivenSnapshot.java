@@ -7,7 +7,10 @@ import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.alipay.sofa.jraft.util.Endpoint;
 import java.io.IOException;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -18,10 +21,19 @@ import java.util.function.BooleanSupplier;
  * of the process by one service.
  */
 final class GivenSnapshot extends LocalSnapshotReader {
-  private static final Map<Long, BooleanSupplier> OPEN = new ConcurrentHashMap<>();
+  private static final Map<Long, GivenSnapshot> OPEN = new ConcurrentHashMap<>();
 
+  /**
+   * The engine closes it when this member does not lead any more, though the other one goes on
+   * asking: it stays open until nothing was asked for in this time.
+   */
+  private static final long IDLE_SECONDS = 5;
+
+  private final LocalSnapshotStorage storage;
   private final BooleanSupplier trusted;
+  private final AtomicBoolean ended = new AtomicBoolean();
   private volatile long number;
+  private volatile long askedNanos = System.nanoTime();
 
   /**
    * @param trusted whether the state is right, as far as this member knows
@@ -34,13 +46,18 @@ final class GivenSnapshot extends LocalSnapshotReader {
       String path,
       BooleanSupplier trusted) {
     super(storage, throttle, address, options, path);
+    this.storage = storage;
     this.trusted = trusted;
   }
 
   /** Whether files of the snapshot with this number may be sent, if it is open. */
   static boolean mayBeSent(long number) {
-    BooleanSupplier trusted = OPEN.get(number);
-    return trusted == null || trusted.getAsBoolean();
+    GivenSnapshot given = OPEN.get(number);
+    if (given == null) {
+      return true;
+    }
+    given.askedNanos = System.nanoTime();
+    return given.trusted.getAsBoolean();
   }
 
   /** How many can be asked for. */
@@ -54,14 +71,53 @@ final class GivenSnapshot extends LocalSnapshotReader {
     String uri = super.generateURIForCopy();
     if (uri != null) {
       number = Long.parseLong(uri.substring(uri.lastIndexOf('/') + 1));
-      OPEN.put(number, trusted);
+      OPEN.put(number, this);
     }
     return uri;
   }
 
+  /** Ends those of a member that stops: it would leave their files on the disk. */
+  static void endAll(LocalSnapshotStorage storage) {
+    for (GivenSnapshot given : OPEN.values()) {
+      if (given.storage == storage) {
+        given.endQuietly();
+      }
+    }
+  }
+
   @Override
   public void close() throws IOException {
-    OPEN.remove(number);
-    super.close();
+    if (number == 0 || !trusted.getAsBoolean()) {
+      end();
+    } else {
+      endWhenIdle();
+    }
+  }
+
+  private void endWhenIdle() {
+    CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS)
+        .execute(
+            () -> {
+              if (System.nanoTime() - askedNanos < TimeUnit.SECONDS.toNanos(IDLE_SECONDS)) {
+                endWhenIdle();
+              } else {
+                endQuietly();
+              }
+            });
+  }
+
+  private void endQuietly() {
+    try {
+      end();
+    } catch (IOException e) {
+      JRaftLog.LOG.warn("{} stays open", getPath(), e);
+    }
+  }
+
+  private void end() throws IOException {
+    if (ended.compareAndSet(false, true)) {
+      OPEN.remove(number);
+      super.close();
+    }
   }
 }

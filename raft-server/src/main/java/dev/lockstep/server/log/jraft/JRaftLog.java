@@ -2,11 +2,15 @@ package dev.lockstep.server.log.jraft;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
+import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowResponse;
+import com.alipay.sofa.jraft.util.ThreadId;
 import com.google.protobuf.Message;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogFailure.Kind;
@@ -14,6 +18,7 @@ import dev.lockstep.server.log.LogMembers;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.Proposal;
+import dev.lockstep.server.log.RepeatedTask;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.log.TransferPace;
@@ -21,9 +26,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -46,7 +53,6 @@ import org.slf4j.LoggerFactory;
 public final class JRaftLog implements ReplicatedLog {
   static final Logger LOG = LoggerFactory.getLogger(JRaftLog.class);
 
-  private static final byte[] NO_CONTEXT = new byte[0];
   private static final long SWEEP_MILLIS = 500;
 
   /** How long closing waits for commands that are on their way. */
@@ -75,9 +81,15 @@ public final class JRaftLog implements ReplicatedLog {
   private final EngineStorage storage;
   private final Member node;
 
-  /** Of the thread that sweeps. */
+  /** Of the thread that sweeps, both. */
   private final SilentMembers silent = new SilentMembers();
 
+  private final StalledMembers stalled;
+
+  private final Acknowledgements acknowledgements = new Acknowledgements();
+
+  private final PeerClient connections;
+  private final ReadRounds readRounds;
   private final Runnable whenPeerCloses;
   private final AtomicBoolean closing = new AtomicBoolean();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -91,7 +103,6 @@ public final class JRaftLog implements ReplicatedLog {
     this.pace = new TransferPace(options.snapshots().bytesPerSecond());
     this.peers = new Peers(options);
     this.proposals = new OpenProposals(options.proposalsMax(), this::give);
-    Files.createDirectories(options.directory());
     this.server =
         PeerServer.acquire(peers.self().getEndpoint(), options.cluster(), options.group(), access);
     this.background =
@@ -115,8 +126,12 @@ public final class JRaftLog implements ReplicatedLog {
             copier,
             options.snapshots(),
             () -> snapshot(failure -> {}));
-    this.node = new Member(options.qualifiedGroup(), peers.self());
-    if (!start()) {
+    this.node =
+        new Member(
+            options.qualifiedGroup(), peers.self(), storage::term, options.acknowledgedIndex());
+    MemberOptions engine = engineOptions();
+    this.stalled = new StalledMembers(node, engine);
+    if (!start(engine)) {
       shutDownFailedStart();
       Throwable cause = storage.refusal() != null ? storage.refusal() : callbacks.failure();
       throw new IOException(
@@ -129,6 +144,9 @@ public final class JRaftLog implements ReplicatedLog {
               + (cause == null ? "" : ": " + cause.getMessage()),
           cause);
     }
+    this.connections = engine.client();
+    this.readRounds = new ReadRounds(node, connections.eventLoop());
+    callbacks.whenApplied(readRounds::applied);
     if (options.beginning() == LogOptions.Beginning.ALONE) {
       Status alone = node.resetPeers(new Configuration(List.of(peers.self())));
       LOG.warn("{} counts with itself alone: {}", options.member(), alone);
@@ -143,8 +161,8 @@ public final class JRaftLog implements ReplicatedLog {
     this.whenPeerCloses = watch::connectionClosed;
     server.addWhenClosed(whenPeerCloses);
     callbacks.started(node::onError);
-    background.scheduleWithFixedDelay(
-        this::sweep, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
+    storage.log().whenBroken(this::stopMember);
+    RepeatedTask.schedule(background, SWEEP_MILLIS, "the look after the log", this::sweep);
   }
 
   /**
@@ -157,11 +175,24 @@ public final class JRaftLog implements ReplicatedLog {
     return open(options, machine, PeerAccess.OPEN);
   }
 
+  /**
+   * What a member says of itself tells how much others have acknowledged to it.
+   *
+   * @param values as by {@link #describe}
+   * @return index of the last entry that the member at this address had; 0 if that is not known
+   */
+  public static long acknowledgedIn(Map<String, String> values, LogMembers.Address member) {
+    return Acknowledgements.indexIn(
+        values.getOrDefault("log.acknowledged", ""),
+        Peers.peers(List.of(member)).get(0).toString());
+  }
+
   /** As {@link #open(LogOptions, StateMachine)}, with a say in how it talks to the others. */
   public static JRaftLog open(LogOptions options, StateMachine machine, PeerAccess access)
       throws IOException {
-    RocksDbLibrary.load(options.directory());
     EngineSettings.apply();
+    Files.createDirectories(options.directory());
+    new LogFormats(options.directory()).upgrade();
     return new JRaftLog(options, machine, access);
   }
 
@@ -187,12 +218,18 @@ public final class JRaftLog implements ReplicatedLog {
     return thread;
   }
 
-  private boolean start() {
+  private MemberOptions engineOptions() {
     PeerId self = peers.self();
     PeerGreeting greeting =
         new PeerGreeting(options.cluster(), options.group(), self.getIp(), self.getPort());
-    MemberOptions engine = new MemberOptions(options.qualifiedGroup(), server, greeting);
+    MemberOptions engine =
+        new MemberOptions(
+            options.qualifiedGroup(), server, greeting, () -> !node.lacksAcknowledged());
     EngineOptions.fill(engine, options, peers, callbacks, storage, pace);
+    return engine;
+  }
+
+  private boolean start(MemberOptions engine) {
     try {
       return node.init(engine);
     } catch (RuntimeException e) {
@@ -219,10 +256,19 @@ public final class JRaftLog implements ReplicatedLog {
     copier.shutdown();
   }
 
+  /** Not on the thread that has found it out, which may hold locks that others wait for. */
+  private void stopMember(String reason) {
+    RaftException failure =
+        new RaftException(ErrorType.ERROR_TYPE_LOG, RaftError.EIO, "%s", reason);
+    CompletableFuture.runAsync(() -> node.onError(failure));
+  }
+
   private void sweep() {
+    stalled.look();
     reads.failLate();
+    readRounds.beginIfDue();
     proposals.sweep();
-    tellSilence();
+    lookAtOthers();
     LogStatus known = board.get();
     // The engine tells by the thread that applies, which waits while the disk is full.
     if (known.leads() && !node.isLeader(false)) {
@@ -232,8 +278,16 @@ public final class JRaftLog implements ReplicatedLog {
     }
   }
 
-  private void tellSilence() {
+  /** What sends entries to the others, while this member leads. */
+  List<ThreadId> replicators() {
+    return connections.replicators().listReplicators();
+  }
+
+  private void lookAtOthers() {
     try {
+      List<PeerId> others = new ArrayList<>(node.listPeers());
+      others.remove(peers.self());
+      acknowledgements.look(others, connections.replicators(), node.getLastCommittedIndex());
       silent
           .look(names(node.listPeers()), names(node.listAlivePeers()), System.nanoTime())
           .forEach(news -> LOG.warn("{}: {}", options.group(), news));
@@ -320,10 +374,18 @@ public final class JRaftLog implements ReplicatedLog {
       read.end(-1, Failures.stopped("the log of " + options.group() + " is closed"));
       return;
     }
-    try {
-      node.readIndex(NO_CONTEXT, read);
-    } catch (RuntimeException e) {
-      read.end(-1, Failures.stopped("the engine takes no read: " + e));
+    readRounds.add(read);
+  }
+
+  @Override
+  public void leasedReadIndex(ReadIndexCompletion completion) {
+    if (refusing || !board.get().leads()) {
+      readIndex(completion);
+      return;
+    }
+    readRounds.addLeased(reads.add(completion), node::askByLease);
+    if (node.lease().takeRenewal()) {
+      readIndex((index, failure) -> {});
     }
   }
 
@@ -337,10 +399,15 @@ public final class JRaftLog implements ReplicatedLog {
     try {
       values.put("log.last", String.valueOf(node.getLastLogIndex()));
       values.put("log.committed", String.valueOf(node.getLastCommittedIndex()));
+      values.put("log.acknowledged", acknowledgements.toString());
+      if (node.lacksAcknowledged()) {
+        values.put("log.lost", String.valueOf(options.acknowledgedIndex()));
+      }
       storage.log().describe(values);
+      storage.snapshots().describe(values);
     } catch (IllegalStateException e) {
       // The engine has stopped. Why, the status says in other values.
-      LOG.debug("{} does not tell its indexes", options.group(), e);
+      LOG.debug("the indexes of {} are not available", options.group(), e);
     }
   }
 
@@ -428,7 +495,7 @@ public final class JRaftLog implements ReplicatedLog {
           if (leavesNoMajority(next)) {
             completion.completed(
                 new LogFailure(
-                    Kind.FAILED, "no majority answers of those who would be left: " + next));
+                    Kind.FAILED, "no majority of the remaining members answers: " + next));
           } else {
             node.changePeers(next, status -> end(completion, status));
           }
@@ -463,6 +530,13 @@ public final class JRaftLog implements ReplicatedLog {
   @Override
   public void name(List<LogOptions.Member> members) {
     peers.name(members);
+    connections.recognize();
+    server.introduceAnew();
+  }
+
+  @Override
+  public boolean ranOutOfRoom() {
+    return storage.isOutOfRoom();
   }
 
   @Override
@@ -520,6 +594,7 @@ public final class JRaftLog implements ReplicatedLog {
   private void shutDown() {
     server.removeWhenClosed(whenPeerCloses);
     background.shutdown();
+    storage.snapshots().closing();
     node.shutdown();
     boolean interrupted = false;
     while (true) {
@@ -531,6 +606,8 @@ public final class JRaftLog implements ReplicatedLog {
         interrupted = true;
       }
     }
+    storage.close();
+    storage.snapshots().closed();
     copier.shutdown();
     server.release(options.group());
     if (interrupted) {

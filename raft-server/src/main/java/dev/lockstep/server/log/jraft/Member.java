@@ -1,17 +1,35 @@
 package dev.lockstep.server.log.jraft;
 
+import com.alipay.sofa.jraft.Closure;
+import com.alipay.sofa.jraft.ReplicatorGroup;
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.ReplicatorType;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.option.ReadOnlyOption;
+import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
+import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
+import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
+import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.lockstep.server.log.ReadLease;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
- * The engine's node, which tells whether a request of the leader would have to wait, and does not
- * vote with an empty log for whom it may have forgotten.
+ * The engine's node, which tells whether a request of the leader would have to wait, keeps the
+ * rules of the {@link ReadLease}, and does not vote with an empty log for whom it may have
+ * forgotten.
  */
-final class Member extends NodeImpl {
+final class Member extends NodeImpl implements ReadRounds.Engine {
   /** Looks at a lock that others hold for less than a microsecond at a time. */
   private static final int LOOKS_MAX = 200;
 
@@ -24,10 +42,43 @@ final class Member extends NodeImpl {
   private static final RequestVoteResponse NO_VOTE =
       RequestVoteResponse.newBuilder().setTerm(0).setGranted(false).build();
 
+  private static final byte[] NO_CONTEXT = new byte[0];
+
+  private final ReadIndexRequest ownRead;
+  private final ReadIndexRequest leasedRead;
+  private final ReadLease lease = new ReadLease(System::nanoTime, System::currentTimeMillis);
+  private final LongSupplier storedTerm;
+
+  /** Last entry that the others know this member to have had. */
+  private final long acknowledgedIndex;
+
   private volatile long settledTerm = -1;
 
-  Member(String group, PeerId self) {
+  /** The term for which the leader before it has named this member, after giving up its lease. */
+  private volatile long inheritedTerm = -1;
+
+  /** Of the request for which the engine's lock is held, or -1. */
+  private volatile long appendingTerm = -1;
+
+  /**
+   * @param storedTerm the term that this member is in; must not wait for the engine
+   * @param acknowledgedIndex see {@link dev.lockstep.server.log.LogOptions}
+   */
+  Member(String group, PeerId self, LongSupplier storedTerm, long acknowledgedIndex) {
     super(group, self);
+    this.ownRead =
+        ReadIndexRequest.newBuilder()
+            .setGroupId(group)
+            .setServerId(self.toString())
+            .setReadOnlyOptions(ReadOnlyOption.convertMsgType(ReadOnlyOption.ReadOnlySafe))
+            .addEntries(ByteString.EMPTY)
+            .build();
+    this.leasedRead =
+        ownRead.toBuilder()
+            .setReadOnlyOptions(ReadOnlyOption.convertMsgType(ReadOnlyOption.ReadOnlyLeaseBased))
+            .build();
+    this.storedTerm = storedTerm;
+    this.acknowledgedIndex = acknowledgedIndex;
   }
 
   @Override
@@ -47,23 +98,42 @@ final class Member extends NodeImpl {
    * something.
    */
   private boolean mayHaveForgotten(RequestVoteRequest request) {
-    if (request.getLastLogIndex() <= FOUNDING_INDEX) {
+    long offered = request.getLastLogIndex();
+    if (offered <= FOUNDING_INDEX) {
       return false;
     }
+    long last;
     try {
-      if (getLastLogIndex() > 0) {
-        return false;
-      }
+      last = getLastLogIndex();
     } catch (IllegalStateException e) {
       // Not active any more; the engine's own answer says so.
       return false;
     }
+    if (last > 0 && (last >= acknowledgedIndex || offered >= acknowledgedIndex)) {
+      return false;
+    }
     JRaftLog.LOG.warn(
-        "{} has an empty log, and so no vote for {}, whose log ends at index {}",
+        "{} lacks entries: its log ends at index {}. It cannot vote for {}, whose log ends at index"
+            + " {}",
         getNodeId(),
+        last,
         request.getServerId(),
-        request.getLastLogIndex());
+        offered);
     return true;
+  }
+
+  /**
+   * Whether entries are missing here that this member has acknowledged, as if its files were an
+   * older copy. It is sent them by a leader that has them; until then nobody may be elected who
+   * lacks them too, and so not this member.
+   */
+  boolean lacksAcknowledged() {
+    try {
+      return acknowledgedIndex > 0 && getLastLogIndex() < acknowledgedIndex;
+    } catch (IllegalStateException e) {
+      // Not active: it stands for nothing.
+      return false;
+    }
   }
 
   /**
@@ -78,6 +148,7 @@ final class Member extends NodeImpl {
     }
     for (int look = 0; look < LOOKS_MAX; look++) {
       if (writeLock.tryLock()) {
+        appendingTerm = request.getTerm();
         return true;
       }
       Thread.onSpinWait();
@@ -94,13 +165,181 @@ final class Member extends NodeImpl {
     }
   }
 
+  /** As {@link #beginAppend}, whatever it waits for. */
+  void awaitAppend(AppendEntriesRequest request) {
+    writeLock.lock();
+    appendingTerm = request.getTerm();
+  }
+
+  /**
+   * Whether this member is in a term, and takes entries of its leader at this moment: then a
+   * heartbeat need not wait for the lock. To compute the checksum of 12 MB takes a busy machine
+   * longer than a leader may be without an answer.
+   */
+  boolean isAppendingIn(long term) {
+    return appendingTerm == term && storedTerm.getAsLong() == term && appendingTerm == term;
+  }
+
   /** Gives the lock back. */
   void endAppend() {
+    appendingTerm = -1;
     writeLock.unlock();
+  }
+
+  @Override
+  public boolean isAlone() {
+    if (!readLock.tryLock()) {
+      return false;
+    }
+    try {
+      return isLeader(false) && listPeers().size() == 1;
+    } finally {
+      readLock.unlock();
+    }
+  }
+
+  @Override
+  public boolean ask(RpcResponseClosure<ReadIndexResponse> answer) {
+    for (int look = 0; look < LOOKS_MAX; look++) {
+      if (readLock.tryLock()) {
+        try {
+          handleReadIndexRequest(ownRead, isLeader(false) ? renewing(answer) : answer);
+          return true;
+        } finally {
+          readLock.unlock();
+        }
+      }
+      Thread.onSpinWait();
+    }
+    return false;
+  }
+
+  @Override
+  public void askInTurn(OpenReads.OpenRead read) {
+    try {
+      readIndex(NO_CONTEXT, read);
+    } catch (RuntimeException e) {
+      read.end(-1, Failures.stopped("the engine takes no read: " + e));
+    }
+  }
+
+  @Override
+  public long appliedIndex() {
+    try {
+      return getLastAppliedLogIndex();
+    } catch (IllegalStateException e) {
+      // Not active any more; whoever waits is told when the log is closed.
+      return 0;
+    }
+  }
+
+  /** Forgets how far another member is, and finds it out anew, if this member leads. */
+  void replicateAnew(ReplicatorGroup replicators, PeerId other) {
+    writeLock.lock();
+    try {
+      if (isLeader()) {
+        ReplicatorType type =
+            listLearners().contains(other) ? ReplicatorType.Learner : ReplicatorType.Follower;
+        replicators.stopReplicator(other);
+        replicators.addReplicator(other, type, false);
+      }
+    } finally {
+      writeLock.unlock();
+    }
   }
 
   /** A leader's request was handled: this member is in its term, or in a later one. */
   void settled(long term) {
     settledTerm = term;
+  }
+
+  // ---- the lease
+
+  ReadLease lease() {
+    return lease;
+  }
+
+  private RpcResponseClosure<ReadIndexResponse> renewing(
+      RpcResponseClosure<ReadIndexResponse> answer) {
+    ReadLease.Question question = lease.ask(storedTerm.getAsLong());
+    return new RpcResponseClosureAdapter<>() {
+      @Override
+      public void run(Status status) {
+        if (status.isOk() && getResponse() != null && getResponse().getSuccess()) {
+          lease.confirm(question);
+        }
+        answer.setResponse(getResponse());
+        answer.run(status);
+      }
+    };
+  }
+
+  /**
+   * As {@link #ask}, if this member holds the lease. The engine's own lease is not safe alone; it
+   * is used because nothing else tells what is committed: {@code getLastCommittedIndex} lags.
+   */
+  boolean askByLease(RpcResponseClosure<ReadIndexResponse> answer) {
+    if (!readLock.tryLock()) {
+      return false;
+    }
+    try {
+      boolean holds = isLeader(false) && lease.holds(storedTerm.getAsLong());
+      if (holds) {
+        handleReadIndexRequest(leasedRead, answer);
+      }
+      return holds;
+    } finally {
+      readLock.unlock();
+    }
+  }
+
+  /** A vote counts when the lease is over that its voter may have confirmed. */
+  @Override
+  public void handleRequestVoteResponse(PeerId voter, long term, RequestVoteResponse response) {
+    Runnable count = () -> super.handleRequestVoteResponse(voter, term, response);
+    if (response.getGranted() && term != inheritedTerm) {
+      // Not on the timer's thread: a new leader waits for connections.
+      getTimerManager()
+          .schedule(
+              () -> ThreadPoolsFactory.runInThread(getGroupId(), count),
+              ReadLease.VOTE_DELAY_MILLIS,
+              TimeUnit.MILLISECONDS);
+    } else {
+      count.run();
+    }
+  }
+
+  @Override
+  public Message handleTimeoutNowRequest(TimeoutNowRequest request, RpcRequestClosure done) {
+    // A member sends this to itself, too, when it believes that the leader is dead.
+    if (!request.getServerId().equals(getServerId().toString())) {
+      inheritedTerm = request.getTerm() + 1;
+    }
+    return super.handleTimeoutNowRequest(request, done);
+  }
+
+  @Override
+  public Status transferLeadershipTo(PeerId successor) {
+    writeLock.lock();
+    try {
+      Status asked = super.transferLeadershipTo(successor);
+      if (asked.isOk()) {
+        lease.resign(storedTerm.getAsLong());
+      }
+      return asked;
+    } finally {
+      writeLock.unlock();
+    }
+  }
+
+  @Override
+  public void changePeers(Configuration next, Closure done) {
+    lease.membersChanging();
+    super.changePeers(
+        next,
+        status -> {
+          lease.membersChanged();
+          done.run(status);
+        });
   }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.server.log.jraft;
 
 import com.alipay.sofa.jraft.option.NodeOptions;
+import java.util.function.BooleanSupplier;
 
 /** The engine's options of one member, with what its connections to other members need. */
 final class MemberOptions extends NodeOptions {
@@ -8,15 +9,22 @@ final class MemberOptions extends NodeOptions {
   private final PeerServer server;
   private final PeerGreeting greeting;
 
+  private final BooleanSupplier mayStand;
+
+  /** Null until the engine has made it. */
+  private volatile PeerClient client;
+
   /**
    * @param group as the engine knows it
    * @param server whose threads the connections use
    * @param greeting how this member presents itself
+   * @param mayStand whether others may be asked to vote for this member
    */
-  MemberOptions(String group, PeerServer server, PeerGreeting greeting) {
+  MemberOptions(String group, PeerServer server, PeerGreeting greeting, BooleanSupplier mayStand) {
     this.group = group;
     this.server = server;
     this.greeting = greeting;
+    this.mayStand = mayStand;
   }
 
   String group() {
@@ -25,6 +33,18 @@ final class MemberOptions extends NodeOptions {
 
   PeerServer server() {
     return server;
+  }
+
+  PeerClient client() {
+    return client;
+  }
+
+  void client(PeerClient made) {
+    client = made;
+  }
+
+  boolean mayStand() {
+    return mayStand.getAsBoolean();
   }
 
   PeerGreeting greeting() {

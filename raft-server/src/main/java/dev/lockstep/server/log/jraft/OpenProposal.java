@@ -56,7 +56,7 @@ final class OpenProposal implements Closure {
     try {
       failed.failed(failure);
     } catch (RuntimeException e) {
-      JRaftLog.LOG.error("a proposal's failure was not accepted: {}", failure, e);
+      JRaftLog.LOG.error("reporting a failed proposal threw an exception: {}", failure, e);
     }
   }
 

@@ -69,7 +69,7 @@ final class OpenReads {
       try {
         waiting.completed(index, failure);
       } catch (RuntimeException e) {
-        JRaftLog.LOG.error("the end of a read was not accepted", e);
+        JRaftLog.LOG.error("reporting the end of a read threw an exception", e);
       }
     }
   }

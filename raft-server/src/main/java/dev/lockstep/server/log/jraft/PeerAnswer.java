@@ -19,7 +19,13 @@ final class PeerAnswer implements RpcContext {
 
   @Override
   public void sendResponse(Object response) {
-    outbox.add(PeerMessage.encode(ByteBufAllocator.DEFAULT, number, (Message) response));
+    try {
+      outbox.add(PeerMessage.encode(ByteBufAllocator.DEFAULT, number, (Message) response));
+    } catch (RuntimeException | Error e) {
+      // Nobody is to wait for an answer that never comes; whoever is hung up on asks again.
+      PeerComplaints.warn(caller, "cannot be answered, and is disconnected: " + e);
+      outbox.closeAfterSending();
+    }
   }
 
   /** Only what this package replaces asks the engine for it. */

@@ -3,24 +3,48 @@ package dev.lockstep.server.log.jraft;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.google.protobuf.Message;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A request to another member that waits for its answer. */
+/**
+ * A request to another member that waits for its answer. It is ended once, by whoever comes first,
+ * and never on the thread that sends it: the engine holds a lock then, and has not noted the
+ * request yet. Safe for use by several threads.
+ */
 final class PeerCall {
   private final InvokeCallback callback;
-  private final long deadlineNanos;
+  private final long begunNanos = System.nanoTime();
+  private final long timeoutNanos;
+  private final AtomicBoolean ended = new AtomicBoolean();
 
-  /**
-   * @param deadlineNanos by the clock of {@link System#nanoTime}
-   */
-  PeerCall(InvokeCallback callback, long deadlineNanos) {
+  /** Of its frame. */
+  private volatile int bytes;
+
+  PeerCall(InvokeCallback callback, long timeoutMillis) {
     this.callback = callback;
-    this.deadlineNanos = deadlineNanos;
+    this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
   }
 
-  boolean isLate(long nowNanos) {
-    return nowNanos - deadlineNanos > 0;
+  /**
+   * Whether it has waited too long.
+   *
+   * @param patient whether it may take longer as long as something moves
+   * @param movedNanos when the connection last took or gave anything
+   */
+  boolean isLate(long nowNanos, boolean patient, long movedNanos) {
+    long since = patient && movedNanos - begunNanos > 0 ? movedNanos : begunNanos;
+    return nowNanos - since > timeoutNanos;
+  }
+
+  void bytes(int frameBytes) {
+    bytes = frameBytes;
+  }
+
+  int bytes() {
+    return bytes;
   }
 
   /**
@@ -29,28 +53,43 @@ final class PeerCall {
    * the engine write its term to the disk, or wait, and goes to the engine's own threads.
    */
   void answered(Message answer) {
+    if (!ended.compareAndSet(false, true)) {
+      return;
+    }
     if (answer instanceof AppendEntriesResponse appended && appended.getSuccess()) {
-      callback.complete(answer, null);
+      complete(answer, null);
     } else {
-      elsewhere(() -> callback.complete(answer, null));
+      elsewhere(answer, null);
     }
   }
 
   void failed(Throwable cause) {
-    elsewhere(() -> callback.complete(null, cause));
+    if (ended.compareAndSet(false, true)) {
+      elsewhere(null, cause);
+    }
   }
 
-  private void elsewhere(Runnable end) {
+  private void complete(Message answer, Throwable cause) {
+    SendWindow.forget();
+    try {
+      callback.complete(answer, cause);
+    } finally {
+      SendWindow.forget();
+    }
+  }
+
+  private void elsewhere(Message answer, Throwable cause) {
     Executor executor = callback.executor();
     if (executor == null) {
-      end.run();
+      // Of a caller that waits for a future.
+      complete(answer, cause);
       return;
     }
     try {
-      executor.execute(end);
+      executor.execute(() -> complete(answer, cause));
     } catch (RejectedExecutionException e) {
-      // The engine is closed; there are futures that wait all the same.
-      end.run();
+      // The engine is closed, or its queue is full. Somebody waits all the same.
+      CompletableFuture.runAsync(() -> complete(answer, cause));
     }
   }
 }

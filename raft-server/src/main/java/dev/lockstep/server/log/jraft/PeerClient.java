@@ -8,59 +8,53 @@ import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
 import io.netty.channel.EventLoop;
-import io.netty.util.concurrent.ScheduledFuture;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * How one member calls the others: a connection to each, made when it is first needed and made anew
- * when it is lost. Safe for use by several threads.
+ * How one member calls the others. Entries and pieces of snapshots go by a connection of their own:
+ * what is megabytes long must not be ahead of a heartbeat, without which the leader loses its
+ * place. Safe for use by several threads.
  */
 final class PeerClient implements RpcClient {
   private static final int LOOK_FOR_LATE_MILLIS = 50;
+  private static final int LOOK_FOR_LATE_ENTRIES_MILLIS = 500;
 
-  private final Map<Endpoint, PeerConnection> connections = new ConcurrentHashMap<>();
   private MemberOptions options;
   private ReplicatorGroup replicators;
 
-  /**
-   * Of all connections of this member to others: what goes to them together is sent by one thread.
-   */
-  private EventLoop eventLoop;
+  /** For whatever is short: heartbeats, votes, read indexes. */
+  private PeerLines urgent;
 
-  private ScheduledFuture<?> lookForLate;
-  private volatile boolean closed;
+  private PeerLines bulk;
 
   @Override
   public boolean init(RpcOptions given) {
     options = (MemberOptions) given;
-    eventLoop = options.server().eventLoop();
-    lookForLate =
-        eventLoop.scheduleWithFixedDelay(
-            this::failLate, LOOK_FOR_LATE_MILLIS, LOOK_FOR_LATE_MILLIS, TimeUnit.MILLISECONDS);
-    GroupThreads.of(options.group()).add(eventLoop);
+    options.client(this);
+    bulk =
+        new PeerLines(options, PeerConnection.Use.BULK, LOOK_FOR_LATE_ENTRIES_MILLIS, opened -> {});
+    urgent =
+        new PeerLines(options, PeerConnection.Use.URGENT, LOOK_FOR_LATE_MILLIS, this::connected);
+    GroupThreads.of(options.group()).add(bulk.eventLoop());
     return true;
   }
 
   /** Does not wait for anybody: the engine calls it with its lock held. */
   @Override
   public void shutdown() {
-    closed = true;
-    lookForLate.cancel(false);
-    GroupThreads.of(options.group()).remove(eventLoop);
-    connections.values().forEach(connection -> connection.close("this member is closed"));
-  }
-
-  private void failLate() {
-    long now = System.nanoTime();
-    connections.values().forEach(connection -> connection.failLate(now));
+    GroupThreads.of(options.group()).remove(bulk.eventLoop());
+    urgent.close();
+    bulk.close();
   }
 
   @Override
@@ -68,28 +62,59 @@ final class PeerClient implements RpcClient {
     replicators = group;
   }
 
+  /** That of the connections for whatever is short. */
+  EventLoop eventLoop() {
+    return urgent.eventLoop();
+  }
+
+  ReplicatorGroup replicators() {
+    return replicators;
+  }
+
+  PeerId self() {
+    return new PeerId(options.greeting().host(), options.greeting().port());
+  }
+
+  void recognize() {
+    urgent.recognize();
+    bulk.recognize();
+  }
+
+  /** Whether a member that can be reached has nothing to answer but heartbeats. */
+  boolean isIdle(Endpoint to) {
+    PeerConnection entries = bulk.known(to);
+    return checkConnection(to) && (entries == null || entries.isIdle());
+  }
+
   /** Whether there is one; the engine makes one itself if not, and waits for it. */
   @Override
   public boolean checkConnection(Endpoint to) {
-    PeerConnection connection = connections.get(to);
-    return connection != null && connection.isOpen();
+    return isOpen(urgent.known(to));
   }
 
-  /** Whether something can be sent now; does not wait for a new connection. */
+  /**
+   * Whether something can be sent now; does not wait for a new connection. That entries wait keeps
+   * nothing else from being sent.
+   */
   @Override
   public boolean checkConnection(Endpoint to, boolean createIfAbsent) {
-    PeerConnection connection = createIfAbsent ? connection(to) : connections.get(to);
-    return connection != null && connection.keepsUp();
+    return isOpen(createIfAbsent ? urgent.to(to) : urgent.known(to));
+  }
+
+  private static boolean isOpen(PeerConnection connection) {
+    return connection != null && connection.isOpen();
   }
 
   @Override
   public void closeConnection(Endpoint to) {
-    PeerConnection connection = connections.remove(to);
-    if (connection != null) {
-      connection.close("this member has hung up");
-    }
+    urgent.hangUp(to);
+    bulk.hangUp(to);
   }
 
+  /**
+   * Never throws, whatever is missing: the engine has counted the request by then, and would send
+   * nothing to this member any more.
+   */
   @Override
   public void invokeAsync(
       Endpoint to,
@@ -97,8 +122,32 @@ final class PeerClient implements RpcClient {
       InvokeContext context,
       InvokeCallback callback,
       long timeoutMillis) {
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-    connection(to).send((Message) request, new PeerCall(callback, deadline));
+    PeerCall call = new PeerCall(callback, timeoutMillis);
+    if (request instanceof RequestVoteRequest && !options.mayStand()) {
+      call.failed(new RemotingException("this member lacks entries that it has acknowledged"));
+      return;
+    }
+    try {
+      boolean entries = request instanceof AppendEntriesRequest append && hasEntries(append);
+      if (entries
+          || request instanceof GetFileRequest
+          || request instanceof InstallSnapshotRequest) {
+        PeerConnection connection = bulk.to(to);
+        connection.send((Message) request, call);
+        if (entries) {
+          SendWindow.sent(connection);
+        }
+      } else {
+        urgent.to(to).send((Message) request, call);
+      }
+    } catch (RuntimeException | Error e) {
+      PeerComplaints.warn("a request to " + to, "could not be made, and is tried again: " + e);
+      call.failed(e);
+    }
+  }
+
+  private static boolean hasEntries(AppendEntriesRequest request) {
+    return request.getEntriesCount() > 0;
   }
 
   @Override
@@ -106,7 +155,7 @@ final class PeerClient implements RpcClient {
       throws InterruptedException, RemotingException {
     if (options.server().isEventLoop()) {
       // The answer would come on this thread. The connection is being made; the engine asks again.
-      connection(to);
+      urgent.to(to);
       throw new RemotingException("not connected to " + to + " yet");
     }
     CompletableFuture<Object> answer = new CompletableFuture<>();
@@ -127,31 +176,6 @@ final class PeerClient implements RpcClient {
     } else {
       answer.completeExceptionally(failure);
     }
-  }
-
-  private PeerConnection connection(Endpoint to) {
-    PeerConnection known = connections.get(to);
-    if (known != null && !known.isClosed()) {
-      return known;
-    }
-    PeerConnection made =
-        connections.compute(
-            to, (key, other) -> other == null || other.isClosed() ? begin(to) : other);
-    if (closed) {
-      made.close("this member is closed");
-    }
-    return made;
-  }
-
-  private PeerConnection begin(Endpoint to) {
-    return options
-        .server()
-        .connect(
-            eventLoop,
-            options.greeting(),
-            to,
-            options.getRpcConnectTimeoutMs(),
-            () -> connected(to));
   }
 
   /** A leader that could not reach the member when it was elected begins to replicate to it. */

@@ -7,12 +7,14 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLException;
 
 /**
@@ -20,11 +22,19 @@ import javax.net.ssl.SSLException;
  * given to it before it is open; if it does not open they fail. Safe for use by several threads.
  */
 final class PeerConnection extends PeerFrames {
-  /**
-   * More than the engine has on its way to one member, unless single entries are large; above it,
-   * the member is taken for one that does not keep up.
-   */
-  static final int WAITING_BYTES_MAX = 32 << 20;
+  /** What it is for. */
+  enum Use {
+    /** Short requests, each of which is to be answered in its time. */
+    URGENT,
+    /** Long ones: they are late when nothing has moved for that time. */
+    BULK
+  }
+
+  /** Bytes without an answer beyond which no further request with entries is made. */
+  static final int UNANSWERED_BYTES_MAX = 4 << 20;
+
+  private static final String FORMER =
+      "has the data of another cluster, which had the same name and members";
 
   /** Silence after which a connection is given up, if requests were not answered either. */
   private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
@@ -35,10 +45,13 @@ final class PeerConnection extends PeerFrames {
    */
   private static final int GREETING_MILLIS_MAX = 5_000;
 
+  private final Use use;
   private final PeerGreeting greeting;
 
   /** Null for none. */
   private final PeerSecret secret;
+
+  private final PeerKin kin;
 
   private final String address;
   private final boolean encrypted;
@@ -46,30 +59,48 @@ final class PeerConnection extends PeerFrames {
   private final PeerOutbox outbox = new PeerOutbox();
   private final Map<Integer, PeerCall> calls = new ConcurrentHashMap<>();
   private final AtomicInteger lastNumber = new AtomicInteger();
+
+  /** Of the requests that were not answered yet. */
+  private final AtomicLong unansweredBytes = new AtomicLong();
+
   private volatile Channel channel;
   private volatile boolean open;
   private volatile long heardNanos = System.nanoTime();
 
+  /** When the socket last took something; of the event loop, like what it had to take then. */
+  private long takenNanos = System.nanoTime();
+
+  private long toTakeBytes;
+
   /** What the proofs are about; null until the other side has asked for one. */
   private PeerSecret.Meeting meeting;
+
+  /** Whether the other member reads checksums; not known before it has greeted. */
+  private volatile boolean checked;
+
+  /** What the other member says of its cluster. */
+  private volatile String lineage = "";
 
   /** Why it is closed, or null while it is not. */
   private volatile String end;
 
   /**
-   * @param secret that both sides must prove to know; null for none
+   * @param access what both sides must prove to know, and who is of this cluster
    * @param address of the other member, as it knows itself
    * @param encrypted whether it begins with a handshake of TLS
    * @param whenOpen run on the event loop
    */
   PeerConnection(
+      Use use,
       PeerGreeting greeting,
-      PeerSecret secret,
+      PeerAccess access,
       String address,
       boolean encrypted,
       Runnable whenOpen) {
+    this.use = use;
     this.greeting = greeting;
-    this.secret = secret;
+    this.secret = access.secret();
+    this.kin = access.kin();
     this.address = address;
     this.encrypted = encrypted;
     this.whenOpen = whenOpen;
@@ -79,20 +110,29 @@ final class PeerConnection extends PeerFrames {
     return open && end == null;
   }
 
-  /** Whether the other member takes what it is sent. */
-  boolean keepsUp() {
-    Channel to = channel;
-    return isOpen() && to.isWritable() && outbox.waitingBytes() < WAITING_BYTES_MAX;
+  /** Whether the other member has enough to answer. */
+  boolean isFull() {
+    return unansweredBytes.get() >= UNANSWERED_BYTES_MAX;
+  }
+
+  boolean isIdle() {
+    return calls.isEmpty();
   }
 
   boolean isClosed() {
     return end != null;
   }
 
-  /** Sends a request. The call is ended exactly once, whatever happens. */
+  /**
+   * Sends a request. The call is ended, whatever happens, unless this throws.
+   *
+   * @throws RuntimeException if the request cannot be sent; an Error if memory is missing
+   */
   void send(Message request, PeerCall call) {
     int number = lastNumber.incrementAndGet();
-    ByteBuf frame = PeerMessage.encode(ByteBufAllocator.DEFAULT, number, request);
+    ByteBuf frame = PeerMessage.encode(ByteBufAllocator.DEFAULT, number, request, checked);
+    call.bytes(frame.readableBytes());
+    unansweredBytes.addAndGet(call.bytes());
     calls.put(number, call);
     outbox.add(frame);
     if (end != null) {
@@ -101,21 +141,52 @@ final class PeerConnection extends PeerFrames {
     }
   }
 
+  /** Null if it was ended before. */
+  private PeerCall remove(int number) {
+    PeerCall call = calls.remove(number);
+    if (call != null) {
+      unansweredBytes.addAndGet(-call.bytes());
+    }
+    return call;
+  }
+
   /**
    * Fails the calls that have waited too long. Hangs up if nothing at all is heard: a network may
-   * forget a connection without telling.
+   * forget a connection without telling. On the event loop.
    */
   void failLate(long nowNanos) {
+    long movedNanos = movedNanos(nowNanos);
     boolean anyLate = false;
     for (Map.Entry<Integer, PeerCall> entry : calls.entrySet()) {
-      PeerCall call = entry.getValue();
-      if (call.isLate(nowNanos) && calls.remove(entry.getKey(), call)) {
-        anyLate = true;
-        call.failed(new InvokeTimeoutException(address + " has not answered in time"));
+      if (entry.getValue().isLate(nowNanos, use == Use.BULK, movedNanos)) {
+        PeerCall call = remove(entry.getKey());
+        if (call != null) {
+          anyLate = true;
+          call.failed(new InvokeTimeoutException(address + " has not answered in time"));
+        }
       }
     }
     if (anyLate && nowNanos - heardNanos > SILENCE_NANOS_MAX) {
       close("nothing was heard for " + TimeUnit.NANOSECONDS.toSeconds(SILENCE_NANOS_MAX) + " s");
+    }
+  }
+
+  /** When the other member last took or sent anything, as far as it was looked at. */
+  private long movedNanos(long nowNanos) {
+    Channel to = channel;
+    ChannelOutboundBuffer waiting = to == null ? null : to.unsafe().outboundBuffer();
+    long left = waiting == null ? 0 : waiting.totalPendingWriteBytes() - waiting.currentProgress();
+    if (left != toTakeBytes) {
+      toTakeBytes = left;
+      takenNanos = nowNanos;
+    }
+    return takenNanos - heardNanos > 0 ? takenNanos : heardNanos;
+  }
+
+  /** Hangs up if the other member is a stranger, by what this one knows now. */
+  void recognize() {
+    if (!kin.mayInclude(lineage)) {
+      close(FORMER);
     }
   }
 
@@ -143,12 +214,12 @@ final class PeerConnection extends PeerFrames {
   }
 
   private void failAll() {
-    calls.forEach(
-        (number, call) -> {
-          if (calls.remove(number, call)) {
-            call.failed(new RemotingException(address + ": " + end));
-          }
-        });
+    for (Integer number : calls.keySet()) {
+      PeerCall call = remove(number);
+      if (call != null) {
+        call.failed(new RemotingException(address + ": " + end));
+      }
+    }
   }
 
   // ---- on the event loop
@@ -165,7 +236,7 @@ final class PeerConnection extends PeerFrames {
 
   private void closeUnlessOpen() {
     if (!open) {
-      close("has not greeted within " + GREETING_MILLIS_MAX + " ms");
+      close("has sent no greeting within " + GREETING_MILLIS_MAX + " ms");
     }
   }
 
@@ -213,6 +284,11 @@ final class PeerConnection extends PeerFrames {
         && (meeting == null || !secret.isProof(reply.second(), PeerSecret.Side.CALLED, meeting))) {
       throw new PeerProtocolException("is not trusted: " + PeerServer.NO_SECRET);
     }
+    lineage = reply.lineage();
+    checked = reply.checks();
+    if (!kin.mayInclude(lineage)) {
+      throw new PeerProtocolException(FORMER);
+    }
     outbox.open(channel);
     open = true;
     if (end != null) {
@@ -229,7 +305,7 @@ final class PeerConnection extends PeerFrames {
       throw new PeerProtocolException("answers with " + type);
     }
     // None if it comes too late.
-    PeerCall call = calls.remove(number);
+    PeerCall call = remove(number);
     if (call != null) {
       call.answered(message);
     }

@@ -55,9 +55,17 @@ abstract class PeerFrames extends ByteToMessageDecoder {
     }
     in.skipBytes(PeerMessage.LENGTH_BYTES);
     if (greeted) {
-      PeerMessage type = PeerMessage.of(in.readUnsignedByte());
+      int code = in.readUnsignedByte();
+      boolean checked = (code & PeerMessage.CHECKED) != 0;
+      PeerMessage type = PeerMessage.of(code & ~PeerMessage.CHECKED);
       int number = in.readInt();
-      message(context, type, number, type.decode(in, length - PeerMessage.HEAD_BYTES));
+      int bytes = length - PeerMessage.HEAD_BYTES - (checked ? PeerMessage.CHECKSUM_BYTES : 0);
+      if (checked) {
+        PeerMessage.check(in, bytes);
+      }
+      Message message = type.decode(in, bytes);
+      in.skipBytes(checked ? PeerMessage.CHECKSUM_BYTES : 0);
+      message(context, type, number, message);
     } else {
       greeted = greeting(context, in.readSlice(length));
     }

@@ -10,7 +10,8 @@ import io.netty.buffer.ByteBufAllocator;
  * that is empty if the caller is welcome, else the reason why it is not.
  *
  * <p>Where the cluster has a secret a challenge follows the empty text. The caller sends a nonce
- * and its proof, and is answered as before, with the other side's proof after the empty text.
+ * and its proof, and is answered as before, with the other side's proof after the empty text. What
+ * the called side knows of its cluster comes last.
  *
  * @param cluster id of the caller's cluster; no other cluster's members are let in
  * @param group the caller's log
@@ -52,7 +53,7 @@ record PeerGreeting(String cluster, String group, String host, int port) {
     PeerGreeting greeting =
         new PeerGreeting(readText(in), readText(in), readText(in), readPort(in));
     if (in.isReadable()) {
-      throw new PeerProtocolException("greets with too many bytes");
+      throw new PeerProtocolException("sends a greeting that is too long");
     }
     return greeting;
   }
@@ -61,20 +62,47 @@ record PeerGreeting(String cluster, String group, String host, int port) {
    * What follows the greeting.
    *
    * @param first the refusal or the empty text; of the caller, its nonce
-   * @param second a challenge or a proof; empty, and not sent, where there is no secret
+   * @param second a challenge or a proof; empty where there is no secret
+   * @param third what the called side can do, and what it knows of its cluster; former versions
+   *     neither send nor read it
    */
-  record Reply(String first, String second) {
+  record Reply(String first, String second, String third) {
+    /** Reads checksums behind messages. */
+    private static final String CHECKS = "crc32c";
+
+    Reply(String first, String second) {
+      this(first, second, "");
+    }
+
+    /** The last one of the called side, to whom it lets in. */
+    static Reply welcome(String proof, String lineage) {
+      return new Reply("", proof, (CHECKS + " " + lineage).strip());
+    }
+
+    boolean checks() {
+      return third.startsWith(CHECKS);
+    }
+
+    /** See {@link PeerKin}. */
+    String lineage() {
+      return checks() ? third.substring(CHECKS.length()).strip() : third;
+    }
+
     ByteBuf encode(ByteBufAllocator allocator) {
       ByteBuf frame = allocator.buffer(FRAME_BYTES_MAX);
       writeText(frame.writeInt(0), first);
-      if (!second.isEmpty()) {
+      if (!second.isEmpty() || !third.isEmpty()) {
         writeText(frame, second);
+      }
+      if (!third.isEmpty()) {
+        writeText(frame, third);
       }
       return finished(frame);
     }
 
     static Reply decode(ByteBuf in) throws PeerProtocolException {
-      return new Reply(readText(in), in.isReadable() ? readText(in) : "");
+      return new Reply(
+          readText(in), in.isReadable() ? readText(in) : "", in.isReadable() ? readText(in) : "");
     }
   }
 
@@ -91,14 +119,14 @@ record PeerGreeting(String cluster, String group, String host, int port) {
   private static String readText(ByteBuf in) throws PeerProtocolException {
     int length = in.readableBytes() < Short.BYTES ? -1 : in.readUnsignedShort();
     if (length < 0 || length > TEXT_BYTES_MAX || length > in.readableBytes()) {
-      throw new PeerProtocolException("greets with a text that is cut off");
+      throw new PeerProtocolException("sends an incomplete greeting");
     }
     return in.readCharSequence(length, UTF_8).toString();
   }
 
   private static int readPort(ByteBuf in) throws PeerProtocolException {
     if (in.readableBytes() < Short.BYTES) {
-      throw new PeerProtocolException("greets without its port");
+      throw new PeerProtocolException("sends a greeting without its port");
     }
     return in.readUnsignedShort();
   }

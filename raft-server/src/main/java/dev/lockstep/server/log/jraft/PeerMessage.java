@@ -23,6 +23,7 @@ import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.zip.CRC32C;
 
 /**
  * The engine's messages that members exchange, and no others. A frame is its length (4 bytes, of
@@ -46,6 +47,10 @@ enum PeerMessage {
   /** Answers any request that came to nothing, and a ping. */
   STATUS(14, false, ErrorResponse.getDefaultInstance());
 
+  /** In the code of a message that its CRC-32C follows. */
+  static final int CHECKED = 0x40;
+
+  static final int CHECKSUM_BYTES = 4;
   static final int LENGTH_BYTES = 4;
 
   /** Code and number. */
@@ -53,9 +58,9 @@ enum PeerMessage {
 
   /**
    * Largest frame. The engine ends a request with the entry that takes it over half a MiB, and an
-   * entry has 17 MiB at most.
+   * entry has 35 MiB at most.
    */
-  static final int FRAME_BYTES_MAX = 24 << 20;
+  static final int FRAME_BYTES_MAX = 40 << 20;
 
   private static final Map<Class<?>, PeerMessage> OF_CLASS = new HashMap<>();
   private static final PeerMessage[] OF_CODE = new PeerMessage[values().length + 1];
@@ -97,25 +102,55 @@ enum PeerMessage {
 
   /** The bytes are copied: the engine uses the memory of entries again after the answer. */
   static ByteBuf encode(ByteBufAllocator allocator, int number, Message message) {
+    return encode(allocator, number, message, false);
+  }
+
+  /**
+   * As above.
+   *
+   * @param checked whether its checksum follows, which former versions do not read
+   */
+  static ByteBuf encode(ByteBufAllocator allocator, int number, Message message, boolean checked) {
     PeerMessage type = OF_CLASS.get(message.getClass());
     if (type == null) {
       throw new IllegalArgumentException("members do not exchange " + message.getClass());
     }
     int length = message.getSerializedSize();
-    if (length > FRAME_BYTES_MAX - HEAD_BYTES) {
+    if (length > FRAME_BYTES_MAX - HEAD_BYTES - CHECKSUM_BYTES) {
       throw new IllegalArgumentException(type + " of " + length + " bytes is too large to be sent");
     }
     int head = LENGTH_BYTES + HEAD_BYTES;
-    ByteBuf frame = allocator.directBuffer(head + length, head + length);
+    int tail = checked ? CHECKSUM_BYTES : 0;
+    ByteBuf frame = allocator.directBuffer(head + length + tail, head + length + tail);
     try {
-      frame.writeInt(HEAD_BYTES + length).writeByte(type.code).writeInt(number);
+      frame.writeInt(HEAD_BYTES + length + tail);
+      frame.writeByte(checked ? type.code | CHECKED : type.code).writeInt(number);
       CodedOutputStream out = CodedOutputStream.newInstance(frame.nioBuffer(head, length));
       message.writeTo(out);
       out.flush();
-      return frame.writerIndex(head + length);
+      frame.writerIndex(head + length);
+      return checked ? frame.writeInt(checksum(frame, head, length)) : frame;
     } catch (IOException | RuntimeException e) {
       frame.release();
       throw new IllegalStateException(type + " cannot be encoded", e);
+    }
+  }
+
+  private static int checksum(ByteBuf frame, int from, int length) {
+    CRC32C crc = new CRC32C();
+    crc.update(frame.nioBuffer(from, length));
+    return (int) crc.getValue();
+  }
+
+  /**
+   * Compares the message at the reader's place with the checksum behind it.
+   *
+   * @throws PeerProtocolException if they do not fit
+   */
+  static void check(ByteBuf in, int length) throws PeerProtocolException {
+    if (length < 0
+        || checksum(in, in.readerIndex(), length) != in.getInt(in.readerIndex() + length)) {
+      throw new PeerProtocolException("sends a message that was damaged on the way");
     }
   }
 

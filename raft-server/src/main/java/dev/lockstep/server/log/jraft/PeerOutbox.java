@@ -6,7 +6,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Frames on their way to one connection. They wait until it is open; what comes together is flushed
@@ -15,9 +14,6 @@ import java.util.concurrent.atomic.AtomicLong;
 final class PeerOutbox {
   private final Queue<ByteBuf> frames = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean scheduled = new AtomicBoolean();
-
-  /** Bytes that the connection has not taken yet. */
-  private final AtomicLong waitingBytes = new AtomicLong();
 
   private volatile Channel channel;
   private volatile boolean closed;
@@ -55,13 +51,13 @@ final class PeerOutbox {
     }
   }
 
-  long waitingBytes() {
-    return waitingBytes.get();
-  }
-
   void add(ByteBuf frame) {
-    waitingBytes.addAndGet(frame.readableBytes());
-    frames.add(frame);
+    try {
+      frames.add(frame);
+    } catch (OutOfMemoryError e) {
+      frame.release();
+      throw e;
+    }
     if (closed) {
       releaseAll();
     } else {
@@ -85,7 +81,6 @@ final class PeerOutbox {
     scheduled.set(false);
     boolean written = false;
     for (ByteBuf frame = frames.poll(); frame != null; frame = frames.poll()) {
-      waitingBytes.addAndGet(-frame.readableBytes());
       channel.write(frame, channel.voidPromise());
       written = true;
     }
@@ -96,7 +91,6 @@ final class PeerOutbox {
 
   private void releaseAll() {
     for (ByteBuf frame = frames.poll(); frame != null; frame = frames.poll()) {
-      waitingBytes.addAndGet(-frame.readableBytes());
       frame.release();
     }
   }

@@ -66,10 +66,6 @@ final class PeerServer {
   /** Of answers to another member: beyond it, nothing more is read from there. */
   private static final WriteBufferWaterMark ANSWERS = new WriteBufferWaterMark(1 << 20, 4 << 20);
 
-  private static final WriteBufferWaterMark REQUESTS =
-      new WriteBufferWaterMark(
-          PeerConnection.WAITING_BYTES_MAX / 2, PeerConnection.WAITING_BYTES_MAX);
-
   private static final Map<Endpoint, PeerServer> OPEN = new HashMap<>();
 
   private final Endpoint address;
@@ -87,7 +83,11 @@ final class PeerServer {
   private Channel acceptor;
 
   /** A group with a member here. */
-  private record Group(String cluster, PeerSecret secret, PeerFilter filter) {}
+  private record Group(String cluster, PeerAccess access) {
+    PeerSecret secret() {
+      return access.secret();
+    }
+  }
 
   private PeerServer(Endpoint address, NodeTls tls) {
     this.address = address;
@@ -122,12 +122,11 @@ final class PeerServer {
       if (server == null) {
         ProtobufMsgFactory.load();
         server = new PeerServer(address, access.tls());
-        server.start();
+        server.start(access.listener());
         OPEN.put(address, server);
         NodeManager.getInstance().addAddress(address);
       }
-      if (server.groups.putIfAbsent(group, new Group(cluster, access.secret(), access.filter()))
-          != null) {
+      if (server.groups.putIfAbsent(group, new Group(cluster, access)) != null) {
         throw new BindException("a member of " + group + " is open at " + address + " already");
       }
       return server;
@@ -146,11 +145,15 @@ final class PeerServer {
     }
   }
 
-  private void start() throws IOException {
-    InetSocketAddress own = new InetSocketAddress(address.getIp(), address.getPort());
+  /**
+   * @param listener null for the address itself
+   */
+  private void start(InetSocketAddress listener) throws IOException {
+    InetSocketAddress own =
+        listener == null ? new InetSocketAddress(address.getIp(), address.getPort()) : listener;
     if (own.isUnresolved()) {
       stop();
-      throw new BindException("raft address " + address.getIp() + ": unknown host");
+      throw new BindException("raft address " + own.getHostString() + ": unknown host");
     }
     ChannelFuture bound =
         new ServerBootstrap()
@@ -174,9 +177,9 @@ final class PeerServer {
       BindException notBound =
           new BindException(
               "raft port "
-                  + address.getPort()
+                  + own.getPort()
                   + " at "
-                  + address.getIp()
+                  + own.getHostString()
                   + " is in use by another process, or the address is not this machine's");
       notBound.initCause(bound.cause());
       throw notBound;
@@ -218,6 +221,7 @@ final class PeerServer {
    */
   PeerConnection connect(
       EventLoop eventLoop,
+      PeerConnection.Use use,
       PeerGreeting greeting,
       Endpoint to,
       int timeoutMillis,
@@ -225,7 +229,12 @@ final class PeerServer {
     Group group = groups.get(greeting.group());
     PeerConnection connection =
         new PeerConnection(
-            greeting, group == null ? null : group.secret, to.toString(), tls != null, whenOpen);
+            use,
+            greeting,
+            group == null ? PeerAccess.OPEN : group.access,
+            to.toString(),
+            tls != null,
+            whenOpen);
     // Elsewhere, because looking up the name of a host may take its time.
     if (!execute(() -> connect(eventLoop, connection, to, timeoutMillis))) {
       connection.close("this member has no thread to connect with");
@@ -241,7 +250,6 @@ final class PeerServer {
         .option(ChannelOption.TCP_NODELAY, true)
         .option(ChannelOption.SO_KEEPALIVE, true)
         .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMillis)
-        .option(ChannelOption.WRITE_BUFFER_WATER_MARK, REQUESTS)
         .handler(
             new ChannelInitializer<Channel>() {
               @Override
@@ -250,7 +258,9 @@ final class PeerServer {
                   SslContext own = tls.toNodes();
                   channel
                       .pipeline()
-                      .addLast(own.newHandler(channel.alloc(), to.getIp(), to.getPort(), executor));
+                      .addLast(
+                          own.newHandler(
+                              channel.alloc(), Peers.plain(to.getIp()), to.getPort(), executor));
                 }
                 channel.pipeline().addLast(connection);
               }
@@ -309,7 +319,7 @@ final class PeerServer {
   /** Whether the caller must prove that it knows the cluster's secret. */
   boolean hasSecret(PeerGreeting greeting) {
     Group group = groups.get(greeting.group());
-    return group != null && group.secret != null;
+    return group != null && group.secret() != null;
   }
 
   /** This member's proof for a caller whose own one is right; empty if it is not. */
@@ -318,16 +328,35 @@ final class PeerServer {
     PeerSecret.Meeting meeting =
         new PeerSecret.Meeting(greeting, address.toString(), challenge, reply.first());
     return group != null
-            && group.secret != null
-            && group.secret.isProof(reply.second(), PeerSecret.Side.CALLER, meeting)
-        ? group.secret.proof(PeerSecret.Side.CALLED, meeting)
+            && group.secret() != null
+            && group.secret().isProof(reply.second(), PeerSecret.Side.CALLER, meeting)
+        ? group.secret().proof(PeerSecret.Side.CALLED, meeting)
         : "";
+  }
+
+  /** What this member tells the caller of its cluster. */
+  String lineage(PeerGreeting greeting) {
+    Group group = groups.get(greeting.group());
+    return group == null ? "" : group.access.kin().own();
+  }
+
+  /**
+   * Hangs up on those who were let in when this member could not say yet which cluster it is of:
+   * when they connect again they are told.
+   */
+  void introduceAnew() {
+    for (Channel channel : accepted) {
+      AcceptedPeer peer = channel.pipeline().get(AcceptedPeer.class);
+      if (peer != null) {
+        peer.introduceAnew();
+      }
+    }
   }
 
   /** Whether requests of this member are not lost: always, but in tests. */
   boolean hears(PeerGreeting caller) {
     Group group = groups.get(caller.group());
-    return group != null && group.filter.accepts(caller.host(), caller.port());
+    return group != null && group.access.filter().accepts(caller.host(), caller.port());
   }
 
   /** Handles a request: a ping here, all others on a thread that may wait. */
@@ -347,7 +376,7 @@ final class PeerServer {
 
   /** The connection of a member to this one has ended. */
   void lost(PeerGreeting caller) {
-    JRaftLog.LOG.debug("the connection of {} has ended", caller);
+    JRaftLog.LOG.debug("the connection of {} was closed", caller);
     whenClosed.forEach(Runnable::run);
   }
 

@@ -31,7 +31,7 @@ final class Peers {
 
     Names(List<LogOptions.Member> members) {
       for (LogOptions.Member named : members) {
-        PeerId peer = new PeerId(named.host(), named.port());
+        PeerId peer = peer(named.host(), named.port());
         if (memberOfPeer.put(peer, named.id()) != null
             || peerOfMember.put(named.id(), peer) != null) {
           throw new IllegalArgumentException("two members are alike in " + members);
@@ -97,7 +97,8 @@ final class Peers {
 
   private static Set<LogMembers.Address> addresses(Collection<PeerId> peers) {
     Set<LogMembers.Address> addresses = new LinkedHashSet<>();
-    peers.forEach(peer -> addresses.add(new LogMembers.Address(peer.getIp(), peer.getPort())));
+    peers.forEach(
+        peer -> addresses.add(new LogMembers.Address(plain(peer.getIp()), peer.getPort())));
     return addresses;
   }
 
@@ -106,6 +107,16 @@ final class Peers {
   }
 
   static List<PeerId> peers(Collection<LogMembers.Address> addresses) {
-    return addresses.stream().map(address -> new PeerId(address.host(), address.port())).toList();
+    return addresses.stream().map(address -> peer(address.host(), address.port())).toList();
+  }
+
+  /** The engine writes addresses as texts, and reads an IPv6 address in brackets only. */
+  private static PeerId peer(String host, int port) {
+    return new PeerId(host.indexOf(':') < 0 ? host : "[" + host + "]", port);
+  }
+
+  /** A host as everybody else writes it. */
+  static String plain(String host) {
+    return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
   }
 }

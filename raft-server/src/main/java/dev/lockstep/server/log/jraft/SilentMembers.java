@@ -39,7 +39,7 @@ final class SilentMembers {
       } else {
         long since = silentSinceNanos.computeIfAbsent(member, first -> nowNanos);
         if (nowNanos - since >= TimeUnit.SECONDS.toNanos(NEWS_SECONDS) && told.add(member)) {
-          news.add(member + " does not answer; when it is back, it catches up by itself");
+          news.add(member + " does not answer; it catches up automatically when it is back");
         }
       }
     }

@@ -31,8 +31,10 @@ final class SnapshotReplacement {
   static void run(LogOptions options, Path state, long index, long term, LogMembers members)
       throws IOException {
     Path directory = EngineOptions.snapshotsOf(options);
-    LocalSnapshotStorage storage =
-        new LocalSnapshotStorage(directory.toString(), "", new RaftOptions());
+    RaftOptions engine = new RaftOptions();
+    // The former snapshot goes with the end of the new one's writer.
+    engine.setSyncMeta(true);
+    LocalSnapshotStorage storage = new LocalSnapshotStorage(directory.toString(), "", engine);
     if (!storage.init(null)) {
       throw new IOException("the snapshots in " + directory + " cannot be used");
     }
@@ -76,7 +78,7 @@ final class SnapshotReplacement {
     }
     for (Path file : SnapshotFiles.in(files)) {
       String name = target.relativize(file).toString().replace('\\', '/');
-      if (!writer.addFile(name)) {
+      if (!writer.addFile(name, PartialSnapshot.markOf(file))) {
         throw new IOException("the engine refused the file " + name);
       }
     }

@@ -7,13 +7,16 @@ import com.alipay.sofa.jraft.storage.SnapshotThrottle;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotCopier;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotCopier;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotWriter;
 import com.alipay.sofa.jraft.util.Endpoint;
+import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
+import com.google.protobuf.ByteString;
 import dev.lockstep.server.log.StateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
 
 /**
  * The snapshots of a member. A received one is looked at by the state machine, and forced to the
@@ -29,14 +32,20 @@ final class VerifiedSnapshots extends LocalSnapshotStorage {
   private SnapshotThrottle throttle;
   private Endpoint address;
 
-  /** Whether the next writer is for a snapshot of another member; there is one at a time. */
-  private volatile boolean receiving;
+  private final Path directory;
 
-  /** Whether the snapshot that was being received has replaced the former one. */
-  private volatile boolean received;
+  /** Of a snapshot that has not come as a whole; outlives this process. */
+  private final Path receiving;
+
+  /** Null while none is received. */
+  private volatile PartialSnapshot partial;
+
+  private volatile boolean closing;
 
   VerifiedSnapshots(String directory, RaftOptions options, StateMachine machine) {
     super(directory, null, options);
+    this.directory = Path.of(directory);
+    this.receiving = this.directory.resolve("receiving");
     this.options = options;
     this.machine = machine;
   }
@@ -68,85 +77,78 @@ final class VerifiedSnapshots extends LocalSnapshotStorage {
   }
 
   @Override
-  public SnapshotWriter create(boolean fromEmpty) {
-    SnapshotWriter created = super.create(fromEmpty);
-    if (created == null) {
-      return null;
-    }
-    Verified writer = new Verified(created.getPath());
-    return writer.init(null) ? writer : null;
-  }
-
-  @Override
   public SnapshotCopier startToCopyFrom(String uri, SnapshotCopierOptions copierOptions) {
-    received = false;
-    receiving = true;
-    Copier copier = new Copier();
-    copier.setStorage(this);
-    copier.setSnapshotThrottle(throttle);
-    copier.setFilterBeforeCopyRemote(false);
-    if (!copier.init(uri, copierOptions)) {
+    try {
+      SnapshotDownload download =
+          new SnapshotDownload(
+              new RemoteSnapshot(uri, copierOptions.getRaftClientService()),
+              this,
+              throttle,
+              () -> closing);
+      download.start(task -> ThreadPoolsFactory.runInThread(copierOptions.getGroupId(), task));
+      return download;
+    } catch (IllegalArgumentException | RejectedExecutionException e) {
+      JRaftLog.LOG.warn("the snapshot at {} is not asked for", uri, e);
       return null;
-    }
-    copier.start();
-    return copier;
-  }
-
-  /** One that is being written or received. */
-  private final class Verified extends LocalSnapshotWriter {
-    Verified(String path) {
-      super(path, VerifiedSnapshots.this, options);
-    }
-
-    @Override
-    public void close(boolean keepDataOnError) throws IOException {
-      if (receiving && isOk()) {
-        try {
-          Path directory = Path.of(getPath());
-          machine.checkSnapshot(directory.resolve(SnapshotFiles.STATE_DIRECTORY));
-          SnapshotFiles.force(directory);
-        } catch (Exception e) {
-          JRaftLog.LOG.error("the snapshot in {} is not used", getPath(), e);
-          setError(RaftError.EINTERNAL, "the snapshot is not used: %s", e);
-        }
-      }
-      receiving = false;
-      boolean good = isOk();
-      super.close(keepDataOnError);
-      received = good && getLastSnapshotIndex() == getSnapshotIndex();
     }
   }
 
-  /** Gives out only what it has received. */
-  private final class Copier extends LocalSnapshotCopier {
-    /**
-     * Waits for the end of the copy, however it ends. The engine (1.4.1) waits for it without
-     * expecting that it throws: it would take the installation for one that goes on for ever,
-     * refuse all further ones, and not close.
-     */
-    @Override
-    public void join() throws InterruptedException {
-      try {
-        super.join();
-      } catch (RuntimeException e) {
-        JRaftLog.LOG.error("a snapshot could not be received", e);
-        receiving = false;
-        setError(RaftError.EINTERNAL, "the snapshot could not be received: %s", e);
-      }
-    }
+  /** Ends what is being received, for this time. */
+  void closing() {
+    closing = true;
+  }
 
-    @Override
-    public SnapshotReader getReader() {
-      SnapshotReader reader = super.getReader();
-      if (reader == null || received) {
-        return reader;
-      }
-      try {
-        reader.close();
-      } catch (IOException e) {
-        JRaftLog.LOG.warn("{} stays open", reader.getPath(), e);
-      }
-      return null;
+  /** The engine has stopped: nobody is given anything any more. */
+  void closed() {
+    GivenSnapshot.endAll(this);
+  }
+
+  /** Where a snapshot of another member is collected. */
+  PartialSnapshot partial(ByteString manifest) throws IOException {
+    partial = PartialSnapshot.open(receiving, manifest);
+    return partial;
+  }
+
+  /**
+   * Has a snapshot that has come as a whole replace the former one.
+   *
+   * @throws IOException if it is not used; it is gone then
+   */
+  void install(PartialSnapshot complete) throws IOException {
+    SnapshotWriter created = super.create(true);
+    if (created == null) {
+      throw new IOException("no snapshot can be made in " + directory);
+    }
+    try {
+      complete.moveTo(created);
+      Path files = Path.of(created.getPath());
+      machine.checkSnapshot(files.resolve(SnapshotFiles.STATE_DIRECTORY));
+      SnapshotFiles.force(files);
+    } catch (Exception | Error e) {
+      created.setError(RaftError.EINTERNAL, "the snapshot is not used: %s", e);
+      created.close();
+      PartialSnapshot.remove(receiving);
+      throw new IOException("it is not used: " + e, e);
+    } finally {
+      partial = null;
+    }
+    long index = ((LocalSnapshotWriter) created).getSnapshotIndex();
+    created.close();
+    if (getLastSnapshotIndex() != index) {
+      throw new IOException("the snapshot at index " + index + " did not replace the former one");
+    }
+  }
+
+  SnapshotReader openReceived() {
+    return open();
+  }
+
+  /** Tells how much of another member's snapshot is here, while it is received. */
+  void describe(Map<String, String> values) {
+    PartialSnapshot present = partial;
+    if (present != null) {
+      values.put("snapshot.receivedBytes", String.valueOf(present.bytes()));
+      values.put("snapshot.expectedBytes", String.valueOf(present.bytesExpected()));
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.server.log.jraft;
 
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
@@ -32,8 +33,14 @@ final class VoteFile implements RaftMetaStorage {
   private final Path file;
   private final EngineStorage owner;
   private Node node;
-  private long term;
+
+  /** Read by others, too. */
+  private volatile long term;
+
   private PeerId vote = PeerId.emptyPeer();
+
+  /** Whether a write has failed. */
+  private boolean broken;
 
   VoteFile(Path directory, EngineStorage owner) {
     this.file = directory.resolve(NAME);
@@ -114,11 +121,19 @@ final class VoteFile implements RaftMetaStorage {
     SnapshotFiles.forceOne(file.getParent());
   }
 
-  /** What could not be stored does not count: the engine then neither votes nor runs. */
+  /**
+   * What could not be stored does not count, and nothing does after it: the engine may ask for the
+   * next vote before it has heard that this member stops.
+   */
   private boolean store(long newTerm, PeerId newVote) {
+    if (broken) {
+      return false;
+    }
     try {
       write(newTerm, newVote);
     } catch (IOException e) {
+      broken = true;
+      owner.notWritten();
       JRaftLog.LOG.error("the vote in term {} cannot be stored in {}", newTerm, file, e);
       ((NodeImpl) node)
           .onError(
@@ -153,7 +168,17 @@ final class VoteFile implements RaftMetaStorage {
 
   @Override
   public boolean setTermAndVotedFor(long newTerm, PeerId newVote) {
-    return store(newTerm, newVote);
+    return store(newTerm, newVote) && !isWithdrawn(newVote);
+  }
+
+  /**
+   * Whether this member votes for itself, but does not stand any more: a slow disk kept its vote
+   * waiting until the time for the election was over. The engine would count the vote all the same:
+   * a member alone, which needs no other one, would then fail, and not start.
+   */
+  private boolean isWithdrawn(PeerId newVote) {
+    return newVote.equals(node.getNodeId().getPeerId())
+        && ((NodeImpl) node).getNodeState() != State.STATE_CANDIDATE;
   }
 
   @Override

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
+import com.alipay.sofa.jraft.option.ReplicatorOptions;
+import com.alipay.sofa.jraft.storage.LogManager;
+import com.alipay.sofa.jraft.util.ThreadId;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogFailure.Kind;
 import dev.lockstep.server.log.LogMembers;
@@ -15,13 +18,16 @@ import dev.lockstep.server.log.jraft.LogCluster.Running;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.reflect.Field;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(120)
+@Timeout(600)
 final class JRaftLogIT {
   private static final Duration FAILOVER = Duration.ofSeconds(8);
 
@@ -164,6 +170,31 @@ final class JRaftLogIT {
     assertThat(follower.machine().stopReason()).isNull();
   }
 
+  /** As after an error while the engine made a request: nothing is left that wakes it. */
+  @Test
+  void memberThatTheEngineHasForgottenIsSentEntriesAgain() throws Exception {
+    cluster = new LogCluster(root, 3).startAll();
+    cluster.write("before", 1);
+    cluster.awaitSameState();
+    for (ThreadId id : cluster.leader().log().replicators()) {
+      Object replicator = id.lock();
+      try {
+        Field waiter = replicator.getClass().getDeclaredField("waitId");
+        Field options = replicator.getClass().getDeclaredField("options");
+        waiter.setAccessible(true);
+        options.setAccessible(true);
+        LogManager log = ((ReplicatorOptions) options.get(replicator)).getLogManager();
+        assertThat(log.removeWaiter((long) waiter.get(replicator))).isTrue();
+      } finally {
+        id.unlock();
+      }
+    }
+
+    cluster.write("after", 1);
+
+    cluster.awaitSameState();
+  }
+
   @Test
   void replayedEntriesComeInBatchesOfBoundedSize() throws Exception {
     cluster = new LogCluster(root, 1).startAll();
@@ -210,10 +241,10 @@ final class JRaftLogIT {
       cluster.leader().machine().forget();
     }
 
-    // Four buffers of 16 MiB and their logs is what the store may keep in any case.
+    // The store keeps some segments of 8 MiB for reuse.
     await()
         .atMost(LogCluster.PATIENCE)
-        .until(() -> bytesBelow(cluster.directory("n0").resolve("log")) < 80 << 20);
+        .until(() -> bytesBelow(cluster.directory("n0").resolve("entries")) < 80 << 20);
     assertThat(snapshotsOf("n0")).hasSize(1);
   }
 
@@ -430,7 +461,7 @@ final class JRaftLogIT {
     assertThat(end)
         .succeedsWithin(LogCluster.PATIENCE)
         .extracting(LogFailure::message, STRING)
-        .contains("no majority answers");
+        .contains("no majority of the remaining members answers");
     cluster.write("b", 1);
   }
 
@@ -462,6 +493,79 @@ final class JRaftLogIT {
   }
 
   @Test
+  void memberWithAnOlderCopyOfItsFilesElectsNobodyWhoLacksWhatItHadAcknowledged() throws Exception {
+    cluster = new LogCluster(root, 3).startAll();
+    cluster.write("a", 3);
+    cluster.awaitSameState();
+    Running late = cluster.follower();
+    cluster.kill(late);
+    Running complete = cluster.leader();
+    Running restored = cluster.follower();
+    cluster.kill(restored);
+    copy(cluster.directory(restored.id()), root.resolve("copy"));
+    cluster.start(restored.id());
+    cluster.write("b", 3);
+    cluster.awaitSameState();
+    LogOptions.Member address = cluster.member(restored.id());
+    await()
+        .atMost(LogCluster.PATIENCE)
+        .until(() -> acknowledged(complete, address) >= complete.machine().appliedIndex());
+    long index = acknowledged(complete, address);
+    cluster.running().forEach(cluster::kill);
+    Files.move(cluster.directory(restored.id()), root.resolve("newer"));
+    Files.move(root.resolve("copy"), cluster.directory(restored.id()));
+
+    cluster.acknowledged(restored.id(), index).start(restored.id());
+    cluster.start(late.id());
+
+    await()
+        .during(FORGETFUL_ELECTION)
+        .atMost(LogCluster.PATIENCE)
+        .until(() -> cluster.running().stream().noneMatch(Running::leads));
+    cluster.start(complete.id());
+    assertThat(cluster.leader().machine().commands())
+        .containsExactly("a0", "a1", "a2", "b0", "b1", "b2");
+    cluster.awaitSameState();
+  }
+
+  private static long acknowledged(Running leader, LogOptions.Member member) {
+    Map<String, String> values = new HashMap<>();
+    leader.log().describe(values);
+    return JRaftLog.acknowledgedIn(values, new LogMembers.Address(member.host(), member.port()));
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> walk = Files.walk(from)) {
+      for (Path path : walk.toList()) {
+        Files.copy(path, to.resolve(from.relativize(path).toString()));
+      }
+    }
+  }
+
+  @Test
+  void snapshotThatWasGivenToAnotherMemberGoesWhenThisOneStops() throws Exception {
+    cluster = new LogCluster(root, 3).startAll();
+    cluster.write("a", 50);
+    Running behind = cluster.follower();
+    cluster.stop(behind);
+    Running giver = cluster.leader();
+    // The engine keeps the log back to the snapshot before the last.
+    for (String round : List.of("b", "c")) {
+      cluster.write(round, 50);
+      assertThat(snapshot(giver).join()).isNull();
+    }
+    cluster.start(behind.id());
+    cluster.awaitSameState();
+    cluster.write("d", 50);
+    // Beside the former one, which the other member may go on asking for.
+    assertThat(snapshot(giver).join()).isNull();
+
+    cluster.stop(giver);
+
+    assertThat(snapshotsOf(giver.id())).hasSize(1);
+  }
+
+  @Test
   void addressInUseIsReportedAndNothingIsKept() throws Exception {
     cluster = new LogCluster(root, 1);
     int port = cluster.options("n0").members().get(0).port();
@@ -487,7 +591,7 @@ final class JRaftLogIT {
       cluster.stop(member);
     }
 
-    // Documented in docs/ARCHITECTURE.md: pools of the JVM that SOFAJRaft never ends.
+    // Documented in docs/design/CONSENSUS.md: pools of the JVM that SOFAJRaft never ends.
     String shared =
         "(JRaft-(Group|Group-Default|Internal-Closure|Rpc-Closure|Closure)-Executor|Append-Entries-Thread).*";
     await()

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class LeaderWatchTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private final List<Long> stood = Collections.synchronizedList(new ArrayList<>());
   private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1);

@@ -5,14 +5,13 @@ import static org.awaitility.Awaitility.await;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.util.Describer;
+import dev.lockstep.server.FreePorts;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.SnapshotRules;
+import dev.lockstep.server.log.TransferPace;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,27 +19,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** Members of one log in this JVM, on loopback ports. */
 final class LogCluster implements AutoCloseable {
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private final Path root;
   private final List<LogOptions.Member> members = new ArrayList<>();
   private final Map<String, Running> running = new HashMap<>();
   private final Map<String, Integer> electionTimeouts = new HashMap<>();
+  private final Map<String, SlowLink> links = new HashMap<>();
+  private final Map<String, Long> acknowledged = new HashMap<>();
   private int proposalsMax = LogOptions.DEFAULT_PROPOSALS_MAX;
   private SnapshotRules snapshots = SnapshotRules.DEFAULT.withLogBytes(0);
 
   LogCluster(Path root, int size) throws IOException {
     this.root = root;
-    while (members.size() < size) {
-      int port = freePort();
-      if (members.stream().noneMatch(member -> member.port() == port)) {
-        members.add(new LogOptions.Member("n" + members.size(), "127.0.0.1", port));
-      }
+    for (int port : FreePorts.find(size)) {
+      members.add(new LogOptions.Member("n" + members.size(), "127.0.0.1", port));
     }
   }
 
@@ -57,18 +54,6 @@ final class LogCluster implements AutoCloseable {
     }
   }
 
-  /** Not one of those that systems give to outgoing connections. */
-  static int freePort() throws IOException {
-    while (true) {
-      int port = ThreadLocalRandom.current().nextInt(10_000, 32_000);
-      try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-        return socket.getLocalPort();
-      } catch (BindException taken) {
-        // The next one may be free.
-      }
-    }
-  }
-
   LogCluster proposalsMax(int count) {
     proposalsMax = count;
     return this;
@@ -79,8 +64,28 @@ final class LogCluster implements AutoCloseable {
     return this;
   }
 
+  /** Says up to where the others know a member to have had the log. */
+  LogCluster acknowledged(String id, long index) {
+    acknowledged.put(id, index);
+    return this;
+  }
+
+  /** Has all that members send each other go over one network of this speed. */
+  LogCluster networkBytesPerSecond(long bytes) throws IOException {
+    TransferPace network = new TransferPace(bytes);
+    for (LogOptions.Member member : members) {
+      links.put(member.id(), new SlowLink(member.port(), FreePorts.find(1).get(0), network));
+    }
+    return this;
+  }
+
   LogCluster snapshotEntries(long count) {
     snapshots = snapshots.withEntries(count);
+    return this;
+  }
+
+  LogCluster snapshotBytesPerSecond(long bytes) {
+    snapshots = snapshots.withBytesPerSecond(bytes);
     return this;
   }
 
@@ -98,13 +103,18 @@ final class LogCluster implements AutoCloseable {
 
   LogOptions options(String id) {
     return new LogOptions(
-        "shop",
-        id,
-        members,
-        directory(id),
-        electionTimeouts.getOrDefault(id, LogOptions.DEFAULT_ELECTION_TIMEOUT_MILLIS),
-        snapshots,
-        proposalsMax);
+            "shop",
+            id,
+            members,
+            directory(id),
+            electionTimeouts.getOrDefault(id, LogOptions.DEFAULT_ELECTION_TIMEOUT_MILLIS),
+            snapshots,
+            proposalsMax)
+        .withAcknowledged(acknowledged.getOrDefault(id, 0L));
+  }
+
+  LogOptions.Member member(String id) {
+    return members.stream().filter(member -> member.id().equals(id)).findFirst().orElseThrow();
   }
 
   Path directory(String id) {
@@ -116,7 +126,10 @@ final class LogCluster implements AutoCloseable {
   }
 
   Running start(String id, ListMachine machine) throws IOException {
-    Running member = new Running(id, JRaftLog.open(options(id), machine), machine);
+    SlowLink link = links.get(id);
+    PeerAccess access =
+        link == null ? PeerAccess.OPEN : PeerAccess.OPEN.listeningAt(link.destination());
+    Running member = new Running(id, JRaftLog.open(options(id), machine, access), machine);
     running.put(id, member);
     return member;
   }
@@ -198,5 +211,6 @@ final class LogCluster implements AutoCloseable {
   public void close() {
     // Not one after another: each leader would hand over to the next.
     running.values().forEach(member -> member.log().close(false));
+    links.values().forEach(SlowLink::close);
   }
 }

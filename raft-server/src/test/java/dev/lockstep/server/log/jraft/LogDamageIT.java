@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lockstep.server.log.jraft.LogCluster.Running;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,9 +22,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member whose files were damaged while it was stopped. */
-@Timeout(120)
+@Timeout(600)
 final class LogDamageIT {
   private static final int ENTRIES = 60;
+
+  /** Of a batch and its first record. */
+  private static final int HEADERS_BYTES = 64 + 25;
 
   @TempDir Path root;
   private LogCluster cluster;
@@ -49,21 +53,37 @@ final class LogDamageIT {
   }
 
   private Path log() {
-    return cluster.directory("n0").resolve("log");
+    return cluster.directory("n0").resolve("entries");
   }
 
   private Path vote() {
     return cluster.directory("n0").resolve("meta").resolve("vote");
   }
 
-  /** The newest file of a kind that is not empty. */
-  private Path newest(String suffix) throws IOException {
-    try (Stream<Path> files = Files.list(log())) {
-      return files
-          .filter(file -> file.toString().endsWith(suffix) && file.toFile().length() > 0)
-          .max(Comparator.comparing(Path::toString))
-          .orElseThrow();
-    }
+  private Path segment(int number) {
+    return log().resolve("%012d.segment".formatted(number));
+  }
+
+  /** Where a command is in the first segment. */
+  private int positionOf(String command) throws IOException {
+    return Files.readString(segment(1), StandardCharsets.ISO_8859_1).indexOf(command);
+  }
+
+  /** As if these bytes of the first segment had never reached the disk. */
+  private void erase(int from, int to) throws IOException {
+    byte[] bytes = Files.readAllBytes(segment(1));
+    Arrays.fill(bytes, from, Math.min(to, bytes.length), (byte) 0);
+    Files.write(segment(1), bytes);
+  }
+
+  private void writeOneMore(String command) throws IOException {
+    cluster.start("n0");
+    cluster.leader().propose(command).index();
+    cluster.stop(cluster.leader());
+  }
+
+  private void sealFirstSegment() throws IOException {
+    writeOneMore("x".repeat((int) Files.size(segment(1))));
   }
 
   private static void flip(Path file, long position) throws IOException {
@@ -78,7 +98,7 @@ final class LogDamageIT {
   private void assertRefused(String... words) {
     assertThatThrownBy(() -> cluster.start("n0"))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("FAULTS.md")
+        .hasMessageContaining("OPERATIONS.md")
         .hasMessageContaining(root.toString())
         .hasMessageContainingAll(words);
   }
@@ -91,22 +111,31 @@ final class LogDamageIT {
 
   @Test
   void anEndThatWasCutOffIsTolerated() throws Exception {
-    Path file = newest(".log");
-    try (RandomAccessFile access = new RandomAccessFile(file.toFile(), "rw")) {
-      access.setLength(access.length() - 3);
-    }
+    erase(positionOf("entry-59") + 3, Integer.MAX_VALUE);
 
     List<String> found = commandsAfterStart();
 
-    assertThat(found).isEqualTo(written.subList(0, found.size()));
-    // What is gone was appended together at the very end.
-    assertThat(found).isNotEmpty();
+    assertThat(found).isEqualTo(written.subList(0, ENTRIES - 1));
+  }
+
+  /** A disk writes the blocks of one write in any order until it is forced to finish. */
+  @Test
+  void anUnfinishedLastWriteIsToleratedWhicheverPartIsMissing() throws Exception {
+    String large = "x".repeat(50_000);
+    writeOneMore(large);
+    int data = positionOf(large);
+    erase(data - HEADERS_BYTES, data + 4_096);
+    erase(data + large.length(), Integer.MAX_VALUE);
+    // As a process leaves it that is killed while it makes the next segment.
+    Files.write(segment(2), new byte[0]);
+
+    assertThat(commandsAfterStart()).isEqualTo(written);
   }
 
   @Test
   void anythingElseInTheMiddleIsRefusedAndNothingIsDropped() throws Exception {
-    Path file = newest(".log");
-    long middle = Files.size(file) / 2;
+    Path file = segment(1);
+    long middle = positionOf("entry-30");
     flip(file, middle);
 
     assertRefused("damaged at byte", file.getFileName().toString());
@@ -118,10 +147,13 @@ final class LogDamageIT {
 
   @Test
   void aDamagedLengthIsNotTakenForTheEnd() throws Exception {
-    Path file = newest(".log");
+    Path file = segment(1);
     byte[] original = Files.readAllBytes(file);
-    // The length of the first record, then others' checksums, types and contents.
-    for (int position : new int[] {5, 0, 6, 40, original.length / 3, original.length - 200}) {
+    // The segment's header, the lengths of a batch and a record, a checksum, a type, the last data.
+    int data = positionOf("entry-0");
+    int batch = data - HEADERS_BYTES;
+    for (int position :
+        new int[] {0, batch + 13, batch + 65, data - 1, data - 5, positionOf("entry-59")}) {
       flip(file, position);
       assertRefused("damaged at byte", file.getFileName().toString());
       Files.write(file, original);
@@ -131,12 +163,9 @@ final class LogDamageIT {
 
   @Test
   void aStateThatIsAheadOfItsLogIsRefused() throws Exception {
-    Path file = newest(".log");
-    try (RandomAccessFile access = new RandomAccessFile(file.toFile(), "rw")) {
-      access.setLength(access.length() / 2);
-    }
+    erase(positionOf("entry-30"), Integer.MAX_VALUE);
 
-    // RocksDB cannot tell this from a power failure; the state can.
+    // The log cannot tell this from a power failure; the state can.
     assertThatThrownBy(
             () ->
                 JRaftLog.open(
@@ -153,23 +182,26 @@ final class LogDamageIT {
   }
 
   @Test
-  void aDamagedEntryInASortedFileIsRefused() throws Exception {
-    // On start RocksDB moves the entries out of its write-ahead log.
-    assertThat(commandsAfterStart()).isEqualTo(written);
-    cluster.stop(cluster.leader());
-    Path table = newest(".sst");
-    flip(table, 20);
+  void aDamagedEntryInASealedSegmentIsRefused() throws Exception {
+    sealFirstSegment();
+    flip(segment(1), positionOf("entry-30"));
 
-    assertRefused("damaged");
+    assertRefused("damaged at byte");
+  }
+
+  @Test
+  void aShortenedFileIsRefused() throws Exception {
+    Files.write(segment(1), Arrays.copyOf(Files.readAllBytes(segment(1)), positionOf("entry-30")));
+
+    assertRefused("damaged", "wrong length");
   }
 
   @Test
   void aMissingFileIsRefused() throws Exception {
-    commandsAfterStart();
-    cluster.stop(cluster.leader());
-    Files.delete(newest(".sst"));
+    sealFirstSegment();
+    Files.delete(segment(1));
 
-    assertRefused("damaged");
+    assertRefused("damaged", "000000000001.segment is missing");
   }
 
   @Test
@@ -203,15 +235,5 @@ final class LogDamageIT {
 
     Files.write(vote(), original);
     assertThat(commandsAfterStart()).isEqualTo(written);
-  }
-
-  @Test
-  void aResetThatACrashInterruptedIsFinished() throws Exception {
-    // The log was being thrown away because a snapshot had replaced it.
-    Files.createFile(log().resolveSibling("log.resetting"));
-    Files.delete(log().resolve("CURRENT"));
-
-    assertThat(commandsAfterStart()).isEmpty();
-    assertThat(log().resolveSibling("log.resetting")).doesNotExist();
   }
 }

@@ -71,6 +71,25 @@ final class PeerMessageTest {
   }
 
   @Test
+  void messageThatWasDamagedOnTheWayIsNoticed() throws Exception {
+    Message appended = AppendEntriesResponse.newBuilder().setTerm(7).setSuccess(true).build();
+    ByteBuf frame = PeerMessage.encode(ByteBufAllocator.DEFAULT, 1, appended, true);
+    try {
+      int head = PeerMessage.LENGTH_BYTES + PeerMessage.HEAD_BYTES;
+      int length = frame.readableBytes() - head - PeerMessage.CHECKSUM_BYTES;
+      assertThat(frame.getByte(PeerMessage.LENGTH_BYTES)).isEqualTo((byte) 0x42);
+      frame.skipBytes(head);
+
+      PeerMessage.check(frame, length);
+      frame.setByte(head + 1, 8);
+
+      assertThatThrownBy(() -> PeerMessage.check(frame, length)).hasMessageContaining("damaged");
+    } finally {
+      frame.release();
+    }
+  }
+
+  @Test
   void messageThatIsTooLargeIsNotSent() {
     Message large =
         ErrorResponse.newBuilder()

@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
+import dev.lockstep.server.FreePorts;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
@@ -31,7 +32,7 @@ class PeerServerTest {
   private static final PeerGreeting FRIEND = new PeerGreeting("home", "shop", "127.0.0.1", 9);
   private static final Message PING = PingRequest.newBuilder().setSendTimestamp(0).build();
 
-  private final Endpoint address = new Endpoint("127.0.0.1", LogCluster.freePort());
+  private final Endpoint address = new Endpoint("127.0.0.1", FreePorts.find(1).get(0));
 
   PeerServerTest() throws Exception {}
 

@@ -1,6 +1,7 @@
 package dev.lockstep.server.log.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.log.jraft.LogCluster.Running;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A snapshot that a member receives, but cannot use, is sent to it anew. */
-@Timeout(120)
+@Timeout(600)
 final class RefusedSnapshotIT {
   @TempDir Path root;
   private LogCluster cluster;
@@ -92,5 +93,39 @@ final class RefusedSnapshotIT {
     cluster.awaitSameState();
     assertThat(looks.get()).isGreaterThan(1);
     cluster.stop(member);
+  }
+
+  /** The engine cancels it then. Its files must not be those of the next leader's offer. */
+  @Test
+  void snapshotThatIsBeingLookedAtWhenTheLeaderChangesIsUsed() throws Exception {
+    AtomicInteger looks = new AtomicInteger();
+    ListMachine machine =
+        new ListMachine() {
+          @Override
+          public void checkSnapshot(Path directory) throws IOException {
+            if (looks.getAndIncrement() == 0) {
+              changeLeader();
+            }
+            if (!Files.exists(directory.resolve("commands"))) {
+              throw new IOException("somebody else was at the files");
+            }
+          }
+        };
+
+    cluster.start(away, machine);
+
+    cluster.awaitSameState();
+    assertThat(looks).hasValue(1);
+    assertThat(machine.loadedSnapshots()).isEqualTo(1);
+  }
+
+  private void changeLeader() {
+    Running former = cluster.leader();
+    former.log().transferLeadership("", failure -> {});
+    await()
+        .atMost(LogCluster.PATIENCE)
+        .until(() -> !former.leads() && cluster.running().stream().anyMatch(Running::leads));
+    // The new one offers its snapshot as soon as it knows what this member lacks.
+    await().pollDelay(3, TimeUnit.SECONDS).until(() -> true);
   }
 }

@@ -1,0 +1,45 @@
+package dev.lockstep.calcite.standard;
+
+import dev.lockstep.sql.standard.QueryTranslator;
+import dev.lockstep.sql.standard.SchemaReader;
+import dev.lockstep.sql.standard.UntranslatableException;
+import java.sql.SQLException;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlMerge;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.parser.SqlParseException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Parses a statement with Calcite, and replaces what SQLite lacks. */
+public final class CalciteTranslator implements QueryTranslator {
+  private static final Logger LOG = LoggerFactory.getLogger(CalciteTranslator.class);
+
+  @Override
+  public String translate(String sql, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    try {
+      return statement(sql, schema);
+    } catch (SqlParseException e) {
+      LOG.debug("not standard SQL: {}", e.getMessage());
+      return null;
+    }
+  }
+
+  private static String statement(String sql, SchemaReader schema)
+      throws UntranslatableException, SqlParseException, SQLException {
+    ParserText text = ParserText.of(sql);
+    SqliteDialect dialect = new SqliteDialect(text.slots());
+    Rewriter rewriter = new Rewriter(dialect, schema);
+    SqlNode parsed = StandardParser.parse(text);
+    if (!parsed.isA(SqlKind.QUERY) && !parsed.isA(SqlKind.DML)) {
+      // Calcite knows definitions too, with words that SQLite lacks for good reasons.
+      return sql;
+    }
+    Labels.addTo(parsed, sql);
+    if (parsed instanceof SqlMerge merge) {
+      return new MergeStatement(rewriter, merge).translate();
+    }
+    return dialect.write(rewriter.rewrite(parsed));
+  }
+}

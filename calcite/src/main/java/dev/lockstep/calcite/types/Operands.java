@@ -1,0 +1,30 @@
+package dev.lockstep.calcite.types;
+
+import dev.lockstep.sql.types.Nullability;
+import dev.lockstep.sql.types.ParameterTypes;
+import dev.lockstep.sql.types.ValueType;
+import org.apache.calcite.sql.SqlBasicCall;
+import org.apache.calcite.sql.SqlNode;
+
+/** The parameters among the operands of Calcite's expressions. */
+final class Operands {
+  private Operands() {}
+
+  /** An operand of an expression met something; anything but a parameter does not care. */
+  static void meets(ParameterTypes parameters, SqlNode operand, ValueType type) {
+    meets(parameters, operand, type, Nullability.UNKNOWN);
+  }
+
+  static void meets(
+      ParameterTypes parameters, SqlNode operand, ValueType type, Nullability nullability) {
+    if (operand instanceof SqlBasicCall call
+        && call.getOperator() instanceof TypedOperator.ParameterOperator parameter) {
+      parameters.meets(parameter.number(), type, nullability);
+    }
+  }
+
+  static boolean isParameter(SqlNode operand) {
+    return operand instanceof SqlBasicCall call
+        && call.getOperator() instanceof TypedOperator.ParameterOperator;
+  }
+}

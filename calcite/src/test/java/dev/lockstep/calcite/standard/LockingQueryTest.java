@@ -1,0 +1,113 @@
+package dev.lockstep.calcite.standard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.sql.AnalyzedStatement;
+import dev.lockstep.sql.RowLock;
+import dev.lockstep.sql.RowLock.WhenTaken;
+import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.StatementAnalyzer;
+import dev.lockstep.sql.StatementException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What SELECT … FOR UPDATE reads, and which rows it locks. */
+final class LockingQueryTest {
+  @TempDir Path directory;
+  private StatementAnalyzer analyzer;
+
+  @BeforeEach
+  void open() throws Exception {
+    Path file = directory.resolve("data.db");
+    try (SqliteWriter writer = SqliteWriter.open(file)) {
+      writer.execute("CREATE TABLE job (id INTEGER PRIMARY KEY, state TEXT, owner INT)");
+      writer.execute("CREATE TABLE lock (sched TEXT, name TEXT, PRIMARY KEY (sched, name))");
+      writer.execute("CREATE TABLE pair (a, b, PRIMARY KEY (a, b)) WITHOUT ROWID");
+      writer.execute("CREATE VIEW jobs AS SELECT * FROM job");
+    }
+    analyzer = StatementAnalyzer.open(file);
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    analyzer.close();
+  }
+
+  private AnalyzedStatement analyze(String sql) throws Exception {
+    return analyzer.analyze(sql).statements().get(0);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '#',
+      value = {
+        "SELECT * FROM lock WHERE name = ? FOR UPDATE"
+            + " # SELECT *, `lock`.`rowid` FROM lock WHERE name = ?",
+        "select id from job order by id limit 1 for update skip locked"
+            + " # select id, `job`.`id` from job order by id limit 1",
+        "SELECT j.state FROM job j JOIN lock AS l ON l.name = j.state WHERE j.id < 3 OR l.sched = 1"
+            + " ORDER BY 1 FOR UPDATE OF j NOWAIT"
+            + " # SELECT j.state, `j`.`id` FROM job j JOIN lock AS l ON l.name = j.state WHERE j.id"
+            + " < 3 OR l.sched = 1 ORDER BY 1",
+        "SELECT a FROM main.pair, (SELECT 1) x FOR NO KEY UPDATE"
+            + " # SELECT a, (quote(`pair`.`a`) || ',' || quote(`pair`.`b`)) FROM main.pair, (SELECT"
+            + " 1) x",
+        "SELECT id FROM job FETCH FIRST 2 ROWS ONLY FOR UPDATE"
+            + " # SELECT `id`, `job`.`id` FROM `job` LIMIT 2",
+      })
+  void rowsAreFoundByTheirKeys(String sql, String keys) throws Exception {
+    AnalyzedStatement query = analyze(sql);
+    assertThat(query.writes()).isFalse();
+    assertThat(query.lock().withKeys(Map.of()).replaceAll("\\s+", " ")).isEqualTo(keys);
+    analyze(query.lock().withKeys(Map.of()));
+  }
+
+  @Test
+  void takenRowsAreLeftOut() throws Exception {
+    RowLock lock =
+        analyze("SELECT id FROM job WHERE owner = 1 OR owner = 2 LIMIT 1 FOR UPDATE SKIP LOCKED")
+            .lock();
+    assertThat(lock.whenTaken()).isEqualTo(WhenTaken.SKIP);
+    String query = lock.query(Map.of("job", List.of(5L, 7L), "other", List.of(1L)));
+    assertThat(query)
+        .isEqualTo(
+            "SELECT id FROM job WHERE (owner = 1 OR owner = 2) AND (`job`.`id` IS NULL OR"
+                + " `job`.`id` NOT IN (5, 7)) LIMIT 1");
+    analyze(query);
+    assertThat(analyze("SELECT id FROM job FOR UPDATE").lock().query(Map.of("job", List.of("'x"))))
+        .endsWith("WHERE (`job`.`id` IS NULL OR `job`.`id` NOT IN ('''x'))");
+  }
+
+  @Test
+  void sharedLocksAreWhatEveryReadIs() throws Exception {
+    AnalyzedStatement query = analyze("SELECT id FROM job FOR SHARE");
+    assertThat(query.sql()).isEqualTo("SELECT id FROM job");
+    assertThat(query.lock()).isNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT count(*) FROM job FOR UPDATE",
+        "SELECT DISTINCT state FROM job FOR UPDATE",
+        "SELECT state FROM job GROUP BY state FOR UPDATE",
+        "SELECT id FROM job UNION SELECT 1 FOR UPDATE",
+        "SELECT id FROM jobs FOR UPDATE",
+        "SELECT 1 FOR UPDATE",
+        "WITH job AS (SELECT state FROM jobs) SELECT state FROM job FOR UPDATE",
+      })
+  void rowsThatAreMadeOfSeveralCannotBeLocked(String sql) {
+    assertThatThrownBy(() -> analyze(sql))
+        .isInstanceOfSatisfying(
+            StatementException.class, e -> assertThat(e.error().sqlState()).isEqualTo("0AL01"));
+  }
+}

@@ -1,0 +1,39 @@
+package dev.lockstep.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The files that are delivered beside the program, as the programs see them that read them. */
+final class DeployedFilesIT {
+  @Test
+  void alertsFireWhenTheyShould() throws Exception {
+    String promtool = ToolProgram.find("promtool");
+    check(promtool, "check", "config", "docs/monitoring/prometheus.yml");
+    check(promtool, "test", "rules", "metrics/src/test/prometheus/alerts-test.yml");
+  }
+
+  /** Also in a namespace whose pods are "restricted". */
+  @Test
+  void kubernetesTakesTheManifest() throws Exception {
+    for (String program : new String[] {"etcd", "kube-apiserver", "kubectl"}) {
+      ToolProgram.find(program);
+    }
+    check(".ci/manifest", "distribution/src/main/deploy/kubernetes/lockstep.yaml");
+  }
+
+  /** Its certificate may be renewed a minute later, or the clock be set. */
+  @Test
+  void systemdLeavesNodesAloneOnlyWhereSettingsAreWrong() throws Exception {
+    assertThat(ToolProgram.ROOT.resolve("distribution/src/main/deploy/systemd/lockstep.service"))
+        .content()
+        .contains("\nRestart=on-failure\n", "\nRestartPreventExitStatus=2 4\n")
+        .contains("\nStartLimitIntervalSec=0\n");
+  }
+
+  private static void check(String... command) throws Exception {
+    Installation.Run run = Installation.run(ToolProgram.ROOT, Map.of(), command);
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+  }
+}

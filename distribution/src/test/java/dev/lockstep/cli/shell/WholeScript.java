@@ -1,0 +1,17 @@
+package dev.lockstep.cli.shell;
+
+import java.io.IOException;
+import java.io.StringReader;
+
+/** Reads a script to its end. */
+final class WholeScript {
+  private WholeScript() {}
+
+  static void read(String text) throws IOException {
+    try (Script script = new Script(new StringReader(text))) {
+      while (script.next() != null) {
+        // Only read.
+      }
+    }
+  }
+}

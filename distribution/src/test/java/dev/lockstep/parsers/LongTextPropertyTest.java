@@ -1,0 +1,140 @@
+package dev.lockstep.parsers;
+
+import static dev.lockstep.parsers.Growth.CLASSES;
+import static dev.lockstep.parsers.Growth.check;
+
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Properties;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+
+/**
+ * A text that is ten times as long costs each parser at most twelve times the steps, whatever is
+ * repeated in it: nobody holds up a thread of the application or of a node with one.
+ */
+final class LongTextPropertyTest {
+  private static final int TRIES = 200;
+
+  private static final String[] SQL =
+      Stream.of(
+              List.of("(", ")", "'", "''", "\"", "`", "[", "]", "/*", "*/", "--", "\n", " ", ","),
+              List.of(";", ".", "?", "?1", ":", ":a", "::", "@", "$", "$a(", "a", "a ", "é", "x'"),
+              List.of("1", "1e", "1e-", "-", "/", "*", "{", "}", "{fn abs(", "{fn left(", "{d '"),
+              List.of("date(", "date('now')", "sum(", " OVER ", " FILTER ", " AS ", " FROM "),
+              List.of(
+                  "SELECT ", "WITH ", "INSERT INTO ", "PRAGMA foreign_keys=", "on", "ROLLBACK "),
+              List.of("CREATE TABLE t(", "CREATE INDEX i ON t(", "CREATE TRIGGER ", " BEGIN "),
+              List.of(" END ", " CASE ", " DEFAULT ", " CHECK(", " REFERENCES ", " CONSTRAINT "),
+              List.of("GRANT ", "CREATE USER ", " TO ", " ON "))
+          .flatMap(List::stream)
+          .toArray(String[]::new);
+
+  @Provide
+  Arbitrary<RepeatedText> statements() {
+    return RepeatedText.of(SQL);
+  }
+
+  @Provide
+  Arbitrary<RepeatedText> moments() {
+    return RepeatedText.of(
+        " ", "\t", "2026", "-01", "2026-01-31", "12", ":30", ".", "5", "T", "Z", "+", "-", "x");
+  }
+
+  @Provide
+  Arbitrary<RepeatedText> urls() {
+    return RepeatedText.of(
+            "//",
+            "db",
+            "db1:7400",
+            ",",
+            ":",
+            "[::1]",
+            "[",
+            "/",
+            "shop",
+            "?",
+            "&",
+            "=",
+            "@",
+            "%",
+            "%41",
+            "%c3",
+            "é",
+            "user=a",
+            "&ApplicationName=",
+            "&sslmode=x",
+            "embedded:",
+            "sqlite:")
+        .map(
+            text -> new RepeatedText("jdbc:lockstep:" + text.before(), text.piece(), text.after()));
+  }
+
+  @Property(tries = TRIES)
+  void tokensAndStatements(@ForAll("statements") RepeatedText text) throws Exception {
+    check(text, sql -> CLASSES.call("sql.StatementSplitter", "split", sql));
+  }
+
+  /** What a node looks at before SQLite sees the text. */
+  @Property(tries = TRIES)
+  void rulesOfDefinitions(@ForAll("statements") RepeatedText text) throws Exception {
+    RepeatedText definition =
+        new RepeatedText("CREATE TABLE t(a " + text.before(), text.piece(), text.after());
+    for (RepeatedText each : List.of(text, definition)) {
+      check(
+          each,
+          sql -> {
+            Object shape = CLASSES.call("sql.StatementShape", "of", sql);
+            CLASSES.call("sql.TextRules", "check", shape);
+            CLASSES.call("sql.DateRules", "check", shape);
+          });
+    }
+  }
+
+  @Property(tries = TRIES)
+  void parametersOfTheDriver(@ForAll("statements") RepeatedText text) throws Exception {
+    check(text, sql -> CLASSES.call("jdbc.SqlText", "countParameters", sql));
+  }
+
+  @Property(tries = TRIES)
+  void escapesOfJdbc(@ForAll("statements") RepeatedText text) throws Exception {
+    Object moments = CLASSES.call("jdbc.MomentFormat", "text", ZoneOffset.UTC);
+    Object context = CLASSES.make("jdbc.Escapes$Context", moments, "shop", "ann");
+    check(text, sql -> CLASSES.call("jdbc.Escapes", "replacedIn", sql, context));
+  }
+
+  /** What a node reads of a statement to translate standard SQL, and to find types. */
+  @Property(tries = TRIES)
+  void otherReadersOfStatements(@ForAll("statements") RepeatedText text) throws Exception {
+    check(text, sql -> CLASSES.call("calcite.standard.ParserText", "of", sql));
+    check(text, sql -> CLASSES.call("sql.types.NumberedText", "of", sql));
+  }
+
+  @Property(tries = TRIES)
+  void whatTheDriverSeesInAStatement(@ForAll("statements") RepeatedText text) throws Exception {
+    check(text, sql -> CLASSES.call("jdbc.TransactionControl", "of", sql));
+    check(text, sql -> CLASSES.call("jdbc.ForeignKeysText", "of", sql));
+    check(text, sql -> CLASSES.call("jdbc.SelectedTable", "of", sql));
+  }
+
+  @Property(tries = TRIES)
+  void declarationsInTheSchema(@ForAll("statements") RepeatedText text) throws Exception {
+    check(text, sql -> CLASSES.call("jdbc.metadata.TableDeclaration", "of", sql));
+    check(text, sql -> CLASSES.call("jdbc.metadata.IndexDeclaration", "of", sql));
+    check(text, sql -> CLASSES.call("jdbc.metadata.DeclaredType", "read", sql));
+  }
+
+  @Property(tries = TRIES)
+  void datesAndTimes(@ForAll("moments") RepeatedText text) throws Exception {
+    check(text, moment -> CLASSES.call("jdbc.Moment", "of", moment));
+    check(text, moment -> CLASSES.make("sql.PlaceModifiers", moment, false, null));
+  }
+
+  @Property(tries = TRIES)
+  void urlsOfConnections(@ForAll("urls") RepeatedText text) throws Exception {
+    check(text, url -> CLASSES.call("jdbc.ConnectionUrl", "parse", url, new Properties()));
+  }
+}

@@ -1,0 +1,149 @@
+package dev.lockstep.hibernate;
+
+import jakarta.persistence.TemporalType;
+import java.util.ArrayList;
+import java.util.List;
+import org.hibernate.query.SemanticException;
+
+/** HQL's {@code format(value as 'pattern')}, with the letters of Java's DateTimeFormatter. */
+final class DateFormatSql {
+  private static final String VALUE = "substr(?1,1,19)";
+
+  private static final String MONTHS =
+      "January  February March    April    May      June     July     August   September"
+          + "October  November December ";
+  private static final String DAYS =
+      "Sunday   Monday   Tuesday  WednesdayThursday Friday   Saturday ";
+
+  /** Length of each name in these texts. */
+  private static final int NAME = 9;
+
+  private final TemporalType type;
+
+  /** What is concatenated. */
+  private final List<String> parts = new ArrayList<>();
+
+  /** The format of {@code strftime} that is being written. */
+  private final StringBuilder format = new StringBuilder();
+
+  private DateFormatSql(TemporalType type) {
+    this.type = type;
+  }
+
+  /** The value is {@code ?1}. */
+  static String of(String pattern, TemporalType type) {
+    DateFormatSql sql = new DateFormatSql(type);
+    int i = 0;
+    while (i < pattern.length()) {
+      char letter = pattern.charAt(i);
+      int end = i + 1;
+      if (letter == '\'') {
+        end = sql.quoted(pattern, i);
+      } else if (letter >= 'a' && letter <= 'z' || letter >= 'A' && letter <= 'Z') {
+        while (end < pattern.length() && pattern.charAt(end) == letter) {
+          end++;
+        }
+        sql.field(letter, end - i);
+      } else {
+        sql.literal(letter);
+      }
+      i = end;
+    }
+    sql.endFormat();
+    return sql.parts.isEmpty() ? "''" : "(" + String.join("||", sql.parts) + ")";
+  }
+
+  /** Text between apostrophes, of which two are one; the index behind it. */
+  private int quoted(String pattern, int begin) {
+    int i = begin + 1;
+    if (i < pattern.length() && pattern.charAt(i) == '\'') {
+      literal('\'');
+      return i + 1;
+    }
+    while (i < pattern.length()) {
+      char character = pattern.charAt(i++);
+      if (character != '\'') {
+        literal(character);
+      } else if (i < pattern.length() && pattern.charAt(i) == '\'') {
+        literal('\'');
+        i++;
+      } else {
+        return i;
+      }
+    }
+    throw new SemanticException("The apostrophe has no end in the format " + pattern);
+  }
+
+  private void literal(char character) {
+    switch (character) {
+      case '%' -> format.append("%%");
+      case '\'' -> format.append("''");
+      // It would be taken for an argument.
+      case '?' -> expression("char(63)");
+      default -> format.append(character);
+    }
+  }
+
+  private void field(char letter, int count) {
+    switch (letter) {
+      case 'y', 'u' -> {
+        if (count == 2) {
+          expression("substr(strftime('%Y'," + VALUE + "),3)");
+        } else {
+          format.append("%Y");
+        }
+      }
+      case 'Y' -> format.append("%G");
+      case 'M', 'L' -> {
+        if (count > 2) {
+          name(MONTHS, "strftime('%m'," + VALUE + ")-1", count);
+        } else {
+          number("%m", count);
+        }
+      }
+      case 'E' -> name(DAYS, "strftime('%w'," + VALUE + ")", count);
+      case 'e' -> expression("(strftime('%w'," + VALUE + ")+1)");
+      case 'w' -> number("%V", count);
+      case 'D' -> number("%j", count);
+      case 'd' -> number("%d", count);
+      case 'a' -> format.append("%p");
+      case 'H' -> number("%H", count);
+      case 'h' -> number("%I", count);
+      case 'm' -> number("%M", count);
+      case 's' -> number("%S", count);
+      case 'S' -> {
+        int fraction = type == TemporalType.TIME ? 10 : 21;
+        expression("substr(substr(?1," + fraction + ")||'000000000',1," + count + ")");
+      }
+      default ->
+          throw new SemanticException(
+              "format() of Lockstep's dialect does not know the letter " + letter);
+    }
+  }
+
+  /** With its leading zeros if there is more than one letter. */
+  private void number(String field, int count) {
+    if (count > 1) {
+      format.append(field);
+    } else {
+      expression("cast(strftime('" + field + "'," + VALUE + ") as integer)");
+    }
+  }
+
+  private void name(String names, String index, int count) {
+    int shown = count == 4 ? NAME : 3;
+    expression("rtrim(substr('" + names + "',(" + index + ")*" + NAME + "+1," + shown + "))");
+  }
+
+  private void expression(String sql) {
+    endFormat();
+    parts.add(sql);
+  }
+
+  private void endFormat() {
+    if (!format.isEmpty()) {
+      parts.add("strftime('" + format + "'," + VALUE + ")");
+      format.setLength(0);
+    }
+  }
+}

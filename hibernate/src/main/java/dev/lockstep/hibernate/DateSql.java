@@ -1,0 +1,237 @@
+package dev.lockstep.hibernate;
+
+import jakarta.persistence.TemporalType;
+import org.hibernate.query.sqm.CastType;
+
+/**
+ * HQL's date functions in SQLite's SQL. Dates and times are stored as text: {@code 2026-07-31},
+ * {@code 12:34:56.789} or both with a blank between, without a fraction that is zero. SQLite itself
+ * counts milliseconds and rounds; so it gets whole seconds, and the fraction is put behind again.
+ *
+ * <p>In the patterns {@code ?1} and so on are the function's arguments.
+ */
+final class DateSql {
+  /** Longer than any month, as {@link java.time.LocalDate#until} counts them. */
+  private static final int DAYS_OF_A_MONTH = 32;
+
+  private static final int SECONDS_OF_A_DAY = 86_400;
+
+  private DateSql() {}
+
+  /** Without a fraction of a second: a date, a time, or both. */
+  private static String whole(String value) {
+    return "substr(" + value + ",1,19)";
+  }
+
+  /** Where the text of a type has the point before its fraction, counted from 1. */
+  private static int point(TemporalType type) {
+    return type == TemporalType.TIME ? 9 : 20;
+  }
+
+  /** A text by {@code strftime}, as a number. */
+  private static String field(String format, String value) {
+    return "cast(strftime('" + format + "'," + whole(value) + ") as integer)";
+  }
+
+  /** The literal of a date, a time, or both, from what Hibernate writes of it. */
+  static String literal(String written) {
+    String text = written.substring(written.indexOf('(') + 1, written.length() - 1);
+    text = text.replace("'", "");
+    while (text.indexOf('.') > 0 && text.endsWith("000")) {
+      text = text.substring(0, text.length() - 3);
+    }
+    return "'" + (text.endsWith(".") ? text.substring(0, text.length() - 1) : text) + "'";
+  }
+
+  /**
+   * {@code extract(unit from value)}; null for a unit that the dialect of SQLite refuses.
+   *
+   * @param unit the name of a constant of Hibernate's TemporalUnit, whose package has changed
+   */
+  static String extract(String unit) {
+    String value = "?2";
+    return switch (unit) {
+      case "YEAR" -> field("%Y", value);
+      case "QUARTER" -> "((" + field("%m", value) + "+2)/3)";
+      case "MONTH" -> field("%m", value);
+      case "WEEK" -> field("%V", value);
+      case "DAY", "DAY_OF_MONTH" -> field("%d", value);
+      case "DAY_OF_WEEK" -> "(" + field("%w", value) + "+1)";
+      case "DAY_OF_YEAR" -> field("%j", value);
+      case "HOUR" -> field("%H", value);
+      case "MINUTE" -> field("%M", value);
+      // What stands behind the minutes, of which a text may have none.
+      case "SECOND" -> "cast(substr(?2,instr(?2||':',':')+4) as real)";
+      case "EPOCH" -> "unixepoch(" + whole(value) + ")";
+      default -> null;
+    };
+  }
+
+  /**
+   * {@code timestampadd(unit, amount, value)}.
+   *
+   * @param wholeAmount whether the amount has no fraction
+   */
+  static String add(String unit, TemporalType type, boolean wholeAmount) {
+    return switch (unit) {
+      case "YEAR" -> add("(?2)", "years','floor", type);
+      case "QUARTER" -> add("((?2)*3)", "months','floor", type);
+      case "MONTH" -> add("(?2)", "months','floor", type);
+      case "WEEK" -> add("((?2)*7)", "days", type);
+      case "DAY" -> add("(?2)", "days", type);
+      case "HOUR" -> add("(?2)", "hours", type);
+      case "MINUTE" -> add("(?2)", "minutes", type);
+      case "SECOND" ->
+          wholeAmount ? add("(?2)", "seconds", type) : addNanos("(?2)*1000000000", type);
+      case "NANOSECOND", "NATIVE" -> addNanos("?2", type);
+      default -> throw new IllegalArgumentException("a duration in the unit " + unit);
+    };
+  }
+
+  private static String add(String amount, String modifier, TemporalType type) {
+    String arguments = "," + amount + "||' " + modifier + "')";
+    int point = point(type);
+    return switch (type) {
+      case DATE -> "date(" + whole("?3") + arguments;
+      case TIME -> "(time(substr(?3,1,8)" + arguments + "||substr(?3," + point + "))";
+      case TIMESTAMP -> "(datetime(" + whole("?3") + arguments + "||substr(?3," + point + "))";
+    };
+  }
+
+  /** The sum of both fractions may carry a second over; the large number makes it positive. */
+  private static String addNanos(String amount, TemporalType type) {
+    String function = type == TemporalType.TIME ? "time" : "datetime";
+    int point = point(type);
+    return "(select "
+        + function
+        + "(s,(n/1000000000-4000000000)||' seconds')||case when n%1000000000=0 then '' when"
+        + " n%1000000=0 then printf('.%03d',n%1000000000/1000000) when n%1000=0 then"
+        + " printf('.%06d',n%1000000000/1000) else printf('.%09d',n%1000000000) end from (select"
+        + " substr(v,1,"
+        + (point - 1)
+        + ") as s,cast(a as integer)+cast(substr(substr(v,"
+        + (point + 1)
+        + ")||'000000000',1,9) as integer)+4000000000000000000 as n from (select ?3 as v,"
+        + amount
+        + " as a)))";
+  }
+
+  /** {@code timestampdiff(unit, from, to)}: full units, as Java counts them. */
+  static String difference(String unit, TemporalType from, TemporalType to) {
+    return switch (unit) {
+      case "YEAR" -> months(12);
+      case "QUARTER" -> months(3);
+      case "MONTH" -> months(1);
+      case "WEEK" -> units(7 * SECONDS_OF_A_DAY, from, to);
+      case "DAY" -> units(SECONDS_OF_A_DAY, from, to);
+      case "HOUR" -> units(3_600, from, to);
+      case "MINUTE" -> units(60, from, to);
+      case "SECOND" -> "(" + seconds(from, to) + "+" + fractions(from, to) + ")";
+      case "NANOSECOND", "NATIVE" ->
+          "("
+              + seconds(from, to)
+              + "*1000000000+cast(round("
+              + fractions(from, to)
+              + "*1000000000) as integer))";
+      default -> throw new IllegalArgumentException("a duration in the unit " + unit);
+    };
+  }
+
+  private static String units(int seconds, TemporalType from, TemporalType to) {
+    return "cast(("
+        + seconds(from, to)
+        + "+"
+        + fractions(from, to)
+        + ")/"
+        + seconds
+        + " as integer)";
+  }
+
+  private static String seconds(TemporalType from, TemporalType to) {
+    return "(unixepoch(substr(?3,1,"
+        + (point(to) - 1)
+        + "))-unixepoch(substr(?2,1,"
+        + (point(from) - 1)
+        + ")))";
+  }
+
+  private static String fractions(TemporalType from, TemporalType to) {
+    return "(" + fraction("?3", to) + "-" + fraction("?2", from) + ")";
+  }
+
+  private static String fraction(String value, TemporalType type) {
+    return type == TemporalType.DATE ? "0" : "(0||substr(" + value + "," + point(type) + "))";
+  }
+
+  /**
+   * As {@link java.time.LocalDateTime#until}: the last day does not count if its time of day has
+   * not been reached.
+   */
+  private static String months(int months) {
+    String before =
+        "(" + day("?3") + ">" + day("?2") + " and " + time("?3") + "<" + time("?2") + ")";
+    String after =
+        "(" + day("?3") + "<" + day("?2") + " and " + time("?3") + ">" + time("?2") + ")";
+    String end = "date(" + whole("?3") + ",(" + after + "-" + before + ")||' days')";
+    return "((" + position(end) + "-" + position("?2") + ")/" + months * DAYS_OF_A_MONTH + ")";
+  }
+
+  private static String day(String value) {
+    return "date(" + whole(value) + ")";
+  }
+
+  private static String time(String value) {
+    return "(time(" + whole(value) + ")||substr(" + value + ",20))";
+  }
+
+  /** Days in a calendar whose months are all alike, so that a full month is one by its days. */
+  private static String position(String date) {
+    return "(("
+        + field("%Y", date)
+        + "*12+"
+        + field("%m", date)
+        + ")*"
+        + DAYS_OF_A_MONTH
+        + "+"
+        + field("%d", date)
+        + ")";
+  }
+
+  /** {@code trunc(value, unit)}. */
+  static String truncate(String unit, TemporalType type) {
+    String function = type == TemporalType.DATE ? "date(" : "datetime(";
+    String value = function + whole("?1");
+    return switch (unit) {
+      case "YEAR" -> value + ",'start of year')";
+      case "QUARTER" -> value + ",'start of month',-((" + field("%m", "?1") + "-1)%3)||' months')";
+      case "MONTH" -> value + ",'start of month')";
+      case "WEEK" -> value + ",'start of day','-6 days','weekday 1')";
+      case "DAY" -> value + ",'start of day')";
+      case "HOUR" -> "(substr(" + value + "),1,13)||':00:00')";
+      case "MINUTE" -> "(substr(" + value + "),1,16)||':00')";
+      case "SECOND" -> value + ")";
+      default -> throw new IllegalArgumentException("trunc() to the unit " + unit);
+    };
+  }
+
+  /** {@code cast(value as type)} from and to dates and times; null for other types. */
+  static String cast(CastType from, CastType to) {
+    // Behind the seconds, of which a date has none.
+    String fraction = "||substr(?1,instr(?1||':',':')+6)";
+    boolean text =
+        switch (from) {
+          case STRING, DATE, TIME, TIMESTAMP, OFFSET_TIMESTAMP, ZONE_TIMESTAMP, OTHER, NULL -> true;
+          default -> false;
+        };
+    if (!text) {
+      return null;
+    }
+    return switch (to) {
+      case DATE -> "date(" + whole("?1") + ")";
+      case TIME -> "(time(" + whole("?1") + ")" + fraction + ")";
+      case TIMESTAMP, OFFSET_TIMESTAMP, ZONE_TIMESTAMP ->
+          "(datetime(" + whole("?1") + ")" + fraction + ")";
+      default -> null;
+    };
+  }
+}

@@ -1,0 +1,177 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.protocol.GeneratedKeys;
+import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.Values;
+import dev.lockstep.protocol.WireWriter;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Cuts a batch into requests before anything is sent: one, if a message can hold it. Each part is
+ * as large as a message to a node of any version allows, in bytes, statements and rows. An entry
+ * that is larger by itself is a part of its own.
+ */
+final class BatchParts {
+  /** Bytes of a request besides its statements and the names of key columns. */
+  private static final int HEADER_BYTES = 256;
+
+  /** Bytes of a statement besides its text and its rows. */
+  private static final int CALL_BYTES = 16;
+
+  private final int bytesMax;
+  private final int entryBytesMax;
+  private final WireWriter measure = new WireWriter(1 << 10, Limits.FRAME_BYTES_MAX);
+  private final List<List<StatementCall>> parts = new ArrayList<>();
+  private List<StatementCall> part = new ArrayList<>();
+  private int bytes;
+  private long bytesOfAll;
+
+  private BatchParts(GeneratedKeys keys) {
+    int names = keys.columns().stream().mapToInt(name -> 3 * name.length() + 3).sum();
+    this.bytesMax = Limits.VERSION_1_FRAME_BYTES_MAX - HEADER_BYTES - names;
+    this.entryBytesMax = Limits.FRAME_BYTES_MAX - HEADER_BYTES - names;
+  }
+
+  /**
+   * The calls in their order; one with more rows than fit becomes several.
+   *
+   * @throws SQLException 54000 if an entry is larger than a message by itself
+   */
+  static BatchParts of(List<StatementCall> calls, GeneratedKeys keys) throws SQLException {
+    BatchParts cut = new BatchParts(keys);
+    if (cut.isCertainlyOne(calls)) {
+      cut.parts.add(calls);
+      return cut;
+    }
+    int entries = 0;
+    for (StatementCall call : calls) {
+      cut.add(call, entries);
+      entries += call.parameterRows().size();
+    }
+    cut.endPart();
+    return cut;
+  }
+
+  List<List<StatementCall>> all() {
+    return parts;
+  }
+
+  /** Whether a message has the room for all, and only takes fewer statements or rows. */
+  boolean wouldFitOneMessage() {
+    return bytesOfAll <= bytesMax;
+  }
+
+  /** Two halves of a part that is divisible. */
+  static List<List<StatementCall>> halves(List<StatementCall> calls) {
+    if (calls.size() > 1) {
+      int half = calls.size() / 2;
+      return List.of(calls.subList(0, half), calls.subList(half, calls.size()));
+    }
+    StatementCall call = calls.get(0);
+    List<Object[]> rows = call.parameterRows();
+    int half = rows.size() / 2;
+    return List.of(
+        List.of(new StatementCall(call.sql(), rows.subList(0, half))),
+        List.of(new StatementCall(call.sql(), rows.subList(half, rows.size()))));
+  }
+
+  static boolean isDivisible(List<StatementCall> calls) {
+    return calls.size() > 1 || calls.get(0).parameterRows().size() > 1;
+  }
+
+  /** By a bound that costs no encoding: nearly all batches are small. */
+  private boolean isCertainlyOne(List<StatementCall> calls) {
+    if (calls.size() > Limits.STATEMENTS_MAX) {
+      return false;
+    }
+    long most = 0;
+    for (StatementCall call : calls) {
+      if (call.parameterRows().size() > Limits.BATCH_ROWS_MAX) {
+        return false;
+      }
+      most += CALL_BYTES + 3L * call.sql().length();
+      for (Object[] row : call.parameterRows()) {
+        for (Object value : row) {
+          most += bytesAtMost(value);
+        }
+      }
+      if (most > bytesMax) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static long bytesAtMost(Object value) {
+    if (value instanceof String text) {
+      return 6 + 3L * text.length();
+    }
+    return value instanceof byte[] blob ? 6L + blob.length : 11;
+  }
+
+  private void add(StatementCall call, int entriesBefore) throws SQLException {
+    measure.reset();
+    measure.writeString(call.sql());
+    int callBytes = CALL_BYTES + measure.size();
+    List<Object[]> rows = call.parameterRows();
+    int begin = 0;
+    int rowsBytes = 0;
+    for (int i = 0; i < rows.size(); i++) {
+      int rowBytes = bytesOf(rows.get(i));
+      if (rowBytes > entryBytesMax - callBytes) {
+        throw SqlState.TOO_LARGE.exception(
+            "entry "
+                + (entriesBefore + i + 1)
+                + " is larger than a message, which takes "
+                + Limits.FRAME_BYTES_MAX
+                + " bytes");
+      }
+      boolean full =
+          bytes + callBytes + rowsBytes + rowBytes > bytesMax
+              || i - begin == Limits.BATCH_ROWS_MAX
+              || part.size() == Limits.STATEMENTS_MAX;
+      if (full) {
+        put(call, begin, i);
+        bytes += rowsBytes;
+        endPart();
+        begin = i;
+        rowsBytes = 0;
+      }
+      rowsBytes += rowBytes;
+    }
+    put(call, begin, rows.size());
+    bytes += callBytes + rowsBytes;
+  }
+
+  private int bytesOf(Object[] row) {
+    measure.reset();
+    try {
+      Values.writeRow(measure, row);
+      return measure.size();
+    } catch (ProtocolException e) {
+      return Limits.FRAME_BYTES_MAX;
+    }
+  }
+
+  private void put(StatementCall call, int begin, int end) {
+    if (begin == 0 && end == call.parameterRows().size()) {
+      part.add(call);
+    } else if (begin < end) {
+      part.add(new StatementCall(call.sql(), call.parameterRows().subList(begin, end)));
+    }
+  }
+
+  private void endPart() {
+    bytesOfAll += bytes;
+    if (!part.isEmpty()) {
+      parts.add(part);
+    }
+    part = new ArrayList<>();
+    bytes = 0;
+  }
+}

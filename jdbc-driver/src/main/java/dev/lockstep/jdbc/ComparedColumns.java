@@ -1,0 +1,165 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.metadata.SqlToken;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The columns that the parameters of a statement are compared with, as far as its text tells:
+ * {@code a > ?}, {@code ? < t.a}, {@code a BETWEEN ? AND ?}, {@code a IN (?, ?)} and {@code (a, b)
+ * > (?, ?)}. Parameters with numbers or names are not looked at.
+ */
+final class ComparedColumns {
+  private final List<SqlToken> tokens;
+
+  /** All names in the text, {@link SqlText#folded}. */
+  private final Set<String> names = new HashSet<>();
+
+  /** One for each parameter; null if it is compared with no column. */
+  private final List<String> columns = new ArrayList<>();
+
+  private ComparedColumns(List<SqlToken> tokens) {
+    this.tokens = tokens;
+  }
+
+  static ComparedColumns of(String sql) {
+    ComparedColumns compared = new ComparedColumns(SqlToken.of(sql));
+    compared.read();
+    return compared;
+  }
+
+  /**
+   * @param parameter from 1
+   */
+  boolean isCompared(int parameter, String table, String column) {
+    return parameter <= columns.size()
+        && SqlText.folded(column).equals(columns.get(parameter - 1))
+        && names.contains(SqlText.folded(table));
+  }
+
+  /** Whether the statement can store a parameter. */
+  boolean mayStore() {
+    return names.contains("insert") || names.contains("update") || names.contains("replace");
+  }
+
+  private void read() {
+    int depth = 0;
+    int assignments = -1;
+    boolean numbered = false;
+    for (int i = 0; i < tokens.size(); i++) {
+      SqlToken token = tokens.get(i);
+      depth += token.is("(") ? 1 : token.is(")") ? -1 : 0;
+      if (token.is("SET")) {
+        assignments = depth;
+      } else if (assignments == depth
+          && (token.is("WHERE") || token.is("FROM") || token.is("RETURNING"))) {
+        assignments = -1;
+      }
+      if (token.isName()) {
+        names.add(SqlText.folded(token.text()));
+      }
+      if (token.is("?")) {
+        columns.add(assignments == depth ? null : column(i));
+      }
+      numbered |= isNumberedOrNamed(i);
+    }
+    if (numbered) {
+      columns.clear();
+    }
+  }
+
+  private boolean isNumberedOrNamed(int i) {
+    SqlToken token = tokens.get(i);
+    boolean mark = token.is("?") || token.is(":") || token.is("@");
+    boolean joined = mark && i + 1 < tokens.size() && tokens.get(i + 1).start() == token.end();
+    return token.keyword().startsWith("$")
+        || joined && tokens.get(i + 1).kind() != SqlToken.Kind.SYMBOL;
+  }
+
+  private String column(int parameter) {
+    int before = beforeOperator(parameter - 1);
+    if (before < parameter - 1) {
+      return nameAt(before);
+    }
+    if (is(parameter - 1, "BETWEEN")) {
+      return nameAt(beforeNot(parameter - 2));
+    }
+    if (is(parameter - 1, "AND") && is(parameter - 2, "?") && is(parameter - 3, "BETWEEN")) {
+      return nameAt(beforeNot(parameter - 4));
+    }
+    int after = parameter + 1;
+    while (isOperator(after)) {
+      after++;
+    }
+    return after > parameter + 1 ? nameFrom(after) : listed(parameter);
+  }
+
+  /** The column of a parameter in a list of parameters. */
+  private String listed(int parameter) {
+    int open = parameter;
+    int place = 0;
+    while (is(open, "?") || is(open, ",")) {
+      place += is(open, ",") ? 1 : 0;
+      open--;
+    }
+    if (!is(open, "(")) {
+      return null;
+    }
+    if (is(open - 1, "IN")) {
+      return nameAt(beforeNot(open - 2));
+    }
+    int close = beforeOperator(open - 1);
+    if (close == open - 1 || !is(close, ")")) {
+      return null;
+    }
+    int start = close;
+    while (start >= 0 && !is(start, "(")) {
+      start--;
+    }
+    for (int i = start + 1; i < close; i++) {
+      if (place == 0 && (is(i + 1, ",") || is(i + 1, ")"))) {
+        return nameAt(i);
+      }
+      place -= is(i, ",") ? 1 : 0;
+    }
+    return null;
+  }
+
+  private boolean is(int index, String wordOrSymbol) {
+    return index >= 0 && index < tokens.size() && tokens.get(index).is(wordOrSymbol);
+  }
+
+  private boolean isOperator(int index) {
+    return is(index, "=") || is(index, "<") || is(index, ">") || is(index, "!") || is(index, "IS");
+  }
+
+  /** The index before the comparison that ends here; the same one if none does. */
+  private int beforeOperator(int end) {
+    int index = is(end, "NOT") && is(end - 1, "IS") ? end - 1 : end;
+    while (isOperator(index)) {
+      index--;
+    }
+    return index;
+  }
+
+  private int beforeNot(int index) {
+    return is(index, "NOT") ? index - 1 : index;
+  }
+
+  private String nameAt(int index) {
+    return index >= 0 && tokens.get(index).isName()
+        ? SqlText.folded(tokens.get(index).text())
+        : null;
+  }
+
+  /** The last of names with points between. */
+  private String nameFrom(int start) {
+    int index = start;
+    while (is(index + 1, ".")) {
+      index += 2;
+    }
+    return index < tokens.size() && !is(index + 1, "(") ? nameAt(index) : null;
+  }
+}

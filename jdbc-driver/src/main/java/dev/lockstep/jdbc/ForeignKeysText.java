@@ -1,0 +1,122 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.metadata.SqlToken;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A text that switches foreign keys with {@code PRAGMA foreign_keys}, alone or around other
+ * statements, as scripts do that make a table anew.
+ *
+ * @param before the settings before the other statements
+ * @param statements the text between the settings; empty if there is none
+ * @param after the settings behind the other statements
+ */
+record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> after) {
+  private static final String NAME = "foreign_keys";
+  private static final int UNDERSCORE = NAME.indexOf('_');
+
+  /**
+   * Reads a text.
+   *
+   * @return null if it neither begins nor ends with such a setting
+   */
+  static ForeignKeysText of(String sql) {
+    List<List<SqlToken>> all = statementsOf(sql);
+    List<Boolean> before = new ArrayList<>();
+    List<Boolean> after = new ArrayList<>();
+    int first = 0;
+    int last = all.size();
+    while (first < last && settingOf(all.get(first)) != null) {
+      before.add(settingOf(all.get(first++)));
+    }
+    while (first < last && settingOf(all.get(last - 1)) != null) {
+      after.add(0, settingOf(all.get(--last)));
+    }
+    if (before.isEmpty() && after.isEmpty()) {
+      return null;
+    }
+    String rest = first == last ? "" : sql.substring(start(all.get(first)), end(all.get(last - 1)));
+    return new ForeignKeysText(before, rest, after);
+  }
+
+  /** Whether a text asks for the setting, and does nothing else. */
+  static boolean isQuestion(String sql) {
+    List<List<SqlToken>> all = statementsOf(sql);
+    return all.size() == 1 && valueIndex(all.get(0)) == all.get(0).size();
+  }
+
+  boolean switchesOff() {
+    return before.contains(false) || after.contains(false);
+  }
+
+  /** Whether the name is anywhere in a text: cheap, for it is asked of every statement. */
+  static boolean mayBe(String sql) {
+    for (int i = sql.indexOf('_'); i >= 0; i = sql.indexOf('_', i + 1)) {
+      if (sql.regionMatches(true, i - UNDERSCORE, NAME, 0, NAME.length())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** What is between semicolons; a trigger comes in pieces, of which none is a PRAGMA. */
+  private static List<List<SqlToken>> statementsOf(String sql) {
+    List<List<SqlToken>> all = new ArrayList<>();
+    List<SqlToken> statement = new ArrayList<>();
+    for (SqlToken token : SqlToken.of(sql)) {
+      if (!token.is(";")) {
+        statement.add(token);
+      } else if (!statement.isEmpty()) {
+        all.add(statement);
+        statement = new ArrayList<>();
+      }
+    }
+    if (!statement.isEmpty()) {
+      all.add(statement);
+    }
+    return all;
+  }
+
+  private static int start(List<SqlToken> statement) {
+    return statement.get(0).start();
+  }
+
+  private static int end(List<SqlToken> statement) {
+    return statement.get(statement.size() - 1).end();
+  }
+
+  /** The index behind {@code PRAGMA main.foreign_keys}, or -1 if it is another statement. */
+  private static int valueIndex(List<SqlToken> statement) {
+    if (!statement.get(0).is("PRAGMA")) {
+      return -1;
+    }
+    boolean qualified = statement.size() > 2 && statement.get(2).is(".");
+    int name = qualified ? 3 : 1;
+    boolean found =
+        name < statement.size()
+            && statement.get(name).isName()
+            && statement.get(name).text().equalsIgnoreCase(NAME);
+    return found ? name + 1 : -1;
+  }
+
+  /** What a statement sets; null if it sets nothing, or to what SQLite would not understand. */
+  private static Boolean settingOf(List<SqlToken> statement) {
+    int next = valueIndex(statement);
+    if (next < 0 || next >= statement.size()) {
+      return null;
+    }
+    boolean parentheses = statement.get(next).is("(");
+    int length = next + (parentheses ? 3 : 2);
+    if (statement.size() != length
+        || !parentheses && !statement.get(next).is("=")
+        || parentheses && !statement.get(next + 2).is(")")) {
+      return null;
+    }
+    return switch (SqlText.folded(statement.get(next + 1).text())) {
+      case "1", "on", "yes", "true" -> true;
+      case "0", "off", "no", "false" -> false;
+      default -> null;
+    };
+  }
+}

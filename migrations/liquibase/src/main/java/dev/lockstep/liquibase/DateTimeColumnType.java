@@ -1,0 +1,26 @@
+package dev.lockstep.liquibase;
+
+import liquibase.database.Database;
+import liquibase.datatype.DataTypeInfo;
+import liquibase.datatype.DatabaseDataType;
+import liquibase.datatype.LiquibaseDataType;
+import liquibase.datatype.core.DateTimeType;
+
+/** As {@link TimestampColumnType}, for columns that change logs call {@code datetime}. */
+@DataTypeInfo(
+    name = "datetime",
+    aliases = {"java.sql.Types.DATETIME", "java.util.Date", "smalldatetime", "datetime2"},
+    minParameters = 0,
+    maxParameters = 1,
+    priority = LiquibaseDataType.PRIORITY_DATABASE)
+public final class DateTimeColumnType extends DateTimeType {
+  @Override
+  public boolean supports(Database database) {
+    return LockstepDatabase.isConnected(database);
+  }
+
+  @Override
+  public DatabaseDataType toDatabaseDataType(Database database) {
+    return new DatabaseDataType("DATETIME");
+  }
+}

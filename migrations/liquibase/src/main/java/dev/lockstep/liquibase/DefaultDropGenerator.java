@@ -1,0 +1,42 @@
+package dev.lockstep.liquibase;
+
+import liquibase.database.Database;
+import liquibase.exception.ValidationErrors;
+import liquibase.sql.Sql;
+import liquibase.sql.UnparsedSql;
+import liquibase.sqlgenerator.SqlGeneratorChain;
+import liquibase.sqlgenerator.core.DropDefaultValueGenerator;
+import liquibase.statement.core.DropDefaultValueStatement;
+
+/** Drops the default of a column, which Lockstep can and SQLite itself cannot. */
+public final class DefaultDropGenerator extends DropDefaultValueGenerator {
+  /** Before Liquibase's own. */
+  @Override
+  public int getPriority() {
+    return PRIORITY_DATABASE;
+  }
+
+  @Override
+  public boolean supports(DropDefaultValueStatement statement, Database database) {
+    return database instanceof LockstepDatabase;
+  }
+
+  @Override
+  public ValidationErrors validate(
+      DropDefaultValueStatement statement, Database database, SqlGeneratorChain chain) {
+    return LockstepDatabase.requireConnected(
+        database, super.validate(statement, database, chain), "a change of a default");
+  }
+
+  @Override
+  public Sql[] generateSql(
+      DropDefaultValueStatement statement, Database database, SqlGeneratorChain chain) {
+    return new Sql[] {
+      new UnparsedSql(
+          LockstepDatabase.alterColumn(
+                  database, statement.getTableName(), statement.getColumnName())
+              + " DROP DEFAULT",
+          getAffectedColumn(statement))
+    };
+  }
+}

@@ -1,0 +1,28 @@
+package dev.lockstep.liquibase;
+
+import liquibase.database.Database;
+import liquibase.exception.ValidationErrors;
+import liquibase.sqlgenerator.SqlGeneratorChain;
+import liquibase.sqlgenerator.core.AddForeignKeyConstraintGenerator;
+import liquibase.statement.core.AddForeignKeyConstraintStatement;
+
+/** Adds a foreign key to a table that is there, which Lockstep can and SQLite itself cannot. */
+public final class ForeignKeyAddGenerator extends AddForeignKeyConstraintGenerator {
+  /** Before Liquibase's own. */
+  @Override
+  public int getPriority() {
+    return PRIORITY_DATABASE;
+  }
+
+  @Override
+  public boolean supports(AddForeignKeyConstraintStatement statement, Database database) {
+    return database instanceof LockstepDatabase;
+  }
+
+  @Override
+  public ValidationErrors validate(
+      AddForeignKeyConstraintStatement statement, Database database, SqlGeneratorChain chain) {
+    return LockstepDatabase.requireConnected(
+        database, super.validate(statement, database, chain), "a foreign key");
+  }
+}

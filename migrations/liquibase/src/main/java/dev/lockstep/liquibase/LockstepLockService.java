@@ -1,0 +1,117 @@
+package dev.lockstep.liquibase;
+
+import java.util.Date;
+import liquibase.database.Database;
+import liquibase.exception.DatabaseException;
+import liquibase.exception.LockException;
+import liquibase.lockservice.DatabaseChangeLogLock;
+import liquibase.lockservice.LockService;
+
+/**
+ * One migrator at a time by a lock of the cluster, which waits in the order of asking and ends with
+ * its connection, where Liquibase's row in DATABASECHANGELOGLOCK stays locked when a migrator dies.
+ * That table is not made.
+ */
+public final class LockstepLockService implements LockService {
+  private NamedLock lock;
+  private Long waitMinutes;
+
+  @Override
+  public int getPriority() {
+    return PRIORITY_DATABASE;
+  }
+
+  @Override
+  public boolean supports(Database candidate) {
+    return LockstepDatabase.isConnected(candidate);
+  }
+
+  @Override
+  public void setDatabase(Database database) {
+    this.lock = ((LockstepDatabase) database).lock();
+  }
+
+  @Override
+  public void setChangeLogLockWaitTime(long minutes) {
+    waitMinutes = minutes;
+  }
+
+  /** Without effect: nothing is asked again and again. */
+  @Override
+  public void setChangeLogLockRecheckTime(long seconds) {}
+
+  @Override
+  public boolean hasChangeLogLock() {
+    return lock.isHeld();
+  }
+
+  @Override
+  public void waitForLock() throws LockException {
+    if (!take(waitMinutes == null ? NamedLock.waitSeconds() : waitMinutes * 60)) {
+      throw new LockException(lock.timeoutMessage());
+    }
+  }
+
+  @Override
+  public boolean acquireLock() throws LockException {
+    return take(0);
+  }
+
+  private boolean take(long waitSeconds) throws LockException {
+    try {
+      return lock.hold(waitSeconds);
+    } catch (DatabaseException e) {
+      throw new LockException(e);
+    }
+  }
+
+  /** Releases it as often as it was taken, by whatever object. */
+  @Override
+  public void releaseLock() throws LockException {
+    try {
+      lock.releaseAll();
+    } catch (DatabaseException e) {
+      throw new LockException(e);
+    }
+  }
+
+  /** At most one: whose it is and since when is not known, so it is said to be of now. */
+  @Override
+  public DatabaseChangeLogLock[] listLocks() throws LockException {
+    if (lock.isHeld()) {
+      return new DatabaseChangeLogLock[] {
+        new DatabaseChangeLogLock(1, new Date(), "this connection")
+      };
+    }
+    if (acquireLock()) {
+      releaseLock();
+      return new DatabaseChangeLogLock[0];
+    }
+    return new DatabaseChangeLogLock[] {
+      new DatabaseChangeLogLock(1, new Date(), "another connection")
+    };
+  }
+
+  /** Releases the lock of this connection; that of another one cannot be taken away. */
+  @Override
+  public void forceReleaseLock() throws LockException {
+    boolean free = acquireLock();
+    releaseLock();
+    if (!free) {
+      throw new LockException(
+          "another connection has the lock "
+              + lock.name()
+              + "; it is released when that connection is closed, or a minute after it was lost");
+    }
+  }
+
+  /** Without effect: the connection has the lock, not this object. */
+  @Override
+  public void reset() {}
+
+  @Override
+  public void init() {}
+
+  @Override
+  public void destroy() {}
+}

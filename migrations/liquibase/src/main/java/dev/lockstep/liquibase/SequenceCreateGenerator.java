@@ -1,0 +1,67 @@
+package dev.lockstep.liquibase;
+
+import java.math.BigInteger;
+import liquibase.database.Database;
+import liquibase.exception.ValidationErrors;
+import liquibase.sql.Sql;
+import liquibase.sql.UnparsedSql;
+import liquibase.sqlgenerator.SqlGeneratorChain;
+import liquibase.sqlgenerator.core.CreateSequenceGenerator;
+import liquibase.statement.core.CreateSequenceStatement;
+
+/**
+ * Creates a sequence as Lockstep's {@code CREATE SEQUENCE} does: a table with one row, which SQLite
+ * has as well. Liquibase creates nothing on SQLite, and reports success.
+ */
+public final class SequenceCreateGenerator extends CreateSequenceGenerator {
+  private static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
+
+  /** Before Liquibase's own. */
+  @Override
+  public int getPriority() {
+    return PRIORITY_DATABASE;
+  }
+
+  @Override
+  public boolean supports(CreateSequenceStatement statement, Database database) {
+    return database instanceof LockstepDatabase;
+  }
+
+  @Override
+  public ValidationErrors validate(
+      CreateSequenceStatement statement, Database database, SqlGeneratorChain chain) {
+    ValidationErrors errors = new ValidationErrors();
+    errors.checkRequiredField("sequenceName", statement.getSequenceName());
+    if (Boolean.TRUE.equals(statement.getCycle())) {
+      errors.addError("a sequence cannot begin again at its end: cycle");
+    }
+    BigInteger maximum = statement.getMaxValue();
+    if (maximum != null && maximum.compareTo(GREATEST) < 0) {
+      errors.addError("a sequence cannot end before " + GREATEST + ": maxValue");
+    }
+    return errors;
+  }
+
+  @Override
+  public Sql[] generateSql(
+      CreateSequenceStatement statement, Database database, SqlGeneratorChain chain) {
+    String table = database.escapeTableName(null, null, statement.getSequenceName());
+    BigInteger increment = orOne(statement.getIncrementBy());
+    BigInteger start =
+        statement.getStartValue() != null
+            ? statement.getStartValue()
+            : orOne(increment.signum() > 0 ? statement.getMinValue() : statement.getMaxValue());
+    return new Sql[] {
+      new UnparsedSql(
+          "CREATE TABLE " + table + " (next_val BIGINT NOT NULL, increment_by BIGINT NOT NULL)",
+          getAffectedSequence(statement)),
+      new UnparsedSql(
+          "INSERT INTO " + table + " VALUES (" + start + ", " + increment + ")",
+          getAffectedSequence(statement))
+    };
+  }
+
+  private static BigInteger orOne(BigInteger number) {
+    return number == null ? BigInteger.ONE : number;
+  }
+}

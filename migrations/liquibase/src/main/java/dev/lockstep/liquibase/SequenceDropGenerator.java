@@ -1,0 +1,29 @@
+package dev.lockstep.liquibase;
+
+import liquibase.database.Database;
+import liquibase.sql.Sql;
+import liquibase.sql.UnparsedSql;
+import liquibase.sqlgenerator.SqlGeneratorChain;
+import liquibase.sqlgenerator.core.DropSequenceGenerator;
+import liquibase.statement.core.DropSequenceStatement;
+
+/** Drops what {@link SequenceCreateGenerator} has created. */
+public final class SequenceDropGenerator extends DropSequenceGenerator {
+  /** Before Liquibase's own. */
+  @Override
+  public int getPriority() {
+    return PRIORITY_DATABASE;
+  }
+
+  @Override
+  public boolean supports(DropSequenceStatement statement, Database database) {
+    return database instanceof LockstepDatabase;
+  }
+
+  @Override
+  public Sql[] generateSql(
+      DropSequenceStatement statement, Database database, SqlGeneratorChain chain) {
+    String table = database.escapeTableName(null, null, statement.getSequenceName());
+    return new Sql[] {new UnparsedSql("DROP TABLE " + table, getAffectedSequence(statement))};
+  }
+}

@@ -1,0 +1,34 @@
+package dev.lockstep.liquibase;
+
+import liquibase.database.Database;
+import liquibase.datatype.DataTypeInfo;
+import liquibase.datatype.DatabaseDataType;
+import liquibase.datatype.LiquibaseDataType;
+import liquibase.datatype.core.TimestampType;
+
+/**
+ * A column of timestamps that is declared as one. Liquibase's own for SQLite says TEXT, so that the
+ * driver would give texts.
+ */
+@DataTypeInfo(
+    name = "timestamp",
+    aliases = {
+      "java.sql.Types.TIMESTAMP",
+      "java.sql.Types.TIMESTAMP_WITH_TIMEZONE",
+      "java.sql.Timestamp",
+      "timestamptz"
+    },
+    minParameters = 0,
+    maxParameters = 1,
+    priority = LiquibaseDataType.PRIORITY_DATABASE)
+public final class TimestampColumnType extends TimestampType {
+  @Override
+  public boolean supports(Database database) {
+    return LockstepDatabase.isConnected(database);
+  }
+
+  @Override
+  public DatabaseDataType toDatabaseDataType(Database database) {
+    return new DatabaseDataType("TIMESTAMP");
+  }
+}

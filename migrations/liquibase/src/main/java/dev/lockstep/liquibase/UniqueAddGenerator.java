@@ -1,0 +1,30 @@
+package dev.lockstep.liquibase;
+
+import liquibase.database.Database;
+import liquibase.exception.ValidationErrors;
+import liquibase.sqlgenerator.SqlGeneratorChain;
+import liquibase.sqlgenerator.core.AddUniqueConstraintGenerator;
+import liquibase.statement.core.AddUniqueConstraintStatement;
+
+/** Adds a unique constraint, of which Lockstep makes an index and SQLite itself an error. */
+public final class UniqueAddGenerator extends AddUniqueConstraintGenerator {
+  /** Before Liquibase's own. */
+  @Override
+  public int getPriority() {
+    return PRIORITY_DATABASE;
+  }
+
+  @Override
+  public boolean supports(AddUniqueConstraintStatement statement, Database database) {
+    return database instanceof LockstepDatabase;
+  }
+
+  @Override
+  public ValidationErrors validate(
+      AddUniqueConstraintStatement statement,
+      Database database,
+      SqlGeneratorChain<AddUniqueConstraintStatement> chain) {
+    return LockstepDatabase.requireConnected(
+        database, super.validate(statement, database, chain), "a unique constraint");
+  }
+}

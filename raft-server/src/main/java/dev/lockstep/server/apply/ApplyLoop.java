@@ -1,0 +1,132 @@
+package dev.lockstep.server.apply;
+
+import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.sql.SqlErrors;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes committed entries to the state and their results to those who wait. Waits out a full disk
+ * and a lack of memory; any other fault stops the replica. For the log's thread.
+ */
+final class ApplyLoop {
+  private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+
+  private final StateOptions options;
+  private final StateWriter writer;
+  private final ReplicaHealth health;
+  private final Shortage shortage;
+  private final AppliedWaiters waiters;
+  private final ReplicaListeners listeners;
+  private final Set<Long> skipped;
+
+  ApplyLoop(
+      StateOptions options,
+      StateWriter writer,
+      ReplicaHealth health,
+      Shortage shortage,
+      AppliedWaiters waiters,
+      ReplicaListeners listeners,
+      Set<Long> skipped) {
+    this.options = options;
+    this.writer = writer;
+    this.health = health;
+    this.shortage = shortage;
+    this.waiters = waiters;
+    this.listeners = listeners;
+    this.skipped = skipped;
+  }
+
+  /** Applies the entries, and ends their proposals whatever happens. */
+  void apply(TakenEntries taken) {
+    long begun = System.nanoTime();
+    taken.committed(begun);
+    if (health.distrust() != null) {
+      taken.fail(new LogFailure(LogFailure.Kind.UNKNOWN, health.distrust()));
+      return;
+    }
+    try {
+      store(taken);
+    } catch (ApplyAbandoned e) {
+      taken.fail(new LogFailure(LogFailure.Kind.UNKNOWN, e.getMessage()));
+      throw e;
+    } catch (ReplicaFault e) {
+      if (!SqlErrors.isDamage(e.getCause())) {
+        String fault = health.stop(e.getMessage());
+        taken.fail(new LogFailure(LogFailure.Kind.UNKNOWN, fault));
+        throw e;
+      }
+      LOG.error("the state is damaged", e);
+      health.condemn("the database file is damaged: " + e.getMessage());
+      taken.fail(new LogFailure(LogFailure.Kind.UNKNOWN, e.getMessage()));
+      return;
+    } catch (RuntimeException | Error e) {
+      String fault = health.stop(e.getMessage() == null ? e.toString() : e.getMessage());
+      taken.fail(new LogFailure(LogFailure.Kind.UNKNOWN, fault));
+      throw e;
+    }
+    if (health.distrust() != null) {
+      // What was computed from a wrong state is nobody's answer.
+      taken.fail(new LogFailure(LogFailure.Kind.UNKNOWN, health.distrust()));
+      return;
+    }
+    taken.end(taken.lastIndex());
+    waiters.release();
+    long nanos = System.nanoTime() - begun;
+    listeners.tell(listener -> listener.applied(taken.count(), nanos));
+  }
+
+  private void store(TakenEntries taken) {
+    health.checkRunning();
+    List<PendingCommand> commands = decode(taken);
+    if (!skipped.isEmpty()) {
+      commands.stream().filter(c -> skipped.contains(c.index())).forEach(PendingCommand::skip);
+    }
+    while (!commands.isEmpty() && health.distrust() == null) {
+      // What found no memory together may find it one by one.
+      int count = shortage.noMemory().isPresent() ? 1 : commands.size();
+      Throwable missing = null;
+      try {
+        writer.apply(commands.subList(0, count));
+      } catch (ReplicaFault | OutOfMemoryError e) {
+        missing = e;
+      }
+      commands = taken.after(writer.applied());
+      if (missing != null) {
+        awaitMissing(missing, commands.isEmpty() ? taken.lastIndex() : commands.get(0).index());
+        commands.forEach(command -> command.setInPlace(null));
+      }
+      writer.tellChanges();
+      if (!commands.isEmpty() && health.distrust() == null) {
+        taken.end(writer.applied().index());
+        waiters.release();
+      }
+    }
+    shortage.end(writer.applied().index());
+  }
+
+  private List<PendingCommand> decode(TakenEntries taken) {
+    while (true) {
+      try {
+        return taken.decode(writer.applied(), options);
+      } catch (OutOfMemoryError e) {
+        awaitMissing(e, taken.lastIndex());
+      }
+    }
+  }
+
+  /**
+   * Returns when it is worth while to apply the same again; throws any other fault.
+   *
+   * @param next the first entry that is not applied
+   */
+  private void awaitMissing(Throwable cause, long next) {
+    do {
+      shortage.await(cause, writer.applied().index(), next);
+    } while (!writer.readAgain());
+  }
+}

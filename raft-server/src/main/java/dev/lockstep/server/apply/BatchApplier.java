@@ -1,0 +1,326 @@
+package dev.lockstep.server.apply;
+
+import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.server.access.Users;
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.CommandResult.Cause;
+import dev.lockstep.server.command.CommandResult.Failed;
+import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.command.SetMembers;
+import dev.lockstep.server.execute.BudgetExceeded;
+import dev.lockstep.server.execute.Dissolved;
+import dev.lockstep.server.execute.NotInPlace;
+import dev.lockstep.server.execute.ScriptRunner;
+import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.MemberList;
+import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.server.state.SessionTable;
+import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.server.transaction.TransactionCounters;
+import dev.lockstep.sql.SqlError;
+import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.SqlFailure;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+
+/**
+ * Applies commands in SQLite transactions of as many as possible; the one place where the applied
+ * index moves. A command stands alone in its transaction where its meaning depends on the commit: a
+ * schema that defers constraints, DDL, VACUUM, foreign keys that are off; where its traces do:
+ * full-text tables; or where the content after it is wanted. So neither results nor content ever
+ * depend on how the log was cut.
+ */
+final class BatchApplier {
+  /** Bytes of results after which what comes next is left for another call. */
+  private static final int RESULT_BYTES_TOGETHER = CommandApplier.RESULT_BYTES_MAX;
+
+  private final StateConnection connection;
+  private final ScriptRunner runner;
+  private final SessionTable sessions;
+  private final TransactionCounters counters;
+  private final CommandApplier applier;
+  private final BiConsumer<Command, AppliedState> contents;
+  private final LongConsumer applying;
+  private AppliedState state;
+  private final FullTextWrites fullTextWrites;
+  private boolean constraintsDeferred;
+  private long schemaVersion;
+  private long lastChangeIndex;
+  private Users users;
+  private MemberList members;
+  private int format;
+
+  /** Of the commands that are stored since the present call began. */
+  private long resultBytes;
+
+  /**
+   * @param contents told of each command that wants the content fixed, after its commit
+   * @param applying told the index of each command before anything is done for it
+   */
+  BatchApplier(
+      StateConnection connection,
+      ScriptRunner runner,
+      SessionTable sessions,
+      TransactionCounters counters,
+      BiConsumer<Command, AppliedState> contents,
+      LongConsumer applying)
+      throws SQLException {
+    this.counters = counters;
+    this.connection = connection;
+    this.runner = runner;
+    this.sessions = sessions;
+    this.contents = contents;
+    this.applying = applying;
+    this.state = connection.readApplied();
+    this.lastChangeIndex = state.index();
+    this.applier = new CommandApplier(connection, runner, sessions, counters, state.index());
+    this.constraintsDeferred = connection.schema().defersConstraints();
+    this.fullTextWrites = new FullTextWrites(connection);
+    this.schemaVersion = connection.writer().schemaVersion();
+    this.users = connection.cluster().readUsers();
+    this.members = connection.cluster().readMembers();
+    this.format = connection.readFormat();
+    sessions.load(connection);
+  }
+
+  /** The state as of the last commit. */
+  AppliedState state() {
+    return state;
+  }
+
+  /** Whether each command stands alone, because a constraint may be checked at the commit only. */
+  boolean defersConstraints() {
+    return constraintsDeferred;
+  }
+
+  /** Whether commands may be such that each must have a SQLite transaction of its own. */
+  boolean hasFullTextTables() {
+    return fullTextWrites.isPossible();
+  }
+
+  /** Index of the last entry that may have changed something, and that is stored. */
+  long lastChangeIndex() {
+    return lastChangeIndex;
+  }
+
+  /** SQLite's schema cookie as of the last commit. */
+  long schemaVersion() {
+    return schemaVersion;
+  }
+
+  /** Users and rights as of the last commit. */
+  Users users() {
+    return users;
+  }
+
+  /** Who belongs to the cluster as of the last commit. */
+  MemberList members() {
+    return members;
+  }
+
+  /** The format that the cluster has agreed on as of the last commit. */
+  int format() {
+    return format;
+  }
+
+  /**
+   * Applies the first of the commands, in the order of the log; when it returns they are stored,
+   * and have their results. It is all of them, unless their results are large: those of many
+   * clients together would not fit the heap of any node.
+   *
+   * @param inPlace how many of them, from the first, stand in the SQLite transaction that is open
+   *     then; none of them is one that stands alone
+   * @throws ReplicaFault if something other than a statement failed; what is not stored is undone
+   */
+  void apply(List<PendingCommand> batch, int inPlace) {
+    int stillInPlace = inPlace;
+    resultBytes = 0;
+    try {
+      int from = 0;
+      while (from < batch.size() && resultBytes < RESULT_BYTES_TOGETHER) {
+        if (batch.get(from).isVacuum()) {
+          vacuum(batch.get(from));
+        }
+        int to = from + 1;
+        if (!isAlone(batch.get(from))) {
+          while (to < batch.size() && !isAlone(batch.get(to))) {
+            to++;
+          }
+        }
+        if (!applyTogether(batch.subList(from, to), from < stillInPlace)) {
+          stillInPlace = 0;
+          continue;
+        }
+        if (batch.get(from).fixesContent()) {
+          contents.accept(batch.get(from).command(), state);
+        }
+        while (from < to && batch.get(from).index() <= state.index()) {
+          from++;
+        }
+      }
+    } catch (SQLException e) {
+      throw rolledBack(ReplicaFault.of(e), batch);
+    } catch (RuntimeException e) {
+      throw rolledBack(e, batch);
+    }
+  }
+
+  private RuntimeException rolledBack(RuntimeException cause, List<PendingCommand> batch) {
+    try {
+      // They may be applied again, when the disk has room.
+      rollback(batch);
+    } catch (SQLException e) {
+      cause.addSuppressed(e);
+    }
+    return cause;
+  }
+
+  private boolean isAlone(PendingCommand pending) throws SQLException {
+    return constraintsDeferred
+        || pending.containsDefinition()
+        || pending.fixesContent()
+        || pending.isCounted()
+        || !pending.enforcesForeignKeys()
+        || fullTextWrites.mayContain(pending);
+  }
+
+  /**
+   * @return false if nothing was done, because one of them is alone from now on
+   */
+  private boolean applyTogether(List<PendingCommand> commands, boolean begun) throws SQLException {
+    AppliedState after;
+    try {
+      after = begun ? attempt(commands) : null;
+      while (after == null) {
+        if (commands.get(0).isCounted()) {
+          connection.writer().forgetStatements();
+        }
+        connection.begin(commands.get(0).enforcesForeignKeys());
+        after = attempt(commands);
+      }
+    } catch (BudgetExceeded e) {
+      return false;
+    }
+    sessions.commit();
+    state = after;
+    for (PendingCommand command : commands) {
+      if (command.inPlace() != null) {
+        counters.committedInPlace();
+      }
+      if (command.index() <= after.index() && !command.fixesContent()) {
+        lastChangeIndex = command.index();
+      }
+    }
+    if (commands.stream().anyMatch(command -> command.command() instanceof SetMembers)) {
+      members = connection.cluster().readMembers();
+    }
+    if (commands.size() == 1 && commands.get(0).containsDefinition()) {
+      schemaVersion = connection.writer().schemaVersion();
+      // GRANT and its kin count as definitions.
+      users = connection.cluster().readUsers();
+      format = connection.readFormat();
+      constraintsDeferred = connection.schema().defersConstraints();
+      fullTextWrites.schemaChanged();
+      applier.schemaChanged();
+    }
+    return true;
+  }
+
+  /**
+   * The state after the commit, which has the first of the commands; null if all was rolled back
+   * and is to be tried again.
+   *
+   * @throws BudgetExceeded if all was rolled back, and one of them is alone from now on
+   */
+  private AppliedState attempt(List<PendingCommand> commands) throws SQLException, BudgetExceeded {
+    AppliedState now = state;
+    long bytes = 0;
+    for (PendingCommand pending : commands) {
+      if (bytes >= RESULT_BYTES_TOGETHER) {
+        // None of the rest is in place: those come first, and return nothing.
+        break;
+      }
+      applying.accept(pending.index());
+      try {
+        now = applier.apply(pending, now);
+        bytes += applier.resultBytes();
+      } catch (Dissolved e) {
+        pending.setOutcome(e.result());
+        rollback(commands);
+        return null;
+      } catch (NotInPlace e) {
+        rollback(commands);
+        return null;
+      } catch (BudgetExceeded e) {
+        rollback(commands);
+        if (!pending.isCounted()) {
+          pending.count();
+          throw e;
+        }
+        pending.setOutcome(e.result());
+        return null;
+      }
+    }
+    sessions.write(connection);
+    connection.writeApplied(now);
+    try {
+      connection.commit();
+    } catch (SQLException e) {
+      SqlFailure failure = SqlErrors.classify(e);
+      PendingCommand last = commands.get(commands.size() - 1);
+      if (commands.size() > 1 || last.outcome() != null || !failure.isStatementError()) {
+        throw e;
+      }
+      // A deferred constraint.
+      SqlError error = failure.error();
+      last.setOutcome(
+          new Failed(Cause.STATEMENT, error.sqlState(), error.vendorCode(), error.message(), 0, 0));
+      rollback(commands);
+      return null;
+    }
+    resultBytes += bytes;
+    return now;
+  }
+
+  private void rollback(List<PendingCommand> commands) throws SQLException {
+    for (PendingCommand command : commands) {
+      command.setInPlace(null);
+    }
+    rollback();
+  }
+
+  private void rollback() throws SQLException {
+    sessions.rollback();
+    runner.schemaMayHaveChanged();
+    connection.rollback();
+  }
+
+  /**
+   * Runs VACUUM before the transaction that records it. After a crash between the two it runs
+   * again: it only numbers rows that have no key of their own, by their order, so that a second
+   * time changes nothing.
+   */
+  private void vacuum(PendingCommand pending) throws SQLException {
+    ExecuteCommand command = (ExecuteCommand) pending.command();
+    if (pending.outcome() != null || !applier.isNew(command.session(), command.sequence())) {
+      return;
+    }
+    applying.accept(pending.index());
+    try {
+      connection.defining();
+      connection.writer().execute(command.statements().get(0).call().sql());
+      pending.setOutcome(new CommandResult.Executed(List.of(StatementResult.ofCounts(0))));
+    } catch (SQLException e) {
+      SqlFailure failure = SqlErrors.classify(e);
+      if (!failure.isStatementError()) {
+        throw e;
+      }
+      SqlError error = failure.error();
+      pending.setOutcome(
+          new Failed(Cause.STATEMENT, error.sqlState(), error.vendorCode(), error.message(), 0, 0));
+    }
+  }
+}

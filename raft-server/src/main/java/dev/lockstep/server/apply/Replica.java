@@ -1,0 +1,647 @@
+package dev.lockstep.server.apply;
+
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.WireReader;
+import dev.lockstep.server.access.Users;
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.RaiseFormat;
+import dev.lockstep.server.compare.ContentSnapshots;
+import dev.lockstep.server.log.CommittedEntry;
+import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.log.ReplicatedLog;
+import dev.lockstep.server.log.StateMachine;
+import dev.lockstep.server.log.TransferPace;
+import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.ApplyingMark;
+import dev.lockstep.server.state.Disk;
+import dev.lockstep.server.state.DiskRoom;
+import dev.lockstep.server.state.MemberList;
+import dev.lockstep.server.state.NoRoomException;
+import dev.lockstep.server.state.PacedCopy;
+import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.server.state.Session;
+import dev.lockstep.server.state.SessionLimits;
+import dev.lockstep.server.state.SessionState;
+import dev.lockstep.server.state.SessionTable;
+import dev.lockstep.server.state.SessionValues;
+import dev.lockstep.server.state.SkippedEntries;
+import dev.lockstep.server.state.SnapshotInstall;
+import dev.lockstep.server.state.SnapshotManifest;
+import dev.lockstep.server.state.SnapshotStatus;
+import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.server.state.StateCopy;
+import dev.lockstep.server.state.StateDamagedException;
+import dev.lockstep.server.state.StateDirectory;
+import dev.lockstep.server.state.StateException;
+import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.server.state.StateSnapshot;
+import dev.lockstep.server.transaction.TransactionCounters;
+import dev.lockstep.server.transaction.TransactionOptions;
+import dev.lockstep.server.transaction.TransactionRegistry;
+import dev.lockstep.server.transaction.TurnAlarm;
+import dev.lockstep.server.transaction.TurnAlarmThread;
+import dev.lockstep.server.transaction.WriterAccess;
+import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.SqliteBackup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One member's copy of a database, as the log and the rest of the node see it. The methods of
+ * {@link StateMachine} are called by the log's thread; all others by any thread.
+ */
+public final class Replica implements StateMachine, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+
+  /** Processes that may die of the same entry: more than an operator kills in a row by chance. */
+  private static final int DEATHS_MAX = 10;
+
+  private final StateOptions options;
+  private final Disk disk;
+  private final StateDirectory directory;
+  private final TransactionCounters counters = new TransactionCounters();
+  private final WriterAccess access;
+  private final SessionTable sessions;
+  private final ReplicaListeners listeners = new ReplicaListeners();
+  private final AppliedWaiters waiters = new AppliedWaiters(this::appliedIndex);
+  private final TransactionRegistry transactions;
+  private final TransferPace snapshotPace;
+  private final SnapshotStatus snapshotStatus = new SnapshotStatus();
+
+  /** Entries that an operator has all nodes record as failed. */
+  private final Set<Long> skipped;
+
+  private final ApplyingMark applying;
+  private final DiskRoom room;
+  private final Shortage shortage;
+  private final ReplicaHealth health;
+  private final StateWriter writer;
+  private final ApplyLoop loop;
+
+  /** Index of the last entry that the log gave, applied or not. Set by the log's thread alone. */
+  private volatile long givenIndex;
+
+  private Replica(
+      StateOptions options,
+      TransactionOptions transactionOptions,
+      Disk disk,
+      LongSupplier nanoTime,
+      TurnAlarm alarm,
+      SessionLimits sessionLimits)
+      throws IOException, SQLException {
+    this.options = options;
+    this.disk = disk;
+    this.sessions = new SessionTable(sessionLimits);
+    this.snapshotPace = new TransferPace(options.snapshotBytesPerSecond());
+    this.directory =
+        StateDirectory.open(
+            options.directory(),
+            disk,
+            file -> {
+              try {
+                StateConnection.create(file, options.clusterId(), options.database());
+              } catch (SQLException e) {
+                throw new IOException(e);
+              }
+            });
+    this.skipped = SkippedEntries.read(options.directory());
+    this.applying = ApplyingMark.open(options.directory());
+    this.room = new DiskRoom(disk, System::nanoTime, options.directory());
+    this.shortage = new Shortage(options.database(), System::nanoTime, Shortage.RETRY_MILLIS);
+    this.access =
+        new WriterAccess(
+            this::currentFile,
+            this::appliedIndex,
+            this::valuesOf,
+            id -> lockHolders().contains(id),
+            counters,
+            room);
+    this.transactions =
+        new TransactionRegistry(
+            options.database(),
+            transactionOptions,
+            nanoTime,
+            alarm,
+            access,
+            counters,
+            this::stepFailed);
+    this.health = new ReplicaHealth(options.database(), transactions, waiters, listeners);
+    try {
+      this.writer =
+          new StateWriter(
+              options, access, sessions, counters, applying, health, listeners, directory.file());
+    } catch (SQLException | RuntimeException e) {
+      applying.close();
+      throw e;
+    }
+    applying.takeOver(writer.applied().index());
+    this.loop = new ApplyLoop(options, writer, health, shortage, waiters, listeners, skipped);
+  }
+
+  /**
+   * Opens the state, or creates it.
+   *
+   * @throws StateDamagedException if SQLite cannot make sense of the file
+   * @throws StateException if it belongs to another cluster or database, is of a newer format, or
+   *     cannot be read
+   */
+  public static Replica open(StateOptions options, TransactionOptions transactions) {
+    return open(
+        options,
+        transactions,
+        new Disk(),
+        System::nanoTime,
+        new TurnAlarmThread(options.database()),
+        SessionLimits.DEFAULT);
+  }
+
+  static Replica open(
+      StateOptions options,
+      TransactionOptions transactionOptions,
+      Disk disk,
+      LongSupplier nanoTime,
+      TurnAlarm alarm,
+      SessionLimits sessionLimits) {
+    try {
+      return new Replica(options, transactionOptions, disk, nanoTime, alarm, sessionLimits);
+    } catch (IOException | SQLException e) {
+      String message =
+          "the state in " + options.directory() + " cannot be opened: " + e.getMessage();
+      throw e instanceof SQLException sql && SqlErrors.isDamage(sql)
+          ? new StateDamagedException(message, e)
+          : new StateException(message, e);
+    }
+  }
+
+  /**
+   * Removes all of a state, on the disk too when it returns: the next {@link #open} makes an empty
+   * one.
+   *
+   * @param directory the directory of the generations, of no open replica
+   */
+  public static void discardState(Path directory) throws IOException {
+    if (Files.exists(directory)) {
+      Disk disk = new Disk();
+      disk.deleteTree(directory);
+      disk.force(directory.getParent());
+    }
+  }
+
+  /** The content as it was at some entries of the log. */
+  public ContentSnapshots contents() {
+    return writer.contents();
+  }
+
+  /** Index of the last entry that may have changed something: all but the checkpoints. */
+  public long lastChangeIndex() {
+    return writer.lastChangeIndex();
+  }
+
+  /** How far this replica is, as of its last commit. */
+  public AppliedState applied() {
+    return writer.applied();
+  }
+
+  @Override
+  public long appliedIndex() {
+    return writer.applied().index();
+  }
+
+  /** Who belongs to the cluster, as of the last commit. */
+  public MemberList members() {
+    return writer.members();
+  }
+
+  /** The format that the cluster has agreed on, as of the last commit; it only grows. */
+  public int format() {
+    return writer.format();
+  }
+
+  @Override
+  public Optional<String> refusal(byte[] entry) {
+    int needed = RaiseFormat.isEntry(entry) ? writer.format() : Command.formatOf(entry);
+    int agreed = writer.format();
+    return needed <= agreed
+        ? Optional.empty()
+        : Optional.of(
+            "this needs format "
+                + needed
+                + ", and the cluster has agreed on format "
+                + agreed
+                + ": it is available when all members run a version that reads format "
+                + needed
+                + "; 'lockstep status' says which do not");
+  }
+
+  /** Users and rights, as of the last commit. */
+  public Users users() {
+    return writer.users();
+  }
+
+  /** The latest clock of all applied commands: a proposer never goes back behind it. */
+  public long lastClockMillis() {
+    return writer.applied().clockMillis();
+  }
+
+  /**
+   * Waits for an entry to be applied and stored.
+   *
+   * @param completion called once: with null by the applying thread, or by the caller if the entry
+   *     is applied already; with a failure of kind STOPPED when the replica closes or stops before
+   * @return gives the waiting up, without a call of the completion, if it has not been called
+   */
+  public Waiting whenApplied(long index, ReplicatedLog.Completion completion) {
+    return waiters.add(index, completion);
+  }
+
+  /** What is known of a session; empty if it is not open. */
+  public Optional<SessionState> session(SessionId id) {
+    Session session = sessions.committed(id);
+    if (session == null) {
+      return Optional.empty();
+    }
+    byte[] result = session.result();
+    SessionValues values = session.values();
+    return Optional.of(
+        new SessionState(
+            session.lastSequence(),
+            session.lastIndex(),
+            result == null ? null : CommandResult.decode(new WireReader(result)),
+            values.lastInsertRowid(),
+            values.changes(),
+            values.totalChanges()));
+  }
+
+  /** The number of the session's last write; 0 before the first, -1 if it is not open. */
+  public long lastSequence(SessionId id) {
+    Session session = sessions.committed(id);
+    return session == null ? -1 : session.lastSequence();
+  }
+
+  /** The sessions that have named locks, as of the last commit. */
+  public Set<SessionId> lockHolders() {
+    return sessions.locks().holders();
+  }
+
+  private SessionValues valuesOf(SessionId id) {
+    Session session = sessions.committed(id);
+    return session == null ? SessionValues.NONE : session.values();
+  }
+
+  /** The file with the state, for read-only connections. */
+  public Path currentFile() {
+    return writer.currentFile();
+  }
+
+  /** To be called before the log starts. */
+  public void addListener(ReplicaListener listener) {
+    listeners.add(listener);
+  }
+
+  public TransactionRegistry transactions() {
+    return transactions;
+  }
+
+  /** The entries that it is going to skip, because an operator wants it so. */
+  public Set<Long> skipsAhead() {
+    long index = appliedIndex();
+    return skipped.stream().filter(skip -> skip > index).collect(Collectors.toSet());
+  }
+
+  /** Why the replica applies nothing any more; empty while it does. */
+  public Optional<String> fault() {
+    return health.fault();
+  }
+
+  /** Why the state is to be replaced; empty if it is not. */
+  public Optional<String> condemnation() {
+    return health.condemnation();
+  }
+
+  /**
+   * Says that the state of this replica is wrong, though its log is not: it has diverged, or its
+   * file is damaged. From now on the replica serves nothing, acknowledges nothing and applies
+   * nothing, while the member goes on taking part in the log; {@link ReplicaListener#condemned}
+   * tells whoever replaces the state. Only the first call counts.
+   */
+  public void condemn(String reason) {
+    health.condemn(reason);
+  }
+
+  /**
+   * As {@link #condemn}, but nobody is asked to replace the state: it is not known which replica is
+   * wrong, and a person decides. Ends with the process.
+   */
+  public void suspend(String reason) {
+    health.suspend(reason);
+  }
+
+  /**
+   * Copies the state as it is now into an empty directory, as a snapshot is, at the pace of
+   * snapshots. For any thread; other entries are applied meanwhile.
+   *
+   * @param wanted asked now and then; the copy fails when it is not wanted any more
+   * @throws NoRoomException if the disk has no room for it
+   */
+  public StateCopy copyState(Path target, BooleanSupplier wanted) throws IOException, SQLException {
+    Files.createDirectories(target);
+    try (SqliteBackup backup = SqliteBackup.begin(writer.currentFile())) {
+      DiskRoom.require(disk, target, backup.sizeBytes(), "a copy of the state");
+      PacedCopy paced = new PacedCopy(StateCopy.fileIn(target), disk, snapshotPace);
+      return StateCopy.write(
+          backup,
+          target,
+          options,
+          disk,
+          bytes -> {
+            if (!wanted.getAsBoolean()) {
+              throw new IOException("the copy is not wanted any more");
+            }
+            paced.copied(bytes);
+          });
+    }
+  }
+
+  /** Lets bytes of a copy of the state pass, on their way to another node, at their pace. */
+  public void paceCopy(long bytes) throws IOException {
+    snapshotPace.pass(bytes);
+  }
+
+  /**
+   * Index of the last entry that the log gave, applied or not; also a condemned replica is given
+   * them. They are all on this member's own disk.
+   */
+  public long givenIndex() {
+    return givenIndex;
+  }
+
+  /** How much room the database's disks have. */
+  public DiskRoom room() {
+    return room;
+  }
+
+  /** Why entries that are committed cannot be applied at the moment: the disk is full. */
+  public Optional<String> diskFull() {
+    return shortage.diskFull();
+  }
+
+  /** Why entries that are committed are not applied at the moment: there is no memory for them. */
+  public Optional<String> noMemory() {
+    return shortage.noMemory();
+  }
+
+  /** For how long the same entry has found no memory; 0 if there is none that does. */
+  public long withoutMemoryMillis() {
+    return shortage.withoutMemoryMillis();
+  }
+
+  /** Gives up those who wait for an entry: it may take as long as the disk is full. */
+  public void releaseWaiting(String reason) {
+    waiters.fail(new LogFailure(LogFailure.Kind.STOPPED, reason));
+  }
+
+  /** For tests that make the connection fail. */
+  public WriterAccess access() {
+    return access;
+  }
+
+  @Override
+  public boolean hasRoom() {
+    return shortage.diskFull().isEmpty() && !room.isLow();
+  }
+
+  @Override
+  public boolean isTrusted() {
+    return health.distrust() == null;
+  }
+
+  @Override
+  public void opening() {
+    shortage.logOpens();
+    snapshotPace.begin();
+    applying.stopping(false);
+    avoidDeath();
+  }
+
+  /** Does not apply an entry again that has ended the process time and again. */
+  private void avoidDeath() {
+    long index = applying.unfinished();
+    if (index <= appliedIndex() || skipped.contains(index)) {
+      return;
+    }
+    if (applying.deaths() < DEATHS_MAX) {
+      LOG.warn("this node ended while it applied the entry at index {}, and tries it again", index);
+      return;
+    }
+    suspend(
+        "its process has died "
+            + applying.deaths()
+            + " times while it applied the entry at index "
+            + index
+            + ", and it does not try again; if no node survives the entry, stop all, run 'lockstep"
+            + " recover --data DIR --skip-entry "
+            + index
+            + "' on each, and start them; if others do, or it was killed, delete "
+            + applying.file()
+            + " and start it again");
+  }
+
+  @Override
+  public void closing() {
+    applying.stopping(true);
+    shortage.logCloses();
+    snapshotPace.end();
+  }
+
+  @Override
+  public void apply(Iterator<CommittedEntry> batch) {
+    while (batch.hasNext()) {
+      TakenEntries taken = TakenEntries.take(batch);
+      givenIndex = Math.max(givenIndex, taken.lastIndex());
+      loop.apply(taken);
+    }
+  }
+
+  /** Size of the database file; what is in its WAL alone is left out. */
+  @Override
+  public long stateBytes() {
+    try {
+      return Files.size(writer.currentFile());
+    } catch (IOException e) {
+      LOG.debug("the size of {} is not known", writer.currentFile(), e);
+      return 0;
+    }
+  }
+
+  /** Size of the database, or somewhat more: with what was not copied from the WAL yet. */
+  public long storedBytes() {
+    return stateBytes() + walBytes();
+  }
+
+  private long walBytes() {
+    Path file = writer.currentFile();
+    try {
+      return Files.size(file.resolveSibling(file.getFileName() + "-wal"));
+    } catch (IOException e) {
+      // Not there before the first write.
+      return 0;
+    }
+  }
+
+  /** Why the last snapshot of this replica could not be taken; empty if it was. */
+  public Optional<String> snapshotFailure() {
+    return snapshotStatus.failure();
+  }
+
+  /** What it can say of itself besides how far it is, by name. */
+  public void describe(Map<String, String> values) {
+    values.put("log.given", String.valueOf(givenIndex));
+    values.put("sessions", String.valueOf(sessions.committedCount()));
+    values.put("locks", String.valueOf(sessions.locks().committedCount()));
+    values.put("file.bytes", String.valueOf(stateBytes()));
+    values.put("file.walBytes", String.valueOf(walBytes()));
+    values.put("disk.freeBytes", String.valueOf(room.freeBytes()));
+    snapshotStatus.describe(values);
+  }
+
+  @Override
+  public SnapshotWriter beginSnapshot() {
+    AppliedState state = writer.applied();
+    if (health.distrust() != null) {
+      throw new StateException("no snapshot is taken of a condemned state: " + health.distrust());
+    }
+    if (state.index() > givenIndex) {
+      // The log would take the snapshot for one of an earlier index.
+      throw new StateException(
+          "no snapshot is taken before the log has come to index "
+              + state.index()
+              + " of the state; it is at "
+              + givenIndex);
+    }
+    try {
+      return new StateSnapshot(
+          SqliteBackup.begin(writer.currentFile()),
+          options,
+          state,
+          disk,
+          snapshotPace,
+          snapshotStatus);
+    } catch (SQLException e) {
+      snapshotStatus.failed(e);
+      throw new StateException("the state cannot be fixed for a snapshot: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void checkSnapshot(Path snapshot) throws IOException {
+    SnapshotManifest manifest = SnapshotManifest.read(snapshot.resolve(SnapshotManifest.FILE));
+    new SnapshotInstall(options, disk, manifest, snapshotPace).check();
+    manifest.content().check(snapshot.resolve(StateDirectory.FILE));
+  }
+
+  /**
+   * Index of the last command that a snapshot's state holds; the log's own entries are left out.
+   */
+  public static long lastCommandOf(Path snapshot) throws IOException {
+    return SnapshotManifest.read(snapshot.resolve(SnapshotManifest.FILE)).state().index();
+  }
+
+  @Override
+  public void loadSnapshot(Path snapshot, long index, long term) throws IOException, SQLException {
+    givenIndex = Math.max(givenIndex, index);
+    if (writer.applied().index() >= index || health.distrust() != null) {
+      return;
+    }
+    SnapshotManifest manifest = SnapshotManifest.read(snapshot.resolve(SnapshotManifest.FILE));
+    SnapshotInstall install = new SnapshotInstall(options, disk, manifest, snapshotPace);
+    install.check(index, term);
+    if (manifest.state().index() <= writer.applied().index()) {
+      // What lies between is the engine's own.
+      return;
+    }
+    writer.install(install, snapshot, index, directory);
+    waiters.release();
+  }
+
+  @Override
+  public void leadershipGained(long term) {
+    transactions.leadershipGained();
+    listeners.tell(listener -> listener.leadershipGained(term));
+  }
+
+  @Override
+  public void leadershipLost(LogStatus status) {
+    transactions.leadershipLost("this node does not lead any more: the transaction is rolled back");
+    listeners.tell(listener -> listener.leadershipLost(status));
+  }
+
+  @Override
+  public void leaderChanged(String leader, long term) {
+    listeners.tell(listener -> listener.leaderChanged(leader, term));
+  }
+
+  @Override
+  public void stopped(String reason) {
+    String fault = health.stop(reason);
+    listeners.tell(listener -> listener.stopped(fault));
+  }
+
+  /**
+   * A step of a transaction found that this node has a fault: it applies nothing any more, unless
+   * it was just short of memory. With the writer's lock held.
+   */
+  private void stepFailed(ReplicaFault e) {
+    if (e.isNoMemory()) {
+      writer.beginAnew();
+      return;
+    }
+    LOG.error("a step of a transaction failed", e);
+    if (SqlErrors.isDamage(e.getCause())) {
+      condemn("the database file is damaged: " + e.getMessage());
+    } else {
+      health.stop(e.getMessage());
+    }
+  }
+
+  /**
+   * Somebody could not read the file. If it is damaged its state is condemned; if the disk does not
+   * read or write the replica stops: what it would answer, and apply, from it cannot be trusted.
+   */
+  public void readFailed(SQLException e) {
+    health.readFailed(e);
+  }
+
+  /** Rolls back all transactions, releases all who wait, closes the file. Idempotent. */
+  @Override
+  public void close() {
+    if (health.isClosed()) {
+      return;
+    }
+    health.close();
+    try {
+      writer.close();
+    } finally {
+      transactions.close();
+      applying.close();
+    }
+  }
+
+  /** Somebody who waits for an entry. */
+  public interface Waiting {
+    /** Gives up waiting. */
+    void cancel();
+  }
+}

@@ -1,0 +1,133 @@
+package dev.lockstep.server.apply;
+
+import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.server.transaction.TransactionRegistry;
+import dev.lockstep.sql.SqlErrors;
+import java.sql.SQLException;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Whether a replica serves, and why not. When it ends to, so do its transactions and all who wait
+ * for it. Safe for use by several threads.
+ */
+final class ReplicaHealth {
+  private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+
+  private final String database;
+  private final TransactionRegistry transactions;
+  private final AppliedWaiters waiters;
+  private final ReplicaListeners listeners;
+
+  private volatile String fault;
+
+  /** Why the state is not to be trusted; null while it is. */
+  private volatile String condemnation;
+
+  /** Whether nobody replaces the state although it is condemned. */
+  private volatile boolean suspended;
+
+  private volatile boolean closed;
+
+  ReplicaHealth(
+      String database,
+      TransactionRegistry transactions,
+      AppliedWaiters waiters,
+      ReplicaListeners listeners) {
+    this.database = database;
+    this.transactions = transactions;
+    this.waiters = waiters;
+    this.listeners = listeners;
+  }
+
+  /** Why the state is not trusted, whether it is going to be replaced or not; null if it is. */
+  String distrust() {
+    return condemnation;
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  /** Throws if nothing may be applied. */
+  void checkRunning() {
+    if (fault != null || closed) {
+      throw new ReplicaFault(fault != null ? fault : "the replica is closed");
+    }
+  }
+
+  Optional<String> fault() {
+    return Optional.ofNullable(fault != null ? fault : condemnation);
+  }
+
+  Optional<String> condemnation() {
+    return suspended ? Optional.empty() : Optional.ofNullable(condemnation);
+  }
+
+  /** See {@link Replica#condemn}. */
+  void condemn(String reason) {
+    if (withdraw(reason, false)) {
+      listeners.tell(listener -> listener.condemned(reason));
+    }
+  }
+
+  /** See {@link Replica#suspend}. */
+  void suspend(String reason) {
+    if (withdraw(reason, true)) {
+      listeners.tell(listener -> listener.stopped(reason));
+    }
+  }
+
+  private boolean withdraw(String reason, boolean suspend) {
+    // Before any entry is dropped, which the log then counts as applied: a transaction that waits
+    // for one to be read from a fresh state is over when it goes on.
+    transactions.leadershipLost("this node has stopped serving the database: " + reason);
+    synchronized (this) {
+      if (condemnation != null || fault != null || closed) {
+        return false;
+      }
+      suspended = suspend;
+      condemnation = reason;
+    }
+    LOG.error("database {} is not served from this state: {}", database, reason);
+    transactions.leadershipLost("this node has stopped serving the database: " + reason);
+    waiters.stop(new LogFailure(LogFailure.Kind.STOPPED, reason));
+    return true;
+  }
+
+  /** See {@link Replica#readFailed}. */
+  void readFailed(SQLException e) {
+    String message = SqlErrors.classify(e).error().message();
+    if (SqlErrors.isDamage(e)) {
+      LOG.error("a read failed", e);
+      condemn("the database file is damaged: " + message);
+    } else if (SqlErrors.isInputOutput(e)) {
+      LOG.error("a read failed", e);
+      stop("the database file cannot be read: " + message);
+    }
+  }
+
+  void checkpointFailed(ReplicaFault e) {
+    LOG.error("a checkpoint of the WAL failed", e);
+    stop("a checkpoint of the WAL failed: " + e.getMessage());
+  }
+
+  /** Nothing is applied any more. Returns the first reason that was given. */
+  String stop(String reason) {
+    if (fault == null) {
+      fault = reason;
+      LOG.error("database {} stops: {}", database, reason);
+    }
+    transactions.leadershipLost("this node has stopped serving the database: " + fault);
+    waiters.stop(new LogFailure(LogFailure.Kind.STOPPED, fault));
+    return fault;
+  }
+
+  void close() {
+    closed = true;
+    transactions.leadershipLost("this node stops: the transaction is rolled back");
+    waiters.stop(new LogFailure(LogFailure.Kind.STOPPED, "the node stops"));
+  }
+}

@@ -1,0 +1,45 @@
+package dev.lockstep.server.apply;
+
+import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.state.MemberList;
+import java.nio.file.Path;
+import java.util.Set;
+
+/**
+ * Hears of what happens to a {@link Replica}. Called on the thread that applies, between two
+ * batches; must not block, and must not throw.
+ */
+public interface ReplicaListener {
+  /**
+   * A snapshot replaced the file: connections to the former one show an old state and are to be
+   * closed; the former file itself stays on disk until the next start.
+   */
+  default void fileReplaced(Path file) {}
+
+  /** So many entries were applied and stored, in so much time. */
+  default void applied(int entries, long nanos) {}
+
+  /** A command changed the schema. */
+  default void schemaChanged(long schemaVersion) {}
+
+  /** Commands released named locks. */
+  default void locksReleased(Set<String> names) {}
+
+  /** The list of the cluster's members is another one. */
+  default void membersChanged(MemberList members) {}
+
+  default void leadershipGained(long term) {}
+
+  default void leadershipLost(LogStatus status) {}
+
+  default void leaderChanged(String leader, long term) {}
+
+  /** The replica applies nothing any more. */
+  default void stopped(String reason) {}
+
+  /**
+   * The state was found to be wrong, see {@link Replica#condemn}. Called on the thread that found
+   * it.
+   */
+  default void condemned(String reason) {}
+}

@@ -1,0 +1,337 @@
+package dev.lockstep.server.apply;
+
+import dev.lockstep.server.access.Users;
+import dev.lockstep.server.command.Checkpoint;
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.compare.ContentSnapshots;
+import dev.lockstep.server.log.CommittedEntry;
+import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.ApplyingMark;
+import dev.lockstep.server.state.MemberList;
+import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.server.state.SessionTable;
+import dev.lockstep.server.state.SnapshotInstall;
+import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.server.state.StateDirectory;
+import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.server.state.WalCheckpoints;
+import dev.lockstep.server.transaction.ProposedTransaction;
+import dev.lockstep.server.transaction.TransactionCounters;
+import dev.lockstep.server.transaction.WriterAccess;
+import dev.lockstep.sql.SqlErrors;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores commands in the state's file, under the writer's lock, and shows any thread what is
+ * stored. Owns the writing connection.
+ */
+final class StateWriter {
+  private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
+
+  private final StateOptions options;
+  private final WriterAccess access;
+  private final SessionTable sessions;
+  private final TransactionCounters counters;
+  private final ApplyingMark applying;
+  private final ReplicaHealth health;
+  private final ReplicaListeners listeners;
+  private final WalCheckpoints checkpoints;
+  private final ContentSnapshots contents;
+
+  /** Guarded by the writer's lock, like the connection it works on. */
+  private BatchApplier applier;
+
+  private volatile AppliedState applied;
+
+  private volatile Path currentFile;
+
+  private volatile MemberList members = MemberList.NONE;
+
+  /** What the cluster has agreed on. */
+  private volatile int format;
+
+  private volatile Users users = Users.NONE;
+
+  /** Index of the last entry that was more than a checkpoint. */
+  private volatile long lastChangeIndex;
+
+  // What listeners know of, and are to be told; of the log's thread.
+  private long toldSchemaVersion;
+
+  private MemberList toldMembers;
+
+  private Set<String> releasedLocks = Set.of();
+
+  StateWriter(
+      StateOptions options,
+      WriterAccess access,
+      SessionTable sessions,
+      TransactionCounters counters,
+      ApplyingMark applying,
+      ReplicaHealth health,
+      ReplicaListeners listeners,
+      Path file)
+      throws SQLException {
+    this.options = options;
+    this.access = access;
+    this.sessions = sessions;
+    this.counters = counters;
+    this.applying = applying;
+    this.health = health;
+    this.listeners = listeners;
+    use(file);
+    this.checkpoints = new WalCheckpoints(options.database(), health::checkpointFailed);
+    this.contents = new ContentSnapshots(options.database(), health::condemn);
+    this.toldSchemaVersion = applier.schemaVersion();
+    this.toldMembers = members;
+  }
+
+  AppliedState applied() {
+    return applied;
+  }
+
+  Path currentFile() {
+    return currentFile;
+  }
+
+  MemberList members() {
+    return members;
+  }
+
+  int format() {
+    return format;
+  }
+
+  Users users() {
+    return users;
+  }
+
+  long lastChangeIndex() {
+    return lastChangeIndex;
+  }
+
+  ContentSnapshots contents() {
+    return contents;
+  }
+
+  private void use(Path file) throws SQLException {
+    StateConnection connection = StateConnection.open(file, options);
+    try {
+      access.use(connection);
+      applier =
+          new BatchApplier(
+              connection, access.runner(), sessions, counters, this::fixContent, applying::set);
+      seeApplied();
+      currentFile = file;
+    } catch (SQLException | RuntimeException | Error e) {
+      access.use(null);
+      try (connection) {
+        throw e;
+      }
+    }
+  }
+
+  /** Shows everybody what is stored. Whoever waits for an index is to find all as of then. */
+  private void seeApplied() {
+    users = applier.users();
+    members = applier.members();
+    if (applied != null && applier.format() > format) {
+      LOG.info("the cluster has agreed on format {}", applier.format());
+    }
+    format = applier.format();
+    lastChangeIndex = applier.lastChangeIndex();
+    applied = applier.state();
+  }
+
+  /** Called by the applier, after the commit of a command that wants the content as it is then. */
+  private void fixContent(Command command, AppliedState state) {
+    if (command instanceof Checkpoint checkpoint) {
+      contents.checkpoint(currentFile, state, checkpoint);
+    } else {
+      contents.keep(currentFile, state);
+    }
+  }
+
+  /** Applies the first of the commands, at least one. */
+  void apply(List<PendingCommand> commands) {
+    access.lock().lockForApply();
+    try {
+      if (!readAgain()) {
+        throw new OutOfMemoryError("for reading the state again");
+      }
+      int inPlace = keepCommon(commands);
+      try {
+        applier.apply(commands, inPlace);
+      } finally {
+        access.speculation().closed();
+        // What comes before a failure is stored.
+        seeApplied();
+      }
+      access.speculation().applied(stored(commands));
+      releasedLocks = sessions.locks().takeReleased();
+      checkpoints.committed(access.connection(), currentFile);
+    } catch (SQLException e) {
+      throw unfinished(ReplicaFault.of(e));
+    } catch (ReplicaFault e) {
+      throw unfinished(e);
+    } catch (OutOfMemoryError e) {
+      beginAnew();
+      throw e;
+    } finally {
+      // The process has survived it, whatever came of it.
+      applying.set(0);
+      access.lock().unlock();
+    }
+  }
+
+  /** The entries of those commands that are stored. */
+  private List<CommittedEntry> stored(List<PendingCommand> commands) {
+    long last = applied.index();
+    return commands.stream()
+        .filter(command -> command.index() <= last)
+        .map(PendingCommand::entry)
+        .toList();
+  }
+
+  /** How many of the commands stand already where the log says. */
+  private int keepCommon(List<PendingCommand> commands) throws SQLException {
+    if (applier.defersConstraints() || applier.hasFullTextTables()) {
+      access.rollback();
+      return 0;
+    }
+    List<CommittedEntry> entries = commands.stream().map(PendingCommand::entry).toList();
+    List<ProposedTransaction> kept = access.speculation().keepCommon(entries);
+    for (int i = 0; i < kept.size(); i++) {
+      commands.get(i).setInPlace(kept.get(i));
+    }
+    return kept.size();
+  }
+
+  /** Tells what has changed with the last commits, also with those before a failure. */
+  void tellChanges() {
+    long schemaVersion = applier.schemaVersion();
+    if (schemaVersion != toldSchemaVersion) {
+      toldSchemaVersion = schemaVersion;
+      listeners.tell(listener -> listener.schemaChanged(schemaVersion));
+    }
+    MemberList changed = members;
+    if (changed.version() != toldMembers.version()) {
+      toldMembers = changed;
+      listeners.tell(listener -> listener.membersChanged(changed));
+    }
+    Set<String> released = releasedLocks;
+    if (!released.isEmpty()) {
+      releasedLocks = Set.of();
+      listeners.tell(listener -> listener.locksReleased(released));
+    }
+  }
+
+  private ReplicaFault unfinished(ReplicaFault fault) {
+    if (fault.isNoMemory()) {
+      beginAnew();
+    }
+    return fault;
+  }
+
+  /**
+   * Where memory was missing, what this replica has in memory may be half done, and the connection
+   * in the middle of a transaction. So all is read from the file anew, as after a start: that holds
+   * whole commands alone. With the writer's lock held: else a step of a transaction would go on
+   * from there.
+   */
+  void beginAnew() {
+    StateConnection former = access.connection();
+    access.use(null);
+    if (former != null) {
+      closeFormer(former);
+    }
+    readAgain();
+  }
+
+  /** Reads the file if {@link #beginAnew} could not; false if there is still no memory for it. */
+  boolean readAgain() {
+    access.lock().lockForApply();
+    try {
+      if (health.isClosed()) {
+        throw new ReplicaFault("the replica is closed");
+      }
+      if (access.connection() == null) {
+        use(currentFile);
+      }
+      return true;
+    } catch (SQLException e) {
+      if (SqlErrors.isNoMemory(e)) {
+        return false;
+      }
+      throw ReplicaFault.of(e);
+    } catch (OutOfMemoryError e) {
+      return false;
+    } finally {
+      access.lock().unlock();
+    }
+  }
+
+  /** With all that it has left open. */
+  private void closeFormer(StateConnection former) {
+    try {
+      former.close();
+    } catch (SQLException | OutOfMemoryError lastError) {
+      LOG.debug("closing the state repeated an error", lastError);
+    }
+  }
+
+  private void closeConnection() {
+    access.lock().lockForApply();
+    try (StateConnection connection = access.connection()) {
+      if (connection != null) {
+        access.rollback();
+      }
+    } catch (SQLException e) {
+      LOG.warn("the state of {} could not be closed in order", options.database(), e);
+    } finally {
+      access.use(null);
+      access.lock().unlock();
+    }
+  }
+
+  /** Replaces the state by a snapshot. */
+  void install(SnapshotInstall install, Path snapshot, long index, StateDirectory directory)
+      throws IOException, SQLException {
+    access.lock().lockForApply();
+    try {
+      access.rollback();
+      install.run(snapshot, directory);
+      try (StateConnection former = access.connection()) {
+        use(directory.file());
+      }
+      directory.removeFormer();
+    } catch (SQLException | IOException | RuntimeException e) {
+      health.stop("the snapshot at index " + index + " cannot be installed: " + e.getMessage());
+      throw e;
+    } finally {
+      access.lock().unlock();
+    }
+    LOG.info("the state is now that of the snapshot at index {}", applied.index());
+    listeners.tell(listener -> listener.fileReplaced(currentFile));
+    toldMembers = members;
+    toldSchemaVersion = applier.schemaVersion();
+    listeners.tell(listener -> listener.membersChanged(toldMembers));
+  }
+
+  void close() {
+    try {
+      closeConnection();
+    } catch (ReplicaFault e) {
+      LOG.warn("the state of {} stays open: {}", options.database(), e.getMessage());
+    } finally {
+      checkpoints.close();
+      contents.close();
+    }
+  }
+}

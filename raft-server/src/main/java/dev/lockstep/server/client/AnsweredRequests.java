@@ -1,0 +1,65 @@
+package dev.lockstep.server.client;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ClientMessage.Commit;
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ClientMessage.Fetch;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.server.metrics.Measurements;
+import dev.lockstep.server.metrics.Measurements.RequestKind;
+import dev.lockstep.server.query.StatementStatistics;
+import dev.lockstep.server.request.Request;
+
+/** Counts requests when they are answered. Safe for use by several threads. */
+final class AnsweredRequests {
+
+  private final Measurements measurements;
+  private final SlowStatements slow;
+  private final StatementStatistics statistics;
+
+  AnsweredRequests(Measurements measurements, SlowStatements slow, StatementStatistics statistics) {
+    this.measurements = measurements;
+    this.slow = slow;
+    this.statistics = statistics;
+  }
+
+  void answered(Request request, long connection, ClientMessage.Hello hello) {
+    long nanos = System.nanoTime() - request.arrivedNanos();
+    ServerMessage answer = request.given();
+    Failure failure = failure(answer);
+    if (failure == null) {
+      measurements.answered(kind(request.message(), answer), nanos);
+    } else {
+      measurements.failed(failure.sqlState());
+    }
+    if (nanos >= slow.nanosMin()) {
+      slow.log(request, nanos, connection, hello);
+    }
+    if (request.message() instanceof Execute execute) {
+      statistics.executed(execute, answer, nanos);
+    }
+  }
+
+  private static Failure failure(ServerMessage answer) {
+    if (answer instanceof ServerMessage.Stepped stepped) {
+      return stepped.failure();
+    }
+    return answer instanceof Failure failure ? failure : null;
+  }
+
+  private static RequestKind kind(ClientMessage message, ServerMessage answer) {
+    if (message instanceof Execute execute) {
+      if (execute.transaction() > 0) {
+        return RequestKind.STEP;
+      }
+      return answer instanceof ServerMessage.Executed executed && executed.wrote()
+          ? RequestKind.WRITE
+          : RequestKind.READ;
+    }
+    if (message instanceof Commit) {
+      return RequestKind.COMMIT;
+    }
+    return message instanceof Fetch ? RequestKind.FETCH : RequestKind.OTHER;
+  }
+}

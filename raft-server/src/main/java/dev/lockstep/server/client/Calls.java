@@ -1,0 +1,394 @@
+package dev.lockstep.server.client;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ClientMessage.Cancel;
+import dev.lockstep.protocol.ClientMessage.ChangeMember;
+import dev.lockstep.protocol.ClientMessage.CloseCursor;
+import dev.lockstep.protocol.ClientMessage.Commit;
+import dev.lockstep.protocol.ClientMessage.Configure;
+import dev.lockstep.protocol.ClientMessage.Describe;
+import dev.lockstep.protocol.ClientMessage.EndConnection;
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ClientMessage.Fetch;
+import dev.lockstep.protocol.ClientMessage.GetConnections;
+import dev.lockstep.protocol.ClientMessage.Outcome;
+import dev.lockstep.protocol.ClientMessage.ReadContent;
+import dev.lockstep.protocol.ClientMessage.ReadState;
+import dev.lockstep.protocol.ClientMessage.Resume;
+import dev.lockstep.protocol.ClientMessage.Rollback;
+import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.MessageType;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.ServerMessage.StatusReport;
+import dev.lockstep.server.command.FixContent;
+import dev.lockstep.server.query.ClientZone;
+import dev.lockstep.server.query.Cursor;
+import dev.lockstep.server.query.Cursors;
+import dev.lockstep.server.query.Freshness;
+import dev.lockstep.server.query.Permissions;
+import dev.lockstep.server.query.Plan;
+import dev.lockstep.server.query.QueryRunner;
+import dev.lockstep.server.query.ReaderPool;
+import dev.lockstep.server.query.Reads;
+import dev.lockstep.server.query.Statements;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.MemberChangeException;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.step.ReadOnlyTransactions;
+import dev.lockstep.server.step.Steps;
+import dev.lockstep.server.step.Transactions;
+import dev.lockstep.server.step.WritingTransactions;
+import dev.lockstep.server.transaction.TransactionView;
+import dev.lockstep.server.write.ClockReset;
+import dev.lockstep.server.write.Outcomes;
+import dev.lockstep.server.write.Writes;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What is done for each request of one connection: message, call, answer. {@link
+ * DatabaseConversation} decides when, and on which thread; it makes one call at a time.
+ */
+final class Calls {
+  /** In place of an answer: the log gives it, or the session has given it again. */
+  private static final ServerMessage ANSWERED_ELSEWHERE = null;
+
+  /** An Execute of more calls is looked at by a worker, to keep the event loop free. */
+  private static final int CALLS_ON_EVENT_LOOP_MAX = 16;
+
+  /** The log's format that has commands without foreign keys. */
+  private static final int FOREIGN_KEYS_FORMAT = 2;
+
+  /** What is answered without a database, too, and while it is out of service. */
+  private static final Set<MessageType> OF_THE_NODE =
+      EnumSet.of(
+          MessageType.PING,
+          MessageType.HELLO,
+          MessageType.LOGIN,
+          MessageType.CANCEL,
+          MessageType.END_CONNECTION,
+          MessageType.GET_CONNECTIONS,
+          MessageType.DIAGNOSE,
+          MessageType.GET_STATUS,
+          MessageType.GET_MEMBERS,
+          MessageType.CHANGE_MEMBER,
+          MessageType.RESET_CLOCK);
+
+  private final SharedParts shared;
+  private final ServedDatabase database;
+  private final Writes writes;
+  private final Outcomes outcomes;
+  private final boolean hasDatabase;
+  private final Permissions permissions;
+  private final ClientZone zone;
+  private final Cursors cursors;
+  private final Statements statements;
+  private final Reads reads;
+  private final Transactions transactions;
+  private final StateSource stateSource;
+
+  /** Whether what begins from now on enforces foreign keys. */
+  private boolean foreignKeys = true;
+
+  /**
+   * @param connection its number
+   * @param hasDatabase whether the client has named one
+   */
+  Calls(
+      SharedParts shared,
+      long connection,
+      boolean hasDatabase,
+      Permissions permissions,
+      ClientZone zone) {
+    Freshness freshness = shared.freshness();
+    ReaderPool readers = shared.readers();
+    this.shared = shared;
+    this.database = shared.database();
+    this.writes = shared.writes();
+    this.outcomes = writes.outcomes();
+    this.hasDatabase = hasDatabase;
+    this.permissions = permissions;
+    this.zone = zone;
+    this.cursors = new Cursors(database.limits().cursorsPerConnectionMax());
+    this.statements = new Statements(database, permissions, freshness);
+    QueryRunner runner = new QueryRunner(database, shared.system(), statements, permissions, zone);
+    this.reads =
+        new Reads(
+            database, freshness, readers, shared.results(), shared.statistics(), runner, cursors);
+    Steps steps = new Steps(database, shared.system(), writes, permissions, zone);
+    this.transactions =
+        new Transactions(
+            database,
+            outcomes,
+            statements,
+            new ReadOnlyTransactions(
+                database, shared.workers(), freshness, readers, statements, runner, reads),
+            new WritingTransactions(database, freshness, writes.proposals(), steps));
+    this.stateSource = new StateSource(database, shared.stateCopies(), connection);
+  }
+
+  /** When and where a request is carried out. */
+  enum Way {
+    /** On the event loop; the next request begins as soon as the log has this one. */
+    PROPOSED,
+    /** On the event loop, when the writes before it are answered. */
+    DIRECT,
+    /** On a worker, when the writes before it are answered. */
+    BLOCKING
+  }
+
+  /** The plan of statements in autocommit mode, if it is known without blocking; else null. */
+  Plan knownPlan(ClientMessage message) {
+    return message instanceof Execute execute
+            && execute.transaction() == 0
+            && execute.calls().size() <= CALLS_ON_EVENT_LOOP_MAX
+        ? statements.knownPlan(execute)
+        : null;
+  }
+
+  /** What ends work or settles a write needs no worker, so it gets through when all are busy. */
+  Way wayOf(ClientMessage message, Plan known) {
+    if (known != null && known.writes()) {
+      return known.usesNamedLocks() ? Way.DIRECT : Way.PROPOSED;
+    }
+    return switch (message.type()) {
+      case OPEN_SESSION, RENEW_SESSION, CLOSE_SESSION, FIX_STATE -> Way.PROPOSED;
+      case CANCEL, END_CONNECTION, GET_MEMBERS, CLOSE_CURSOR, ROLLBACK, CONFIGURE -> Way.DIRECT;
+      case OUTCOME -> ((Outcome) message).decide() ? Way.DIRECT : Way.BLOCKING;
+      case COMMIT ->
+          transactions.isReadOnly(((Commit) message).transaction()) ? Way.DIRECT : Way.BLOCKING;
+      default -> Way.BLOCKING;
+    };
+  }
+
+  /** Why a request is not even begun, or null. Does not block. */
+  Failure refusal(ClientMessage message) {
+    Failure denied = permissions.refusal(message);
+    if (denied != null || OF_THE_NODE.contains(message.type())) {
+      return denied;
+    }
+    return hasDatabase
+        ? database.unavailable()
+        : Failures.statement("3D000", "the connection has named no database");
+  }
+
+  /**
+   * Carries out a request.
+   *
+   * @param known its {@link #knownPlan}
+   * @return the answer, or null if it is given elsewhere
+   */
+  ServerMessage answer(Request request, Plan known) throws RefusedException {
+    ClientMessage message = request.message();
+    return switch (message.type()) {
+      case EXECUTE -> execute(request, (Execute) message, known);
+      case FETCH -> {
+        transactions.used();
+        yield reads.fetch(request, (Fetch) message);
+      }
+      case CLOSE_CURSOR -> close((CloseCursor) message);
+      case DESCRIBE -> transactions.describe(request, (Describe) message);
+      case COMMIT -> transactions.commit(request, (Commit) message);
+      case ROLLBACK -> transactions.rollback(((Rollback) message).transaction());
+      case RESUME -> transactions.resume(request, (Resume) message, foreignKeys);
+      case CONFIGURE -> configure((Configure) message);
+      case OUTCOME -> {
+        outcomes.find(request, (Outcome) message);
+        yield ANSWERED_ELSEWHERE;
+      }
+      case OPEN_SESSION, RENEW_SESSION, CLOSE_SESSION -> {
+        writes.session(request);
+        yield ANSWERED_ELSEWHERE;
+      }
+      case PING -> database.done();
+      case HELLO, LOGIN -> Failures.protocol(message.type() + " came twice");
+      case CANCEL -> {
+        shared.conversations().cancel((Cancel) message);
+        yield database.done();
+      }
+      case END_CONNECTION -> end((EndConnection) message);
+      case GET_CONNECTIONS ->
+          new ServerMessage.Connections(
+              shared.conversations().after(((GetConnections) message).after()));
+      case DIAGNOSE -> new StatusReport(shared.reports().diagnosis());
+      case GET_STATUS -> new StatusReport(shared.reports().status(permissions.isAdministrator()));
+      case GET_MEMBERS -> database.membership().describe();
+      case CHANGE_MEMBER -> changeMember((ChangeMember) message);
+      case RESET_CLOCK -> {
+        ClockReset.begin(database, request);
+        yield ANSWERED_ELSEWHERE;
+      }
+      case FIX_STATE -> {
+        writes.propose(request, new FixContent(database.name()));
+        yield ANSWERED_ELSEWHERE;
+      }
+      case READ_STATE -> {
+        awaitAsAdministrator(request, ((ReadState) message).appliedIndexMin());
+        yield stateSource.read((ReadState) message);
+      }
+      case READ_CONTENT -> {
+        awaitAsAdministrator(request, ((ReadContent) message).fixedIndex());
+        yield ContentReads.read(database.replica(), (ReadContent) message);
+      }
+      case WELCOME,
+          TOPOLOGY,
+          DONE,
+          EXECUTED,
+          ROWS,
+          DESCRIBED,
+          FAILURE,
+          STATUS_REPORT,
+          STEPPED,
+          STATE_PART,
+          CONTENT,
+          MEMBERS,
+          CONNECTIONS,
+          CHALLENGE ->
+          throw new IllegalArgumentException("a client does not send " + message.type());
+    };
+  }
+
+  private ServerMessage execute(Request request, Execute execute, Plan known)
+      throws RefusedException {
+    if (outcomes.answerAgain(request, execute)) {
+      return ANSWERED_ELSEWHERE;
+    }
+    if (execute.transaction() > 0) {
+      return transactions.step(request, execute, foreignKeys);
+    }
+    Plan plan;
+    try {
+      plan = known != null ? known : statements.plan(request, execute, Plan.Purpose.AUTOCOMMIT);
+      if (plan.writes()) {
+        writes.execute(request, execute, plan, zone, foreignKeys);
+        return ANSWERED_ELSEWHERE;
+      }
+    } catch (RefusedException e) {
+      // It may be a write that was sent before, of which this refusal says nothing.
+      outcomes.refuse(request, e.failure());
+      return ANSWERED_ELSEWHERE;
+    }
+    return reads.read(request, execute, plan);
+  }
+
+  /** Answers a request that was ended before its call began. From any thread. */
+  void endedBeforeCall(Request request, Failure why) {
+    if (request.message() instanceof Commit commit) {
+      transactions.rollback(commit.transaction());
+      outcomes.notCommitted(request, commit, why);
+    } else if (request.message() instanceof Execute step && step.transaction() > 0) {
+      // A cancelled step leaves its transaction open, also if it is the first.
+      transactions.begin(step, foreignKeys);
+      request.outcome().decide(why);
+    } else {
+      outcomes.notDone(request, why);
+    }
+  }
+
+  private ServerMessage close(CloseCursor close) {
+    Cursor cursor = cursors.remove(close.cursor());
+    if (cursor != null) {
+      closeLater(List.of(cursor));
+    }
+    return database.done();
+  }
+
+  private ServerMessage configure(Configure configure) {
+    if (!configure.foreignKeys() && database.replica().format() < FOREIGN_KEYS_FORMAT) {
+      return new Failure(
+          FailureKind.BUSY,
+          "0AL01",
+          "foreign keys can be switched off when all nodes run a version that can do it");
+    }
+    foreignKeys = configure.foreignKeys();
+    return database.done();
+  }
+
+  private ServerMessage end(EndConnection end) {
+    return shared.conversations().end(end.connection(), end.whole())
+        ? database.done()
+        : Failures.statement("02000", "there is no connection " + end.connection());
+  }
+
+  private ServerMessage changeMember(ChangeMember change) {
+    if (!database.leads()) {
+      return Failures.notLeader(database.topology());
+    }
+    try {
+      database.membership().change(change);
+      return database.done();
+    } catch (MemberChangeException e) {
+      return e.failure() == null
+          ? Failures.statement("55000", e.getMessage())
+          : Failures.of(e.failure(), database.topology());
+    }
+  }
+
+  private void awaitAsAdministrator(Request request, long index) throws RefusedException {
+    shared.freshness().awaitApplied(request, index);
+    // Asked again: this node may have been behind when the request came.
+    if (!permissions.isAdministrator()) {
+      throw new RefusedException(Failures.statement("42501", "only an administrator may do this"));
+    }
+  }
+
+  /**
+   * What is sent in place of an answer that is too large. A write is applied whether its answer
+   * fits or not. A step would be a part of the transaction that the client does not know of.
+   */
+  ServerMessage tooLarge(Request request, String why) {
+    ServerMessage answer = request.given();
+    closeLater(cursors.removeUnanswered(request.message(), answer));
+    if (answer instanceof ServerMessage.Executed executed && executed.wrote()) {
+      return Failures.answerLost(why);
+    }
+    if (answer instanceof ServerMessage.Stepped
+        && request.message() instanceof Execute execute
+        && !transactions.isReadOnly(execute.transaction())) {
+      transactions.rollback();
+      return new Failure(
+          FailureKind.TRANSACTION_LOST,
+          "54000",
+          "the transaction was rolled back: the answer to its statement is too large: " + why);
+    }
+    return Failures.statement("54000", "answer too large: " + why);
+  }
+
+  // ---- from any thread
+
+  /** The read-only transaction that is open, as others see it, or null. */
+  TransactionView readOnlyView(long nanoTime) {
+    return transactions.readOnlyView(nanoTime);
+  }
+
+  int openCursors() {
+    return cursors.count();
+  }
+
+  /** Closes what was idle too long. */
+  void sweep(long nanoTime) {
+    long idleNanosMax = TimeUnit.MILLISECONDS.toNanos(database.limits().cursorIdleMillis());
+    closeLater(cursors.expire(nanoTime, idleNanosMax));
+    transactions.sweep(nanoTime);
+  }
+
+  /** Gives back all that the connection holds. Idempotent; does not block. */
+  void release() {
+    transactions.rollback();
+    closeLater(cursors.close());
+    if (stateSource.isUsed()) {
+      shared.workers().release(stateSource::close);
+    }
+  }
+
+  private void closeLater(List<Cursor> unwanted) {
+    if (!unwanted.isEmpty()) {
+      shared.workers().release(() -> unwanted.forEach(Cursor::close));
+    }
+  }
+}

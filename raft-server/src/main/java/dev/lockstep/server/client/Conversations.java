@@ -1,0 +1,120 @@
+package dev.lockstep.server.client;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.OpenConnection;
+import dev.lockstep.server.query.OpenConnections;
+import dev.lockstep.server.transaction.TransactionView;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The clients that are connected to this node. Safe for use by several threads. */
+final class Conversations implements OpenConnections {
+  private static final Logger LOG = LoggerFactory.getLogger(Conversations.class);
+
+  /** Of one answer that tells of connections; a last long one may come on top. */
+  private static final int CONNECTIONS_CHARACTERS = 1 << 20;
+
+  /** Of a connection's address and numbers, at least. */
+  private static final int CONNECTION_CHARACTERS = 100;
+
+  private final Map<Long, DatabaseConversation> conversations = new ConcurrentHashMap<>();
+
+  private final AtomicInteger openRequests = new AtomicInteger();
+
+  void add(DatabaseConversation conversation) {
+    conversations.put(conversation.id(), conversation);
+  }
+
+  void ended(DatabaseConversation conversation) {
+    conversations.remove(conversation.id());
+  }
+
+  void requestBegan() {
+    openRequests.incrementAndGet();
+  }
+
+  void requestEnded() {
+    openRequests.decrementAndGet();
+  }
+
+  /** Requests that have not been answered yet. */
+  int openRequests() {
+    return openRequests.get();
+  }
+
+  @Override
+  public List<OpenConnection> views() {
+    long now = System.nanoTime();
+    return conversations.values().stream()
+        .map(each -> each.connectionView(now))
+        .sorted(Comparator.comparingLong(OpenConnection::number))
+        .toList();
+  }
+
+  /** The first of the connections with greater numbers, as many as fit a message well. */
+  List<OpenConnection> after(long number) {
+    List<OpenConnection> part = new ArrayList<>();
+    long characters = 0;
+    for (OpenConnection connection : views()) {
+      if (connection.number() > number && characters < CONNECTIONS_CHARACTERS) {
+        part.add(connection);
+        characters +=
+            connection.application().length()
+                + (connection.text() == null ? 0 : connection.text().length())
+                + CONNECTION_CHARACTERS;
+      }
+    }
+    return part;
+  }
+
+  @Override
+  public boolean end(long number, boolean whole) {
+    DatabaseConversation target = conversations.get(number);
+    if (target == null) {
+      return false;
+    }
+    LOG.info(
+        "an operator {} connection {} of {}",
+        whole ? "ends" : "stops what is running on",
+        number,
+        target.connectionView(System.nanoTime()).client());
+    target.end(whole);
+    return true;
+  }
+
+  List<TransactionView> readOnlyViews() {
+    long now = System.nanoTime();
+    return conversations.values().stream()
+        .map(conversation -> conversation.calls().readOnlyView(now))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  void cancel(ClientMessage.Cancel cancel) {
+    DatabaseConversation target = conversations.get(cancel.connection());
+    if (target != null) {
+      target.cancel(cancel.cancelKey());
+    }
+  }
+
+  /** Called now and then. */
+  void sweep(long nanoTime) {
+    conversations.values().forEach(conversation -> conversation.sweep(nanoTime));
+  }
+
+  /** Adds how many there are, for a node's status. */
+  void describe(Map<String, String> values) {
+    int cursors =
+        conversations.values().stream().mapToInt(each -> each.calls().openCursors()).sum();
+    values.put("connections", String.valueOf(conversations.size()));
+    values.put("requests.open", String.valueOf(openRequests.get()));
+    values.put("cursors", String.valueOf(cursors));
+  }
+}

@@ -1,0 +1,347 @@
+package dev.lockstep.server.client;
+
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ClientMessage.Fetch;
+import dev.lockstep.protocol.ClientMessage.Hello;
+import dev.lockstep.protocol.ClientMessage.Ping;
+import dev.lockstep.protocol.ClientMessage.Resume;
+import dev.lockstep.protocol.OpenConnection;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.query.Plan;
+import dev.lockstep.server.query.StatementStatistics;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.RequestOutcome;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The order of one connection's requests: one begins when the one before it is answered, except
+ * that autocommit writes of known texts may follow each other into the log. Lives on the
+ * connection's event loop; what other threads may call says so.
+ */
+final class DatabaseConversation implements Conversation {
+  private static final Logger LOG = LoggerFactory.getLogger(DatabaseConversation.class);
+  private static final Failure ENDED =
+      Failures.statement("57P01", "terminating connection due to an operator's request");
+  private static final Failure TIMED_OUT =
+      Failures.statement("57014", "canceling statement due to statement timeout");
+
+  private final SharedParts shared;
+  private final Calls calls;
+  private final ClientConnection connection;
+  private final Hello hello;
+  private final long id;
+  private final long cancelKey;
+  private final long connectedMillis = System.currentTimeMillis();
+
+  private final Deque<Request> waiting = new ArrayDeque<>();
+
+  /** The request that keeps all later ones waiting, or null. */
+  private volatile Request running;
+
+  /** Writes that were proposed and are not answered yet. */
+  private int proposed;
+
+  /** What goes on when they are answered, or null. */
+  private Runnable whenQuiet;
+
+  /** The last request besides Ping, until it is answered; then null. */
+  private volatile Request latest;
+
+  /** Of the last Execute; null before the first. */
+  private volatile String latestSql;
+
+  private volatile SessionId latestSession = SessionId.NONE;
+
+  /** When the last request came, or was answered. */
+  private volatile long stateSinceNanos = System.nanoTime();
+
+  /** Whether an operator has ended the connection: nothing more is done for it. */
+  private volatile boolean ended;
+
+  private volatile boolean gone;
+
+  DatabaseConversation(
+      SharedParts shared,
+      Calls calls,
+      ClientConnection connection,
+      Hello hello,
+      long id,
+      long cancelKey) {
+    this.shared = shared;
+    this.calls = calls;
+    this.connection = connection;
+    this.hello = hello;
+    this.id = id;
+    this.cancelKey = cancelKey;
+  }
+
+  long id() {
+    return id;
+  }
+
+  Calls calls() {
+    return calls;
+  }
+
+  @Override
+  public void receive(Request request) {
+    if (request.message() instanceof Ping) {
+      // A sign of life: asked for by a client whose other request takes long, so not kept waiting.
+      request.answer(ended ? ENDED : shared.database().done());
+      return;
+    }
+    // Before a cancel can find it.
+    request.outcome().await(why -> calls.endedBeforeCall(request, why));
+    shared.conversations().requestBegan();
+    latest = request;
+    stateSinceNanos = request.arrivedNanos();
+    if (request.message() instanceof Execute execute && !execute.calls().isEmpty()) {
+      String sql = execute.calls().get(0).sql();
+      latestSql =
+          sql.length() <= StatementStatistics.TEXT_CHARACTERS_MAX
+              ? sql
+              : sql.substring(0, StatementStatistics.TEXT_CHARACTERS_MAX);
+      latestSession = execute.session();
+    }
+    waiting.add(request);
+    advance();
+  }
+
+  private void advance() {
+    while (running == null && !gone && !waiting.isEmpty()) {
+      running = waiting.poll();
+      begin(running);
+    }
+  }
+
+  private void begin(Request request) {
+    if (ended) {
+      shared.writes().outcomes().refuse(request, ENDED);
+      return;
+    }
+    Failure refusal = calls.refusal(request.message());
+    if (refusal != null) {
+      request.answer(refusal);
+      return;
+    }
+    Plan known = calls.knownPlan(request.message());
+    if (known != null && !known.writes()) {
+      // Of a read, the end is the answer.
+      request.outcome().await();
+    }
+    limit(request);
+    switch (calls.wayOf(request.message(), known)) {
+      case PROPOSED -> {
+        running = null;
+        proposed++;
+        call(request, known);
+      }
+      case DIRECT -> whenQuiet(() -> call(request, known));
+      case BLOCKING -> whenQuiet(() -> callOnWorker(request, known));
+    }
+  }
+
+  /** Goes on when all writes before are answered: what comes now may depend on them. */
+  private void whenQuiet(Runnable next) {
+    if (proposed == 0) {
+      next.run();
+    } else {
+      whenQuiet = next;
+    }
+  }
+
+  private void callOnWorker(Request request, Plan known) {
+    if (!shared.workers().execute(() -> call(request, known))) {
+      request.answer(Failures.busy("too many requests wait for a thread of this node"));
+    }
+  }
+
+  /** Whatever happens in the call, the request is answered. */
+  private void call(Request request, Plan known) {
+    try {
+      ServerMessage answer = request.start() ? calls.answer(request, known) : null;
+      if (answer != null) {
+        request.answer(answer);
+      }
+    } catch (RefusedException e) {
+      request.answer(e.failure());
+    } catch (RuntimeException e) {
+      failed(request, Failures.statement("XX000", "internal error: " + e), e);
+    } catch (OutOfMemoryError e) {
+      failed(request, Failures.MEMORY_LOST, e);
+    } catch (Error e) {
+      failed(request, Failures.unavailable("this node failed: " + e), e);
+      throw e;
+    } finally {
+      if (gone || ended) {
+        // The call may have begun a transaction after the connection was released.
+        calls.release();
+      }
+    }
+  }
+
+  /** Answers first: to log it takes memory, too. */
+  private static void failed(Request request, Failure why, Throwable cause) {
+    if (!request.answer(why)) {
+      // It was about to be proposed, so that perhaps nobody else will answer.
+      request
+          .outcome()
+          .decide(
+              cause instanceof OutOfMemoryError
+                  ? Failures.UNANSWERED
+                  : Failures.outcomeUnknown(cause.toString(), Topology.UNKNOWN));
+    }
+    LOG.error("request of type {} failed", request.message().type(), cause);
+  }
+
+  /** Sets the one deadline of a request that runs statements: the client's, or the node's. */
+  private void limit(Request request) {
+    int wanted;
+    if (request.message() instanceof Execute execute) {
+      wanted = execute.timeoutMillis();
+    } else if (request.message() instanceof Resume resume) {
+      wanted = resume.timeoutMillis();
+    } else if (request.message() instanceof Fetch) {
+      wanted = 0;
+    } else {
+      return;
+    }
+    int own = shared.database().limits().statementMillisMax();
+    int millis = wanted > 0 && own > 0 ? Math.min(wanted, own) : Math.max(wanted, own);
+    if (millis > 0) {
+      RequestOutcome outcome = request.outcome();
+      outcome.limitedBy(
+          shared
+              .database()
+              .timer()
+              .schedule(() -> outcome.end(TIMED_OUT), millis, TimeUnit.MILLISECONDS));
+    }
+  }
+
+  @Override
+  public void answered(Request request) {
+    if (request.message() instanceof Ping) {
+      return;
+    }
+    if (request == latest) {
+      latest = null;
+      stateSinceNanos = System.nanoTime();
+    }
+    shared.conversations().requestEnded();
+    shared.answered().answered(request, id, hello);
+    if (request == running) {
+      running = null;
+    } else {
+      proposed--;
+      if (proposed == 0 && whenQuiet != null) {
+        Runnable next = whenQuiet;
+        whenQuiet = null;
+        next.run();
+      }
+    }
+    advance();
+  }
+
+  @Override
+  public ServerMessage tooLarge(Request request, String why) {
+    return calls.tooLarge(request, why);
+  }
+
+  @Override
+  public void disconnected() {
+    gone = true;
+    shared.conversations().ended(this);
+    int unanswered = waiting.size() + proposed + (running == null ? 0 : 1);
+    for (int i = 0; i < unanswered; i++) {
+      shared.conversations().requestEnded();
+    }
+    whenQuiet = null;
+    Failure why = Failures.unavailable("the client is gone");
+    // With their answers, which go nowhere, they give back the memory that they hold.
+    waiting.forEach(request -> request.answer(why));
+    waiting.clear();
+    Request present = present();
+    if (present != null) {
+      // This attempt alone: the client may have sent the write again, to get its result.
+      present.outcome().end(why);
+    }
+    calls.release();
+  }
+
+  // ---- from any thread
+
+  /** Ends what is running, if the key is right. */
+  void cancel(long key) {
+    if (key == cancelKey) {
+      endPresent(Failures.statement("57014", "canceling statement due to user request"));
+    }
+  }
+
+  /** Ends the request that is being carried out, as far as its outcome is still open. */
+  private void endPresent(Failure why) {
+    Request request = present();
+    if (request != null) {
+      shared.writes().outcomes().end(request, why);
+    }
+  }
+
+  /** The request that is being carried out, or null. */
+  private Request present() {
+    Request present = running;
+    // Without a running one the latest is a write that the log has; it may come back undone.
+    return present == null ? latest : present;
+  }
+
+  /** The connection, as others see it. */
+  OpenConnection connectionView(long nanoTime) {
+    String sql = latestSql;
+    return new OpenConnection(
+        id,
+        hello.properties().getOrDefault("ApplicationName", ""),
+        hello.user(),
+        connection.peer(),
+        connectedMillis,
+        latestSession,
+        latest != null,
+        sql == null ? null : StatementStatistics.withoutLiterals(sql),
+        TimeUnit.NANOSECONDS.toMillis(nanoTime - stateSinceNanos));
+  }
+
+  /**
+   * Ends what is running, for an operator.
+   *
+   * @param whole whether to end the connection as well, with its transaction and its session; the
+   *     client is told with its next request, because drivers get over a mere loss of the socket
+   */
+  void end(boolean whole) {
+    if (!whole) {
+      endPresent(Failures.statement("57014", "canceling statement due to an operator's request"));
+      return;
+    }
+    ended = true;
+    endPresent(ENDED);
+    connection.execute(calls::release);
+    shared.writes().closeSession(latestSession);
+  }
+
+  /** Called now and then. */
+  void sweep(long nanoTime) {
+    Request present = running;
+    if (present != null) {
+      present.outcome().interruptAgain();
+      if (shared.database().replica().transactions().isHanging()) {
+        present.outcome().abandon();
+      }
+    }
+    calls.sweep(nanoTime);
+  }
+}

@@ -1,0 +1,280 @@
+package dev.lockstep.server.client;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.Frame;
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.ScramVerifier;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.Topology;
+import dev.lockstep.protocol.ZoneOffsets;
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.log.RepeatedTask;
+import dev.lockstep.server.metrics.Measurements;
+import dev.lockstep.server.query.Caller;
+import dev.lockstep.server.query.ClientZone;
+import dev.lockstep.server.query.Freshness;
+import dev.lockstep.server.query.Permissions;
+import dev.lockstep.server.query.ReaderPool;
+import dev.lockstep.server.query.StatementStatistics;
+import dev.lockstep.server.query.SystemTables;
+import dev.lockstep.server.request.DatabaseClock;
+import dev.lockstep.server.request.MemoryBudget;
+import dev.lockstep.server.request.NodeStatuses;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.request.ServiceLimits;
+import dev.lockstep.server.request.ServiceOptions;
+import dev.lockstep.server.request.Workers;
+import dev.lockstep.server.write.SizeLimit;
+import dev.lockstep.server.write.Writes;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves one database to the clients of this node. Safe for use by several threads.
+ *
+ * <p>Owns its workers and readers; log, replica, analyzer and timer are the node's.
+ */
+public final class DatabaseService implements ClientService, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DatabaseService.class);
+  private static final long SWEEP_MILLIS = 500;
+
+  private static final long WORKERS_STOP_MILLIS = 5_000;
+  private static final int STATE_COPIES_MAX = 2;
+
+  private final ServedDatabase database;
+  private final Measurements measurements;
+  private final Workers workers;
+  private final ReaderPool readers;
+  private final Writes writes;
+  private final SlowStatements slow;
+  private final Conversations conversations = new Conversations();
+  private final SharedParts shared;
+  private final Logins logins;
+  private final AtomicLong lastConnection = new AtomicLong();
+  private final SecureRandom random = new SecureRandom();
+  private final Future<?> sweeper;
+
+  /** Of the sweeping thread alone. */
+  private boolean secondHalf;
+
+  /**
+   * @param status what GetStatus answers
+   * @param others what the other nodes answer
+   * @param measurements is told how long requests take
+   */
+  public DatabaseService(
+      ServedDatabase database, OwnStatus status, NodeStatuses others, Measurements measurements) {
+    ServiceLimits limits = database.limits();
+    Replica replica = database.replica();
+    Freshness freshness = new Freshness(database);
+    StatementStatistics statistics = new StatementStatistics();
+    this.database = database;
+    this.measurements = measurements;
+    this.workers = new Workers(limits.workersMax(), limits.workQueueMax());
+    this.readers = new ReaderPool(replica::currentFile, limits.readersMax(), limits.workQueueMax());
+    SizeLimit size = new SizeLimit(limits.databaseBytesMax(), readers, workers);
+    this.writes = new Writes(database, freshness, size, others, measurements);
+    this.slow =
+        new SlowStatements(
+            database, workers, limits.slowStatementMillis(), limits.slowStatementParameters());
+    this.logins = new Logins(database, measurements, database.options().login());
+    this.shared =
+        new SharedParts(
+            database,
+            workers,
+            freshness,
+            readers,
+            new MemoryBudget(limits.resultBytesMax()),
+            statistics,
+            new SystemTables(
+                database,
+                statistics,
+                status::values,
+                others,
+                conversations::readOnlyViews,
+                conversations),
+            writes,
+            conversations,
+            new NodeReports(status),
+            new Semaphore(STATE_COPIES_MAX),
+            new AnsweredRequests(measurements, slow, statistics));
+    replica.transactions().useReadIndex(database::readIndex);
+    this.sweeper =
+        RepeatedTask.schedule(
+            database.timer(),
+            SWEEP_MILLIS,
+            "the look after connections and transactions",
+            this::sweep);
+    awaitAdministrator(database.timer());
+  }
+
+  private void awaitAdministrator(ScheduledThreadPoolExecutor timer) {
+    ScramVerifier administrator = database.options().login().administrator();
+    if (administrator != null) {
+      FirstAdministrator.await(
+          database,
+          timer,
+          administrator,
+          connection ->
+              letIn(
+                      connection,
+                      new ClientMessage.Hello(
+                          Frame.VERSION, Frame.VERSION, database.name(), "", Map.of()),
+                      Caller.NODE,
+                      "")
+                  .conversation());
+    }
+  }
+
+  @Override
+  public Greeting greet(ClientConnection connection, ClientMessage.Hello hello) {
+    if (hello.versionMin() > Frame.VERSION || hello.versionMax() < Frame.OLDEST_VERSION) {
+      return refusal(FailureKind.PROTOCOL, "08P01", versionsDiffer(hello));
+    }
+    return logins.begin(
+        connection, hello, (caller, proof) -> letIn(connection, hello, caller, proof));
+  }
+
+  /** Does not say the product's version: nobody has logged in yet. */
+  private static String versionsDiffer(ClientMessage.Hello hello) {
+    return "this node speaks versions "
+        + Frame.OLDEST_VERSION
+        + " to "
+        + Frame.VERSION
+        + " of the protocol, the client "
+        + hello.versionMin()
+        + " to "
+        + hello.versionMax()
+        + (hello.versionMin() > Frame.VERSION
+            ? ": upgrade the nodes, or use an older driver"
+            : ": use a newer driver");
+  }
+
+  private Greeting letIn(
+      ClientConnection connection, ClientMessage.Hello hello, Caller caller, String proof) {
+    ServiceOptions options = database.options();
+    // Without a database: for status and for cancelling, which name none.
+    if (!hello.database().isEmpty() && !hello.database().equals(options.database())) {
+      return refusal(
+          FailureKind.UNAVAILABLE,
+          "3D000",
+          "database \""
+              + hello.database()
+              + "\" does not exist; this cluster keeps \""
+              + options.database()
+              + "\"");
+    }
+    ClientZone zone;
+    try {
+      zone = new ClientZone(database, hello);
+    } catch (ProtocolException e) {
+      return refusal(
+          FailureKind.STATEMENT,
+          "22009",
+          "the property " + ZoneOffsets.PROPERTY + " is no time zone: " + e.getMessage());
+    }
+    long id = lastConnection.incrementAndGet();
+    long cancelKey = random.nextLong();
+    Permissions permissions = new Permissions(database, caller, connection.peer());
+    Calls calls = new Calls(shared, id, !hello.database().isEmpty(), permissions, zone);
+    DatabaseConversation conversation =
+        new DatabaseConversation(shared, calls, connection, hello, id, cancelKey);
+    conversations.add(conversation);
+    return new Greeting(
+        new ServerMessage.Welcome(
+            Math.min(hello.versionMax(), Frame.VERSION),
+            options.nodeId(),
+            options.clusterId(),
+            options.productVersion(),
+            options.sqliteVersion(),
+            id,
+            cancelKey,
+            database.topology(),
+            proof),
+        conversation,
+        null,
+        null);
+  }
+
+  private static Greeting refusal(FailureKind kind, String sqlState, String message) {
+    return Greeting.refusal(new ServerMessage.Failure(kind, sqlState, message));
+  }
+
+  @Override
+  public MemoryBudget results() {
+    return shared.results();
+  }
+
+  @Override
+  public void refused(String sqlState) {
+    measurements.failed(sqlState);
+  }
+
+  /** To be compared with the other nodes' clocks. */
+  public DatabaseClock clock() {
+    return database.clock();
+  }
+
+  /** Who leads, with all addresses for clients. */
+  public Topology topology() {
+    return database.topology();
+  }
+
+  /** What the service can say of itself, by name. */
+  public void describe(Map<String, String> values) {
+    conversations.describe(values);
+    writes.describe(values);
+    values.put("workers.active", String.valueOf(workers.active()));
+    values.put("workers.queued", String.valueOf(workers.queued()));
+    values.put("readers.inUse", String.valueOf(readers.leased()));
+    values.put("readers.waiting", String.valueOf(readers.waiting()));
+    values.put("readers.idle", String.valueOf(readers.idle()));
+    database.replica().transactions().describe(values);
+  }
+
+  /** Answers new requests with UNAVAILABLE from now on; those that have begun go on. */
+  public void refuseRequests() {
+    database.stopping();
+  }
+
+  /** Requests that have not been answered yet. */
+  public int openRequests() {
+    return conversations.openRequests();
+  }
+
+  /** Gives back workers and readers. To be called when the front door is closed. Idempotent. */
+  @Override
+  public void close() {
+    refuseRequests();
+    sweeper.cancel(false);
+    // Those who wait for a reader are answered; then what runs may end.
+    readers.close();
+    writes.close();
+    workers.close(WORKERS_STOP_MILLIS);
+  }
+
+  private void sweep() {
+    try {
+      long now = System.nanoTime();
+      readers.sweep(now);
+      writes.sweep(now);
+      // Slow statements are counted by the second, which is two sweeps.
+      secondHalf = !secondHalf;
+      if (secondHalf) {
+        slow.sweep();
+      }
+      conversations.sweep(now);
+      database.replica().transactions().expire(now);
+    } catch (RuntimeException e) {
+      // A timer that throws is not called again.
+      LOG.error("the sweep failed", e);
+    }
+  }
+}

@@ -1,0 +1,181 @@
+package dev.lockstep.server.client;
+
+import dev.lockstep.protocol.ChannelBinding;
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ClientMessage.Hello;
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.ScramServer;
+import dev.lockstep.protocol.ScramVerifier;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.access.LoginDelays;
+import dev.lockstep.server.access.LoginOptions;
+import dev.lockstep.server.client.ClientService.Greeting;
+import dev.lockstep.server.metrics.Measurements;
+import dev.lockstep.server.query.Audit;
+import dev.lockstep.server.query.Caller;
+import dev.lockstep.server.query.Caller.Kind;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.ServedDatabase;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import javax.net.ssl.SSLSession;
+
+/**
+ * Finds out who connects. Safe for use by several threads; does not block.
+ *
+ * <p>A password counts on all nodes from the moment on at which its change was acknowledged: before
+ * a login this node applies what was committed. Without a leader it goes by what it knows.
+ */
+final class Logins {
+  private static final String WRONG = "28P01";
+  private static final Caller ANYBODY = new Caller(Kind.ANYBODY, "");
+
+  /** How long a login waits for a leader that does not answer. */
+  private static final long LEADER_MILLIS_MAX = 2_000;
+
+  private final ServedDatabase database;
+  private final Measurements measurements;
+  private final LoginOptions options;
+  private final LoginDelays delays = new LoginDelays();
+
+  /** Lets a caller in, with the proof that the node knows them. */
+  interface Entrance extends BiFunction<Caller, String, Greeting> {}
+
+  Logins(ServedDatabase database, Measurements measurements, LoginOptions options) {
+    this.database = database;
+    this.measurements = measurements;
+    this.options = options;
+  }
+
+  Greeting begin(ClientConnection connection, Hello hello, Entrance entrance) {
+    SSLSession tls = connection.tls();
+    if (tls != null && options.tls() != null && options.tls().isNode(tls)) {
+      return entrance.apply(Caller.NODE, "");
+    }
+    boolean node = hello.user().equals(LoginOptions.NODE) && options.clusterSecret() != null;
+    boolean anybody = !node && !database.loginRequired();
+    if (anybody && !options.secretRequired()) {
+      return entrance.apply(ANYBODY, "");
+    }
+    if (!node && !anybody && hello.user().isEmpty()) {
+      return refused(
+          connection,
+          hello,
+          "28000",
+          database.replica().users().isEmpty()
+              ? "the cluster has no users yet: start a node with --admin-password-file"
+              : "a user and a password are needed");
+    }
+    // Nobody guesses a node's own secret; who tries is not to hold up its process.
+    long wait = anybody ? 0 : delays.begin(connection.address(), hello.user(), System.nanoTime());
+    if (wait > LoginDelays.WAIT_MILLIS_MAX) {
+      return refused(connection, hello, "28000", "too many wrong passwords: try again later");
+    }
+    return new Greeting(
+        new ServerMessage.Challenge(
+            anybody
+                ? ScramVerifier.MECHANISM + "," + ScramVerifier.NODE_SECRET
+                : ScramVerifier.MECHANISM),
+        null,
+        new Exchange(
+                connection,
+                hello,
+                entrance,
+                node ? Caller.NODE : anybody ? ANYBODY : new Caller(Kind.USER, hello.user()))
+            ::first,
+        node ? after(wait) : after(wait).thenCombine(upToDate(), (waited, applied) -> null));
+  }
+
+  private static CompletableFuture<Void> after(long millis) {
+    return millis == 0
+        ? CompletableFuture.completedFuture(null)
+        : new CompletableFuture<Void>().completeOnTimeout(null, millis, TimeUnit.MILLISECONDS);
+  }
+
+  private CompletableFuture<Void> upToDate() {
+    CompletableFuture<Void> applied = new CompletableFuture<>();
+    database.log().readIndex((index, failure) -> applied.complete(null));
+    return applied.completeOnTimeout(null, LEADER_MILLIS_MAX, TimeUnit.MILLISECONDS);
+  }
+
+  private Greeting refused(ClientConnection connection, Hello hello, String sqlState, String why) {
+    measurements.failed(sqlState);
+    Audit.refused(hello.user(), connection.peer(), why);
+    return Greeting.refusal(Failures.statement(sqlState, why));
+  }
+
+  /** One login. */
+  private final class Exchange {
+    private final ClientConnection connection;
+    private final Hello hello;
+    private final Entrance entrance;
+
+    /** Who the client is, if it knows the password. */
+    private final Caller caller;
+
+    private int failuresBefore;
+    private ScramServer scram;
+
+    Exchange(ClientConnection connection, Hello hello, Entrance entrance, Caller caller) {
+      this.connection = connection;
+      this.hello = hello;
+      this.entrance = entrance;
+      this.caller = caller;
+    }
+
+    private boolean isUser() {
+      return caller.kind() == Kind.USER;
+    }
+
+    Greeting first(ClientMessage.Login login) {
+      if (caller.kind() == Kind.ANYBODY && database.loginRequired()) {
+        // The node had just started; the client is to come again with another password.
+        return Greeting.refusal(Failures.unavailable("the cluster has users now: log in"));
+      }
+      failuresBefore = delays.failures(connection.address(), hello.user());
+      SSLSession tls = connection.tls();
+      scram =
+          new ScramServer(
+              isUser()
+                  ? database.replica().users().verifierOf(hello.user())
+                  : options.clusterSecret(),
+              tls == null ? null : ChannelBinding.of(options.tls().ownCertificate(tls)));
+      try {
+        return new Greeting(
+            new ServerMessage.Challenge(scram.challenge(login.text())), null, this::last, null);
+      } catch (ProtocolException e) {
+        return refused(connection, hello, "28000", e.getMessage());
+      }
+    }
+
+    private Greeting last(ClientMessage.Login login) {
+      if (delays.hasFailedTooOften(connection.address(), hello.user(), failuresBefore)) {
+        return refused(connection, hello, "28000", "too many wrong passwords: try again later");
+      }
+      String proof = scram.check(login.text());
+      if (proof == null && isUser() && database.replica().users().isEmpty()) {
+        // The password may be right: this node has just started, or catches up.
+        return Greeting.refusal(
+            Failures.unavailable("this node does not know any users of the cluster yet"));
+      }
+      if (proof == null) {
+        if (caller.kind() != Kind.ANYBODY) {
+          delays.failed(connection.address(), hello.user(), System.nanoTime());
+        }
+        return refused(
+            connection,
+            hello,
+            WRONG,
+            caller.kind() == Kind.ANYBODY
+                ? "this node belongs to one process: the password is the secret in its directory"
+                : "password authentication failed for user \"" + hello.user() + "\"");
+      }
+      delays.succeeded(connection.address(), hello.user());
+      if (isUser()) {
+        Audit.loggedIn(hello.user(), connection.peer(), connection.tls() != null);
+      }
+      return entrance.apply(caller, proof);
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package dev.lockstep.server.client;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** What a node tells clients about itself. Safe for use by several threads. */
+final class NodeReports {
+  private static final Set<String> PUBLIC_STATUS =
+      Set.of("cluster", "node", "database", "role", "leader", "term", "version.lockstep");
+
+  /** Of a text for a diagnosis: what fits a value of a message, whatever the characters are. */
+  private static final int PART_CHARS = 16_000;
+
+  private static final int PARTS_MAX = 150;
+
+  private final OwnStatus status;
+
+  NodeReports(OwnStatus status) {
+    this.status = status;
+  }
+
+  /**
+   * @param all or only what any user may know
+   */
+  Map<String, String> status(boolean all) {
+    Map<String, String> values = status.values();
+    if (all) {
+      return values;
+    }
+    Map<String, String> some = new LinkedHashMap<>(values);
+    some.keySet().retainAll(PUBLIC_STATUS);
+    return some;
+  }
+
+  /** Texts by name, those that are too long for one value in several. */
+  Map<String, String> diagnosis() {
+    Map<String, String> parts = new LinkedHashMap<>();
+    status
+        .diagnosis()
+        .forEach(
+            (name, text) -> {
+              int count = Math.min(PARTS_MAX, text.length() / PART_CHARS + 1);
+              for (int i = 0; i < count; i++) {
+                int end = Math.min(text.length(), (i + 1) * PART_CHARS);
+                parts.put(name + "#" + (i + 1), text.substring(i * PART_CHARS, end));
+              }
+            });
+    return parts;
+  }
+}

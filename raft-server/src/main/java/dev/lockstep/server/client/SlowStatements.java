@@ -1,0 +1,219 @@
+package dev.lockstep.server.client;
+
+import dev.lockstep.protocol.ClientMessage.Commit;
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ClientMessage.Hello;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.server.query.StatementStatistics;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.request.Workers;
+import dev.lockstep.sql.Analysis;
+import dev.lockstep.sql.AnalyzedStatement;
+import dev.lockstep.sql.SqliteReader;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes a line into the log {@code lockstep.slow} for each request that took long: where its time
+ * went, and how SQLite executes it. Texts are without literals and without parameters, unless the
+ * operator wants them. Safe for use by several threads; what takes time is done by a worker.
+ */
+final class SlowStatements {
+  private static final Logger LOG = LoggerFactory.getLogger("lockstep.slow");
+
+  /** Lines in a second; a node that is slow as a whole is not to be made slower. */
+  private static final int LINES_MAX = 10;
+
+  private static final int PARAMETERS_CHARS_MAX = 1_000;
+  private static final int STATEMENTS_MAX = 10;
+
+  private final ServedDatabase database;
+  private final Workers workers;
+  private final long nanosMin;
+  private final boolean parameters;
+
+  /** Lines that may still be written in this second. */
+  private final AtomicInteger left = new AtomicInteger(LINES_MAX);
+
+  private final AtomicInteger dropped = new AtomicInteger();
+
+  /**
+   * @param millisMin 0 to log nothing
+   * @param parameters whether literals and parameters are written, too
+   */
+  SlowStatements(ServedDatabase database, Workers workers, int millisMin, boolean parameters) {
+    this.database = database;
+    this.workers = workers;
+    this.nanosMin = millisMin == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millisMin);
+    this.parameters = parameters;
+  }
+
+  long nanosMin() {
+    return nanosMin;
+  }
+
+  /** Called once a second. */
+  void sweep() {
+    left.set(LINES_MAX);
+    int more = dropped.getAndSet(0);
+    if (more > 0) {
+      LOG.warn("{} more slow statements", more);
+    }
+  }
+
+  /** Does not block. */
+  void log(Request request, long nanos, long connection, Hello hello) {
+    boolean statement = request.message() instanceof Execute || request.message() instanceof Commit;
+    if (!statement) {
+      return;
+    }
+    if (left.decrementAndGet() < 0) {
+      dropped.incrementAndGet();
+      return;
+    }
+    if (!workers.execute(() -> write(request, nanos, connection, hello))) {
+      dropped.incrementAndGet();
+    }
+  }
+
+  private void write(Request request, long nanos, long connection, Hello hello) {
+    long waiting = request.begunNanos() - request.arrivedNanos();
+    long consensus = request.committedNanos() - request.begunNanos();
+    Execute execute = request.message() instanceof Execute given ? given : null;
+    SessionId session =
+        execute == null ? ((Commit) request.message()).session() : execute.session();
+    String client = database.options().nodeId() + "/" + connection;
+    String application = hello.properties().getOrDefault("ApplicationName", "");
+    String text = execute == null ? "COMMIT" : text(execute);
+    String plan = execute == null ? "" : plan(execute);
+    LOG.atWarn()
+        .addKeyValue("connection", client)
+        .addKeyValue("request", request.id())
+        .addKeyValue("session", session)
+        .addKeyValue("application", application)
+        .addKeyValue("millis", millis(nanos))
+        .addKeyValue("waitingMillis", millis(waiting))
+        .addKeyValue("consensusMillis", millis(consensus))
+        .addKeyValue("workMillis", millis(nanos - waiting - consensus))
+        .addKeyValue("rows", rows(request.given()))
+        .addKeyValue("sql", text)
+        .addKeyValue("plan", plan)
+        .log(
+            "{} ms ({} waiting, {} consensus, {} work), {}, connection {}{}: {}{}",
+            millis(nanos),
+            millis(waiting),
+            millis(consensus),
+            millis(nanos - waiting - consensus),
+            outcome(request.given()),
+            client,
+            application.isEmpty() ? "" : " of " + application,
+            text,
+            plan.isEmpty() ? "" : "; plan: " + plan);
+  }
+
+  private static long millis(long nanos) {
+    return TimeUnit.NANOSECONDS.toMillis(nanos);
+  }
+
+  private static String outcome(ServerMessage answer) {
+    if (answer instanceof Failure failure) {
+      return "error " + failure.sqlState();
+    }
+    return rows(answer) + " rows";
+  }
+
+  private static long rows(ServerMessage answer) {
+    ServerMessage.Executed executed =
+        answer instanceof ServerMessage.Stepped stepped
+            ? stepped.executed()
+            : answer instanceof ServerMessage.Executed direct ? direct : null;
+    long rows = 0;
+    if (executed != null) {
+      for (StatementResult result : executed.results()) {
+        rows += StatementStatistics.rows(result);
+      }
+    }
+    return rows;
+  }
+
+  private String text(Execute execute) {
+    StringBuilder text = new StringBuilder();
+    List<StatementCall> calls = execute.calls();
+    for (int i = 0; i < Math.min(STATEMENTS_MAX, calls.size()); i++) {
+      StatementCall call = calls.get(i);
+      text.append(i == 0 ? "" : "; ");
+      if (parameters) {
+        text.append(StatementStatistics.withoutPasswords(call.sql()));
+        appendParameters(call, text);
+      } else {
+        text.append(StatementStatistics.withoutLiterals(call.sql()));
+      }
+    }
+    return calls.size() > STATEMENTS_MAX
+        ? text + "; and " + (calls.size() - STATEMENTS_MAX) + " more"
+        : text.toString();
+  }
+
+  private static void appendParameters(StatementCall call, StringBuilder text) {
+    if (call.parameterCount() == 0) {
+      return;
+    }
+    StringBuilder values = new StringBuilder(" [");
+    for (Object value : call.parameterRows().get(0)) {
+      values
+          .append(values.length() == 2 ? "" : ", ")
+          .append(value instanceof byte[] bytes ? bytes.length + " bytes" : value);
+      if (values.length() > PARAMETERS_CHARS_MAX) {
+        values.setLength(PARAMETERS_CHARS_MAX);
+        values.append('…');
+        break;
+      }
+    }
+    text.append(values).append(']');
+    if (call.parameterRows().size() > 1) {
+      text.append(" and ").append(call.parameterRows().size() - 1).append(" more rows");
+    }
+  }
+
+  /** How SQLite executes it now; empty where that cannot be told. */
+  private String plan(Execute execute) {
+    List<String> steps = new ArrayList<>();
+    try (SqliteReader reader = SqliteReader.open(database.replica().currentFile())) {
+      for (StatementCall call : execute.calls()) {
+        Analysis analysis = database.analyzer().cached(call.sql());
+        if (analysis == null || steps.size() >= STATEMENTS_MAX) {
+          break;
+        }
+        for (AnalyzedStatement statement : analysis.statements()) {
+          explain(reader, statement.sql(), steps);
+        }
+      }
+    } catch (SQLException e) {
+      // A system table, for example, or a table that is gone.
+      LOG.debug("no plan", e);
+    }
+    return String.join(", ", steps);
+  }
+
+  private static void explain(SqliteReader reader, String sql, List<String> steps)
+      throws SQLException {
+    try (Statement explaining = reader.connection().createStatement();
+        ResultSet rows = explaining.executeQuery("EXPLAIN QUERY PLAN " + sql)) {
+      while (rows.next()) {
+        steps.add(rows.getString("detail"));
+      }
+    }
+  }
+}

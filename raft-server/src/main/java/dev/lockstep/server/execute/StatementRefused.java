@@ -1,0 +1,94 @@
+package dev.lockstep.server.execute;
+
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.sql.GreatestRowid;
+import org.sqlite.SQLiteErrorCode;
+
+/** A statement does not run, or not to its end, for a reason that is not SQLite's. */
+public final class StatementRefused extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  /** SQLSTATE of rows that take too many bytes, and of nothing else that a statement does. */
+  public static final String TOO_LARGE = "54000";
+
+  private static final String ROWS_TAKE = "the returned rows take more than ";
+
+  private final String sqlState;
+
+  private final int vendorCode;
+
+  StatementRefused(String sqlState, String message) {
+    this(sqlState, 0, message);
+  }
+
+  private StatementRefused(String sqlState, int vendorCode, String message) {
+    super(message, null, false, false);
+    this.sqlState = sqlState;
+    this.vendorCode = vendorCode;
+  }
+
+  /** The statement has put a row with the greatest rowid into a table. */
+  static StatementRefused greatestRowid(String table) {
+    return new StatementRefused(
+        "2200H",
+        SQLiteErrorCode.SQLITE_FULL.code,
+        "table "
+            + table
+            + " cannot have a row with the rowid "
+            + GreatestRowid.VALUE
+            + ", after which SQLite has no further ones in order: use a smaller value, or a table"
+            + " WITHOUT ROWID");
+  }
+
+  static StatementRefused refersToShadowTable(String table) {
+    return new StatementRefused(
+        "42501",
+        "table "
+            + table
+            + " refers to a table behind a virtual table, which only its module changes: a foreign"
+            + " key cannot look after that");
+  }
+
+  static StatementRefused rebuildLosesRows(String table) {
+    return new StatementRefused(
+        "23503",
+        "DROP TABLE "
+            + table
+            + " has deleted or changed rows that refer to it, which defer_foreign_keys does not"
+            + " prevent: roll back, and rebuild the table after PRAGMA foreign_keys = OFF");
+  }
+
+  /** Nobody could log in any more, or change users and rights. */
+  static StatementRefused noAdministrator() {
+    return new StatementRefused(
+        "55000",
+        "there would be no administrator with a password, but everybody has to log in as soon as"
+            + " there are users: first CREATE USER name SUPERUSER PASSWORD '…'");
+  }
+
+  static StatementRefused noSuchUser() {
+    return new StatementRefused("42704", "there is no such user or role");
+  }
+
+  /** Whether a statement has failed because of the size of its rows. */
+  public static boolean isResultTooLarge(CommandResult.Failed failed) {
+    return failed.sqlState().equals(TOO_LARGE) && failed.message().startsWith(ROWS_TAKE);
+  }
+
+  static StatementRefused resultTooLarge(int bytesMax) {
+    return new StatementRefused(
+        TOO_LARGE,
+        ROWS_TAKE
+            + bytesMax
+            + " bytes: return less, or read them with a query outside the transaction");
+  }
+
+  String sqlState() {
+    return sqlState;
+  }
+
+  /** SQLite's code that fits best, or 0. */
+  int vendorCode() {
+    return vendorCode;
+  }
+}

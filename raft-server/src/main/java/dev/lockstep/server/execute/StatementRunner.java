@@ -1,0 +1,395 @@
+package dev.lockstep.server.execute;
+
+import dev.lockstep.protocol.Column;
+import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.protocol.Values;
+import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.protocol.ZoneOffsets;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.StatementCommand.Kind;
+import dev.lockstep.server.command.StatementCommand.Rows;
+import dev.lockstep.server.state.SchemaAccess;
+import dev.lockstep.server.state.SessionValues;
+import dev.lockstep.sql.ColumnInfo;
+import dev.lockstep.sql.GreatestRowid;
+import dev.lockstep.sql.ResultColumns;
+import dev.lockstep.sql.ScriptConnection;
+import dev.lockstep.sql.SqliteReader;
+import dev.lockstep.sql.SqliteWriter;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.LongToIntFunction;
+
+/** Runs one statement with its rows of parameters, and encodes what it returns. */
+public final class StatementRunner {
+  private static final int KNOWN_COLUMNS_MAX = 512;
+  private static final Object[] NO_PARAMETERS = new Object[0];
+
+  /** So many changes are set about as fast as the schema is searched for who reads them. */
+  private static final int FEW_CHANGES = 200;
+
+  /** Parameters from this size on are not left bound to a statement that stays open. */
+  private static final int LARGE_BYTES = 16 << 10;
+
+  private final SchemaAccess schema;
+  private final ScriptConnection connection;
+
+  /** Looks after what changes rows; null where nothing can. */
+  private final GreatestRowid rowids;
+
+  /** The same for tables of full-text search. */
+  private final FullTextSettings fullText;
+
+  /** Whether any statement may come to a function of the session; null if not known. */
+  private Boolean schemaUsesSession;
+
+  /** The columns of statements that return rows, by text; they change with the schema only. */
+  private final Map<String, List<Column>> knownColumns =
+      new LinkedHashMap<>(64, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, List<Column>> eldest) {
+          return size() > KNOWN_COLUMNS_MAX;
+        }
+      };
+
+  /** For statements that only read. */
+  public StatementRunner(SqliteReader reader, SchemaAccess schema) {
+    this(reader, schema, null, null);
+  }
+
+  /** For all statements. */
+  public StatementRunner(SqliteWriter writer, SchemaAccess schema) {
+    this(writer, schema, new GreatestRowid(writer), new FullTextSettings(writer));
+  }
+
+  private StatementRunner(
+      ScriptConnection connection,
+      SchemaAccess schema,
+      GreatestRowid rowids,
+      FullTextSettings fullText) {
+    this.fullText = fullText;
+    this.connection = connection;
+    this.schema = schema;
+    this.rowids = rowids;
+  }
+
+  /** What the statements of one command or step share, and how far they are. */
+  public static final class Run {
+    private final Script script;
+    private final int resultBytesMax;
+    private final boolean careful;
+    private long totalChangesBefore;
+    private int bytes;
+    private int statement = -1;
+    private int row;
+
+    private Run(Script script, int resultBytesMax, long totalChanges, boolean careful) {
+      this.script = script;
+      this.careful = careful;
+      this.resultBytesMax = resultBytesMax;
+      this.totalChangesBefore = totalChanges;
+    }
+
+    Script script() {
+      return script;
+    }
+
+    /** SQLite's count of all changes when the statement in progress began. */
+    long totalChangesBefore() {
+      return totalChangesBefore;
+    }
+
+    /** The statement in progress, counted from 0. */
+    int statement() {
+      return Math.max(0, statement);
+    }
+
+    /** Its row of parameters in progress, counted from 0. */
+    int row() {
+      return row;
+    }
+  }
+
+  public Run begin(Script script, int resultBytesMax, long totalChanges) {
+    return new Run(script, resultBytesMax, totalChanges, false);
+  }
+
+  /** The same again after a {@link RowidDoubt}: slower, and without doubts. */
+  Run beginCarefully(Script script, int resultBytesMax, long totalChanges) {
+    return new Run(script, resultBytesMax, totalChanges, true);
+  }
+
+  public StatementResult run(StatementCommand command, Run run)
+      throws SQLException, StatementRefused, RowidDoubt {
+    run.statement++;
+    run.row = 0;
+    if (command.kind() == Kind.CHANGE) {
+      return runChange(command, run);
+    }
+    giveSession(command, false, run);
+    if (command.kind() == Kind.DEFINITION) {
+      schema.defining();
+    }
+    StatementResult result = runRows(command, null, run);
+    if (command.kind() == Kind.DEFINITION || command.kind() == Kind.SAVEPOINT) {
+      schemaMayHaveChanged();
+    }
+    if (command.kind() == Kind.DEFINITION) {
+      // Here and not in the analysis: the other table may have come to be in between.
+      String table = schema.referringToShadowTable();
+      if (table != null) {
+        throw StatementRefused.refersToShadowTable(table);
+      }
+    }
+    return result;
+  }
+
+  /**
+   * Makes the functions of the session answer as they should, where they could be called. SQLite's
+   * {@code changes()} is set by changing as many rows.
+   */
+  private void giveSession(StatementCommand command, boolean mayInsert, Run run)
+      throws SQLException {
+    SessionValues values = run.script.values();
+    String text = command.call().sql().toLowerCase(Locale.ROOT);
+    if (text.contains("changes") || schemaMayUse(values)) {
+      connection.setSession(values.lastInsertRowid(), values.changes(), values.totalChanges());
+    } else if (mayInsert || text.contains("last_insert_rowid")) {
+      connection.setLastInsertRowid(values.lastInsertRowid());
+    }
+    run.totalChangesBefore = connection.totalChanges();
+  }
+
+  /** Only what is true of the committed schema is remembered: another one may be rolled back. */
+  private boolean schemaMayUse(SessionValues values) throws SQLException {
+    if (schema.isBeingDefined()) {
+      schemaUsesSession = null;
+      return values.changes() <= FEW_CHANGES || schema.schemaUsesSession();
+    }
+    if (schemaUsesSession == null) {
+      schemaUsesSession = schema.schemaUsesSession();
+    }
+    return schemaUsesSession;
+  }
+
+  private StatementResult runChange(StatementCommand command, Run run)
+      throws SQLException, StatementRefused, RowidDoubt {
+    fullText.readBefore(command.call().sql());
+    boolean mayInsert = mayInsert(command.call().sql());
+    RowidWatch watch = new RowidWatch(rowids, connection, command, mayInsert, run.careful);
+    try {
+      // What it compiles moves SQLite's counters on.
+      watch.begin();
+      giveSession(command, mayInsert, run);
+      watch.count();
+      StatementResult result = runRows(command, watch, run);
+      SessionValues values = run.script.values();
+      long total = connection.totalChanges();
+      long[] updateCounts = result.updateCounts();
+      run.script.setValues(
+          new SessionValues(
+              mayInsert ? watch.lastInsertRowid() : values.lastInsertRowid(),
+              updateCounts[updateCounts.length - 1],
+              values.totalChanges() + total - run.totalChangesBefore));
+      run.totalChangesBefore = total;
+      return result;
+    } catch (SQLException e) {
+      throw watch.failed(e);
+    } catch (StatementRefused e) {
+      watch.refused();
+      throw e;
+    } finally {
+      watch.end();
+    }
+  }
+
+  private StatementResult runRows(StatementCommand command, RowidWatch watch, Run run)
+      throws SQLException, StatementRefused {
+    List<Object[]> parameterRows = command.call().parameterRows();
+    boolean query = command.kind() == Kind.QUERY;
+    long[] updateCounts = new long[query ? 0 : parameterRows.size()];
+    ReturnedRows returned = command.rows() == Rows.NONE ? null : new ReturnedRows(command, run);
+    connection.setZone(offsets(command.zone()));
+    for (int i = 0; i < parameterRows.size(); i++) {
+      run.row = i;
+      Object[] parameters =
+          command.call().parameterCount() == 0 ? NO_PARAMETERS : parameterRows.get(i);
+      PreparedStatement statement = connection.prepare(command.call().sql());
+      connection.beginStatement(
+          run.script.clockMillis(), run.script.seed(), run.script.nextStatement());
+      boolean large = bind(statement, parameters);
+      connection.countOperations(true);
+      try {
+        execute(statement, returned);
+      } catch (SQLException e) {
+        throw connection.causeOf(e);
+      } finally {
+        connection.countOperations(false);
+      }
+      if (large) {
+        statement.clearParameters();
+      }
+      if (watch != null) {
+        updateCounts[i] = connection.changes();
+        watch.executed(updateCounts[i]);
+      }
+    }
+    return new StatementResult(updateCounts, returned == null ? null : returned.toRowSet());
+  }
+
+  private static LongToIntFunction offsets(ZoneOffsets zone) {
+    if (zone == null) {
+      return null;
+    }
+    return zone.equals(ZoneOffsets.LEFT_OUT) ? ScriptConnection.UNKNOWN_ZONE : zone::at;
+  }
+
+  private static void execute(PreparedStatement statement, ReturnedRows returned)
+      throws SQLException, StatementRefused {
+    if (!statement.execute()) {
+      return;
+    }
+    try (ResultSet rows = statement.getResultSet()) {
+      if (returned == null) {
+        drain(rows);
+      } else {
+        returned.add(statement, rows);
+      }
+    }
+  }
+
+  /**
+   * Whether a statement that changes rows may be one that inserts: UPDATE and DELETE leave {@code
+   * last_insert_rowid()} as it is, also when their triggers insert.
+   */
+  private static boolean mayInsert(String sql) {
+    char first = sql.isEmpty() ? ' ' : sql.charAt(0);
+    return first != 'U' && first != 'u' && first != 'D' && first != 'd';
+  }
+
+  /** Returns whether one of them is large. */
+  private static boolean bind(PreparedStatement statement, Object[] parameters)
+      throws SQLException, StatementRefused {
+    boolean large = false;
+    int expected = statement.getParameterMetaData().getParameterCount();
+    if (expected != parameters.length) {
+      throw new StatementRefused(
+          "07001", parameters.length + " parameters for a statement that takes " + expected);
+    }
+    for (int i = 0; i < parameters.length; i++) {
+      Object value = parameters[i];
+      if (value instanceof Long integer) {
+        statement.setLong(i + 1, integer);
+      } else if (value instanceof String text) {
+        statement.setString(i + 1, text);
+        large |= text.length() > LARGE_BYTES;
+      } else if (value == null) {
+        statement.setNull(i + 1, 0);
+      } else if (value instanceof Double real) {
+        statement.setDouble(i + 1, real);
+      } else {
+        byte[] blob = (byte[]) value;
+        statement.setBytes(i + 1, blob);
+        large |= blob.length > LARGE_BYTES;
+      }
+    }
+    return large;
+  }
+
+  /** A RETURNING clause's statement has its whole effect only when all rows were read. */
+  private static void drain(ResultSet rows) throws SQLException {
+    while (rows.next()) {
+      // Nobody asked for them.
+    }
+  }
+
+  /** To be called when the schema may be another: after definitions, and what undid them. */
+  void schemaMayHaveChanged() {
+    knownColumns.clear();
+    schemaUsesSession = null;
+    if (rowids != null && schema.isBeingDefined()) {
+      rowids.schemaMayHaveChanged();
+      fullText.schemaMayHaveChanged();
+    }
+  }
+
+  private List<Column> columns(PreparedStatement statement, String sql) throws SQLException {
+    List<Column> columns = knownColumns.get(sql);
+    if (columns == null) {
+      columns = ResultColumns.of(statement).stream().map(StatementRunner::columnOf).toList();
+      knownColumns.put(sql, columns);
+    }
+    return columns;
+  }
+
+  private static Column columnOf(ColumnInfo info) {
+    return new Column(info.label(), info.table(), info.declaredType());
+  }
+
+  /** The rows that a statement returns, for all its rows of parameters. */
+  private final class ReturnedRows {
+    private final StatementCommand command;
+    private final Run run;
+    private final WireWriter out;
+    private List<Column> columns = List.of();
+    private int count;
+
+    ReturnedRows(StatementCommand command, Run run) {
+      this.command = command;
+      this.run = run;
+      this.out = new WireWriter(64, run.resultBytesMax - run.bytes);
+    }
+
+    void add(PreparedStatement statement, ResultSet rows) throws SQLException, StatementRefused {
+      columns = columns(statement, command.call().sql());
+      int width = columns.size();
+      try {
+        while (rows.next()) {
+          if (command.maxRows() > 0 && count >= command.maxRows()) {
+            // Read on: a RETURNING clause's statement has its whole effect only at its end.
+            if (command.kind() == Kind.QUERY) {
+              return;
+            }
+            continue;
+          }
+          if (count == Limits.ROWS_MAX) {
+            throw StatementRefused.resultTooLarge(run.resultBytesMax);
+          }
+          for (int i = 1; i <= width; i++) {
+            write(rows.getObject(i));
+          }
+          count++;
+        }
+      } catch (ProtocolException e) {
+        throw StatementRefused.resultTooLarge(run.resultBytesMax);
+      }
+    }
+
+    private void write(Object value) {
+      if (value instanceof Integer integer) {
+        Values.writeInteger(out, integer);
+      } else {
+        Values.write(out, value);
+      }
+    }
+
+    StatementResult.RowSet toRowSet() {
+      run.bytes += out.size();
+      return new StatementResult.RowSet(
+          command.rows() == Rows.GENERATED_KEYS,
+          columns,
+          new RowBatch(count, out.buffer(), 0, out.size()),
+          0);
+    }
+  }
+}

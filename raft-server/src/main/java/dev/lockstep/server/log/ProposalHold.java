@@ -1,0 +1,114 @@
+package dev.lockstep.server.log;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps proposals back, and gives them to the log in their order when it is closed. Those of the
+ * thread that began it pass. Safe for use by several threads.
+ */
+final class ProposalHold implements ReplicatedLog.Hold {
+  private static final Logger LOG = LoggerFactory.getLogger(ProposalHold.class);
+
+  /** Takes the proposals in the end; may end them at once. */
+  interface Target {
+    void propose(long term, Proposal proposal);
+  }
+
+  private final Target target;
+  private final String reason;
+  private volatile Thread passes = Thread.currentThread();
+  private final Deque<Held> waiting = new ArrayDeque<>();
+  private boolean over;
+
+  private record Held(long term, Proposal proposal, long sinceNanos) {}
+
+  ProposalHold(Target target, String reason) {
+    this.target = target;
+    this.reason = reason;
+  }
+
+  /** Whether it has taken the proposal over. */
+  boolean keeps(long term, Proposal proposal) {
+    if (Thread.currentThread() == passes) {
+      return false;
+    }
+    synchronized (this) {
+      if (!over) {
+        waiting.add(new Held(term, proposal, System.nanoTime()));
+      }
+      return !over;
+    }
+  }
+
+  synchronized boolean isOver() {
+    return over;
+  }
+
+  @Override
+  public synchronized boolean isWaitedFor() {
+    return !waiting.isEmpty();
+  }
+
+  @Override
+  public void letPass(Thread proposer) {
+    passes = proposer;
+  }
+
+  @Override
+  public void giveUpAfter(long millis) {
+    List<Held> late = new ArrayList<>();
+    synchronized (this) {
+      long now = System.nanoTime();
+      Iterator<Held> all = waiting.iterator();
+      while (all.hasNext()) {
+        Held held = all.next();
+        if (now - held.sinceNanos >= TimeUnit.MILLISECONDS.toNanos(millis)) {
+          all.remove();
+          late.add(held);
+        }
+      }
+    }
+    LogFailure busy = new LogFailure(LogFailure.Kind.BUSY, "waits for " + reason);
+    late.forEach(held -> fail(held, busy));
+  }
+
+  @Override
+  public void close() {
+    Held next = next();
+    while (next != null) {
+      // Without the lock: whoever waits for the proposal has locks too.
+      give(next);
+      next = next();
+    }
+  }
+
+  /** Whatever comes of one, those behind it have their turn: else nobody could write any more. */
+  private void give(Held held) {
+    try {
+      target.propose(held.term, held.proposal);
+    } catch (RuntimeException | Error e) {
+      LOG.error("a proposal that was kept back was not taken over", e);
+      fail(held, new LogFailure(LogFailure.Kind.UNKNOWN, "the log failed: " + e));
+    }
+  }
+
+  private static void fail(Held held, LogFailure failure) {
+    try {
+      held.proposal.failed(failure);
+    } catch (RuntimeException e) {
+      LOG.error("reporting the failure of a command threw an exception", e);
+    }
+  }
+
+  private synchronized Held next() {
+    over |= waiting.isEmpty();
+    return waiting.poll();
+  }
+}

@@ -1,0 +1,253 @@
+package dev.lockstep.server.log.entries;
+
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The entries of one member. Each change is one batch at the end of the newest segment: it happens
+ * whole or not at all, and is durable when its method returns. After a failed write the log takes
+ * no further change until it is opened again.
+ *
+ * <p>Safe for use by several threads. Changes hold this object's lock, and readers never take it.
+ * The log has no thread and no clock: {@link LogMaintenance} has both.
+ */
+public final class EntryLog implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(EntryLog.class);
+
+  static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final Disk disk;
+  private final SegmentSupply supply;
+  private final Segments segments = new Segments();
+
+  /** Segments that the start has not read. Belongs to the thread that maintains the log. */
+  private final Deque<Segment> unverified = new ArrayDeque<>();
+
+  private volatile long firstIndex;
+  private volatile long lastIndex;
+
+  /** Dropped entries from here on can be read as long as their segments are open. */
+  private volatile long readableFrom;
+
+  private SegmentWriter writer;
+  private boolean writable;
+
+  /** Whether the last batch has entries, so that nothing on the disk proves that it was synced. */
+  private boolean unconfirmed;
+
+  private boolean writtenSinceLook = true;
+  private long idleSinceNanos;
+
+  private EntryLog(Disk disk, SegmentSupply supply) {
+    this.disk = disk;
+    this.supply = supply;
+  }
+
+  /**
+   * Opens a log, or creates an empty one. A torn last write is dropped.
+   *
+   * @param appliedIndex the entries after it are verified now, the others in the background
+   * @throws DamagedLogException if something synced is missing or changed; no file is touched then
+   */
+  public static EntryLog open(Disk disk, long appliedIndex) throws IOException {
+    return open(disk, appliedIndex, SegmentSizes.DEFAULT, new SecureRandom()::nextLong);
+  }
+
+  static EntryLog open(Disk disk, long appliedIndex, SegmentSizes sizes, LongSupplier generations)
+      throws IOException {
+    EntryLog log = new EntryLog(disk, new SegmentSupply(disk, sizes, generations));
+    try {
+      log.recover(appliedIndex);
+      return log;
+    } catch (IOException | RuntimeException | Error e) {
+      log.close();
+      throw e;
+    }
+  }
+
+  private synchronized void recover(long appliedIndex) throws IOException {
+    NavigableSet<Long> numbers = Segment.numbersIn(disk);
+    if (numbers.isEmpty()) {
+      supply.createFirst();
+      numbers.add(1L);
+    }
+    Recovery.Tail tail = new Recovery(disk, numbers, segments).run();
+    List<Segment> found = segments.all();
+    for (Segment sealed : found.subList(0, found.size() - 1)) {
+      if (sealed.table().next() - 1 > appliedIndex) {
+        sealed.verify();
+      } else {
+        unverified.add(sealed);
+      }
+    }
+    BatchHeader last = tail.batch();
+    writer = SegmentWriter.at(disk, tail.segment(), last.end());
+    writer.repairTail(last);
+    disk.syncDirectory();
+    numbers.headSet(found.get(0).number()).forEach(supply::recycle);
+    firstIndex = last.firstKept();
+    readableFrom = firstIndex;
+    lastIndex = last.index() + last.count() - 1;
+    unconfirmed = last.count() > 0;
+    writable = true;
+  }
+
+  public long firstIndex() {
+    return firstIndex;
+  }
+
+  /** One less than the first index if the log is empty. */
+  public long lastIndex() {
+    return lastIndex;
+  }
+
+  /** The indexes of the configuration entries, rising. */
+  public List<Long> configurations() {
+    return segments.configurationsFrom(firstIndex);
+  }
+
+  /**
+   * Reads an entry. One that {@link #truncatePrefix} has dropped stays readable for some seconds.
+   *
+   * @return null if there is no such entry, or the log is closed
+   */
+  public Entry read(long index) throws IOException {
+    Segment segment = index < readableFrom ? null : segments.of(index);
+    try {
+      return segment == null ? null : segment.read(index);
+    } catch (IOException e) {
+      if (segments.of(index) == null) {
+        // Its file was closed meanwhile.
+        return null;
+      }
+      throw e;
+    }
+  }
+
+  /** Appends entries whose indexes follow the last one. */
+  public synchronized void append(List<Entry> entries) throws IOException {
+    long expected = lastIndex + 1;
+    for (Entry entry : entries) {
+      if (entry.index() != expected) {
+        throw new IllegalArgumentException("entry " + entry.index() + " in place of " + expected);
+      }
+      expected++;
+    }
+    write(firstIndex, lastIndex + 1, entries);
+  }
+
+  /** Drops the entries after an index. */
+  public synchronized void truncateSuffix(long lastKept) throws IOException {
+    if (lastKept < lastIndex) {
+      write(firstIndex, Math.max(firstIndex, lastKept + 1), List.of());
+    }
+  }
+
+  /** Drops the entries before an index, which may lie beyond the end. */
+  public synchronized void truncatePrefix(long firstKept) throws IOException {
+    if (firstKept > lastIndex + 1) {
+      reset(firstKept);
+    } else if (firstKept > firstIndex) {
+      write(firstKept, lastIndex + 1, List.of());
+    }
+  }
+
+  /** Drops all entries. The next one will have this index. */
+  public synchronized void reset(long nextIndex) throws IOException {
+    readableFrom = nextIndex;
+    write(nextIndex, nextIndex, List.of());
+  }
+
+  private void write(long firstKept, long index, List<Entry> entries) throws IOException {
+    if (!writable) {
+      throw new IOException("the log is closed, or a write has failed before");
+    }
+    // Without memory for this, the caller may try again.
+    writer.reserve(entries.size());
+    writable = false;
+    if (!writer.fits(entries)) {
+      roll(SegmentWriter.segmentBytesFor(entries));
+    }
+    writer.write(firstKept, index, entries);
+    firstIndex = firstKept;
+    lastIndex = index + entries.size() - 1;
+    unconfirmed = !entries.isEmpty();
+    writtenSinceLook = true;
+    writable = true;
+  }
+
+  private void roll(int bytesMin) throws IOException {
+    SegmentHeader header = supply.takeAfter(writer.segment(), bytesMin);
+    Segment next =
+        new Segment(header, disk.open(Segment.nameOf(header.number())), new OffsetTable());
+    segments.addNewest(next);
+    writer.seal(header);
+    writer.close();
+    writer = SegmentWriter.at(disk, next, Blocks.BYTES);
+  }
+
+  /** Appends an empty batch. From then on, damage to the last entries is not taken for a crash. */
+  private void confirm() throws IOException {
+    if (writable && unconfirmed) {
+      write(firstIndex, lastIndex + 1, List.of());
+    }
+  }
+
+  /** Confirms the last batch of an idle log, recycles segments, and preallocates the next one. */
+  void maintain(long nowNanos) throws IOException {
+    SegmentHeader halfFull;
+    long oldestNeeded;
+    synchronized (this) {
+      if (!writable) {
+        return;
+      }
+      if (writtenSinceLook) {
+        writtenSinceLook = false;
+        idleSinceNanos = nowNanos;
+      } else if (nowNanos - idleSinceNanos >= IDLE_NANOS) {
+        confirm();
+      }
+      halfFull = writer.isHalfFull() ? writer.segment() : null;
+      oldestNeeded = segments.of(firstIndex).number();
+    }
+    unverified.removeIf(segment -> segment.number() < oldestNeeded);
+    segments.retireBefore(oldestNeeded, nowNanos).forEach(supply::recycle);
+    if (halfFull != null) {
+      supply.preallocateAfter(halfFull);
+    }
+    supply.deleteSurplus();
+  }
+
+  /** Verifies one of the segments that the start has not read, if any is left. */
+  void verifyNext() throws IOException {
+    if (!unverified.isEmpty()) {
+      unverified.getLast().verify();
+      unverified.removeLast();
+    }
+  }
+
+  /** Closes all files; idempotent. Maintenance must have ended. */
+  @Override
+  public synchronized void close() {
+    try {
+      confirm();
+    } catch (IOException e) {
+      LOG.warn("the log is closed as by a crash: {}", e.toString());
+    } finally {
+      writable = false;
+      segments.close();
+      if (writer != null) {
+        writer.close();
+        writer = null;
+      }
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package dev.lockstep.server.log.entries;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A directory of the file system. */
+public final class FileDisk implements Disk {
+  private static final Logger LOG = LoggerFactory.getLogger(FileDisk.class);
+
+  /** Twice what a node keeps free, like the next one: preallocation never causes a refusal. */
+  private static final long FREE_BYTES_MIN = 512L << 20;
+
+  private static final long FREE_PART = 10;
+
+  /** The JVM copies through native memory of the size of a read. */
+  private static final int READ_BYTES_MAX = 64 << 10;
+
+  private final Path directory;
+
+  private FileDisk(Path directory) {
+    this.directory = directory;
+  }
+
+  /** Creates the directory if it is missing. Its parent must exist. */
+  public static FileDisk in(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      Files.createDirectory(directory);
+    }
+    sync(directory.toAbsolutePath().getParent());
+    return new FileDisk(directory);
+  }
+
+  /** Whether the directory exists and has a segment. */
+  public static boolean hasLog(Path directory) throws IOException {
+    return Files.isDirectory(directory) && !Segment.numbersIn(new FileDisk(directory)).isEmpty();
+  }
+
+  @Override
+  public List<String> list() throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.map(file -> file.getFileName().toString()).toList();
+    }
+  }
+
+  @Override
+  public Handle open(String name) throws IOException {
+    return new OpenFile(new RandomAccessFile(directory.resolve(name).toFile(), "rw"));
+  }
+
+  @Override
+  public void rename(String from, String to) throws IOException {
+    Files.move(directory.resolve(from), directory.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    Files.deleteIfExists(directory.resolve(name));
+  }
+
+  @Override
+  public void syncDirectory() throws IOException {
+    sync(directory);
+  }
+
+  private static void sync(Path directory) throws IOException {
+    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+      channel.force(true);
+    }
+  }
+
+  @Override
+  public boolean hasSpaceToSpare() {
+    File file = directory.toFile();
+    long reserve = Math.min(FREE_BYTES_MIN, file.getTotalSpace() / FREE_PART);
+    return file.getUsableSpace() > reserve + SegmentSizes.DEFAULT.bytesMax();
+  }
+
+  /**
+   * Reads and writes avoid the channel: it needs direct memory, and an interrupt of one reader
+   * would close it for all.
+   */
+  private static final class OpenFile implements Handle {
+    private final RandomAccessFile file;
+
+    OpenFile(RandomAccessFile file) {
+      this.file = file;
+    }
+
+    @Override
+    public synchronized long length() throws IOException {
+      return file.length();
+    }
+
+    @Override
+    public synchronized void setLength(long length) throws IOException {
+      file.setLength(length);
+    }
+
+    @Override
+    public void read(long position, byte[] bytes, int offset, int length) throws IOException {
+      for (int done = 0; done < length; done += READ_BYTES_MAX) {
+        synchronized (this) {
+          file.seek(position + done);
+          file.readFully(bytes, offset + done, Math.min(READ_BYTES_MAX, length - done));
+        }
+      }
+    }
+
+    @Override
+    public synchronized void write(long position, byte[] bytes, int length) throws IOException {
+      file.seek(position);
+      file.write(bytes, 0, length);
+    }
+
+    @Override
+    public void sync() throws IOException {
+      file.getChannel().force(false);
+    }
+
+    @Override
+    public synchronized void close() {
+      try {
+        file.close();
+      } catch (IOException e) {
+        LOG.warn("a file of the log did not close cleanly", e);
+      }
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package dev.lockstep.server.log.entries;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import java.io.IOException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The thread that does a log's background work. */
+public final class LogMaintenance implements AutoCloseable {
+  private static final long TICK_MILLIS = 100;
+
+  /** Old segments are verified at 16 MiB/s. */
+  private static final int TICKS_PER_SEGMENT = 5;
+
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Thread thread;
+
+  /**
+   * Starts the thread.
+   *
+   * @param whenFailed is told once if the log is damaged or cannot be written; the thread ends then
+   */
+  public LogMaintenance(EntryLog log, String name, Consumer<Exception> whenFailed) {
+    thread = new Thread(() -> run(log, whenFailed), "lockstep-segments-" + name);
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private void run(EntryLog log, Consumer<Exception> whenFailed) {
+    for (long tick = 1; closed.getCount() > 0; tick++) {
+      try {
+        if (Uninterruptibles.awaitUninterruptibly(closed, TICK_MILLIS, TimeUnit.MILLISECONDS)) {
+          return;
+        }
+        log.maintain(System.nanoTime());
+        if (tick % TICKS_PER_SEGMENT == 0) {
+          log.verifyNext();
+        }
+      } catch (OutOfMemoryError e) {
+        // Others give memory back, and the next tick tries again.
+      } catch (IOException | RuntimeException e) {
+        whenFailed.accept(e);
+        return;
+      }
+    }
+  }
+
+  /** Waits for the thread's end. An interrupt would close the file that it syncs. */
+  @Override
+  public void close() {
+    closed.countDown();
+    Uninterruptibles.joinUninterruptibly(thread);
+  }
+}

@@ -1,0 +1,83 @@
+package dev.lockstep.server.log.entries;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Where the entries of one segment are: four bytes for each. A later segment may have replaced some
+ * of them. Safe for use by several threads.
+ */
+final class OffsetTable {
+  /** Index of the first entry; greater than any index until the segment has a batch. */
+  private long base = Long.MAX_VALUE;
+
+  /** Negated for configurations, which a start must find without reading the segment. */
+  private int[] offsets = new int[0];
+
+  private int count;
+
+  static int slot(int position, Entry.Type type) {
+    return type == Entry.Type.CONFIGURATION ? -position : position;
+  }
+
+  synchronized long base() {
+    return base;
+  }
+
+  /** The index after the last entry. */
+  synchronized long next() {
+    return base + count;
+  }
+
+  synchronized void reserve(int more) {
+    if (count + more > offsets.length) {
+      offsets = Arrays.copyOf(offsets, count + count / 2 + more);
+    }
+  }
+
+  /** Replaces the entries from this index on. */
+  synchronized void put(long index, int[] slots) {
+    if (index < base || index > next()) {
+      base = index;
+    }
+    count = (int) (index - base);
+    reserve(slots.length);
+    System.arraycopy(slots, 0, offsets, count, slots.length);
+    count += slots.length;
+  }
+
+  /** Returns -1 if the entry is not here. */
+  synchronized int positionOf(long index) {
+    return index >= base && index < next() ? Math.abs(offsets[(int) (index - base)]) : -1;
+  }
+
+  synchronized List<Long> configurations() {
+    List<Long> indexes = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      if (offsets[i] < 0) {
+        indexes.add(base + i);
+      }
+    }
+    return indexes;
+  }
+
+  /** The encoded size with so many more entries. */
+  synchronized int bytesWith(int more) {
+    return Long.BYTES + (count + more) * Integer.BYTES;
+  }
+
+  synchronized ByteBuffer encode() {
+    ByteBuffer out = Blocks.allocate(bytesWith(0)).putLong(base);
+    out.asIntBuffer().put(offsets, 0, count);
+    return out.clear();
+  }
+
+  synchronized void decode(ByteBuffer in) {
+    base = in.getLong();
+    count = in.remaining() / Integer.BYTES;
+    offsets = new int[count];
+    in.asIntBuffer().get(offsets);
+  }
+}

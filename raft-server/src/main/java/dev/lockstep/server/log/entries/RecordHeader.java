@@ -1,0 +1,50 @@
+package dev.lockstep.server.log.entries;
+
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+
+/**
+ * What stands before the data of an entry.
+ *
+ * @param length of the data
+ * @param checksum CRC-32C of the segment's generation, the other fields and the data
+ */
+record RecordHeader(int length, long index, long term, Entry.Type type, int checksum) {
+  static final int BYTES = 25;
+
+  static RecordHeader of(Entry entry, long generation) {
+    int length = entry.data().remaining();
+    CRC32C crc =
+        new RecordHeader(length, entry.index(), entry.term(), entry.type(), 0)
+            .beginChecksum(generation);
+    crc.update(entry.data().duplicate());
+    return new RecordHeader(
+        length, entry.index(), entry.term(), entry.type(), (int) crc.getValue());
+  }
+
+  void encode(ByteBuffer out) {
+    out.putInt(length).putLong(index).putLong(term).put((byte) type.code).putInt(checksum);
+  }
+
+  /** Returns null unless it is the header of this entry, and the record has at most this size. */
+  static RecordHeader decode(ByteBuffer in, long index, int bytesMax) {
+    RecordHeader header =
+        new RecordHeader(
+            in.getInt(), in.getLong(), in.getLong(), Entry.Type.of(in.get()), in.getInt());
+    boolean fits = header.length >= 0 && header.length <= bytesMax - BYTES;
+    return fits && header.index == index && header.type != null ? header : null;
+  }
+
+  /** The checksum of all but the data. */
+  CRC32C beginChecksum(long generation) {
+    ByteBuffer fields = Blocks.allocate(Long.BYTES + BYTES).putLong(generation);
+    encode(fields);
+    CRC32C crc = new CRC32C();
+    crc.update(fields.array(), 0, fields.capacity() - Integer.BYTES);
+    return crc;
+  }
+
+  boolean matches(CRC32C crc) {
+    return checksum == (int) crc.getValue();
+  }
+}

@@ -1,0 +1,138 @@
+package dev.lockstep.server.log.entries;
+
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the next segment, from a file that is no longer needed or from a new one. A file is filled
+ * with zeros in advance: a sync of blocks that exist needs no commit of the file system's journal.
+ * Safe for use by several threads.
+ */
+final class SegmentSupply {
+  private static final Logger LOG = LoggerFactory.getLogger(SegmentSupply.class);
+
+  private static final String UNFINISHED_FIRST = "first.new";
+  private static final int FREE_FILES_MAX = 4;
+  private static final byte[] ZEROS = new byte[16 << 10];
+
+  /** The writer's syncs wait behind at most so many zeros. */
+  private static final int UNSYNCED_BYTES_MAX = 1 << 20;
+
+  private final Disk disk;
+  private final SegmentSizes sizes;
+  private final LongSupplier generations;
+
+  /** Numbers of the files that the log no longer needs, the oldest first. */
+  private final Deque<Long> free = new ArrayDeque<>();
+
+  /** The highest number that was taken, or that preallocation was tried for. */
+  private long begun;
+
+  /** The next segment, if it is ready; else null. */
+  private SegmentHeader spare;
+
+  SegmentSupply(Disk disk, SegmentSizes sizes, LongSupplier generations) {
+    this.disk = disk;
+    this.sizes = sizes;
+    this.generations = generations;
+  }
+
+  /** Creates an empty log, whole or not at all. */
+  void createFirst() throws IOException {
+    SegmentHeader header = format(UNFINISHED_FIRST, 1, sizes.firstBytes(), true);
+    try (SegmentWriter writer =
+        new SegmentWriter(disk, UNFINISHED_FIRST, header, new OffsetTable(), Blocks.BYTES)) {
+      writer.write(1, 1, List.of());
+    }
+    disk.rename(UNFINISHED_FIRST, Segment.nameOf(1));
+  }
+
+  /** Prepares the successor of a segment. If that fails, {@link #takeAfter} makes it later. */
+  synchronized void preallocateAfter(SegmentHeader current) {
+    long number = current.number() + 1;
+    if (number <= begun || !disk.hasSpaceToSpare()) {
+      return;
+    }
+    begun = number;
+    try {
+      spare = make(number, sizes.after(current.bytes()), true);
+    } catch (IOException e) {
+      LOG.warn("{} could not be preallocated: {}", Segment.nameOf(number), e.toString());
+    }
+  }
+
+  /** Returns the successor of a segment. Its name and header are durable. */
+  synchronized SegmentHeader takeAfter(SegmentHeader current, int bytesMin) throws IOException {
+    SegmentHeader ready = spare;
+    spare = null;
+    begun = current.number() + 1;
+    if (ready != null && ready.bytes() >= bytesMin) {
+      return ready;
+    }
+    // Entries are waiting, and would overwrite the zeros at once.
+    return make(begun, Math.max(bytesMin, sizes.after(current.bytes())), false);
+  }
+
+  private SegmentHeader make(long number, int bytes, boolean fill) throws IOException {
+    String name = Segment.nameOf(number);
+    if (!free.isEmpty() && !disk.list().contains(name)) {
+      disk.rename(Segment.nameOf(free.removeLast()), name);
+    }
+    SegmentHeader header = format(name, number, bytes, fill);
+    disk.syncDirectory();
+    return header;
+  }
+
+  private SegmentHeader format(String name, long number, int bytes, boolean fill)
+      throws IOException {
+    SegmentHeader header = new SegmentHeader(number, generations.getAsLong(), bytes);
+    try (Disk.Handle file = disk.open(name)) {
+      if (fill) {
+        fillWithZeros(file, bytes);
+      }
+      file.setLength(bytes);
+      file.write(0, header.encode());
+      // A start writes this block, and should not need free space for it.
+      file.write(header.sealPosition(), Blocks.empty());
+      file.sync();
+    }
+    return header;
+  }
+
+  /** Stops early if others take the free space meanwhile. */
+  private void fillWithZeros(Disk.Handle file, int bytes) throws IOException {
+    long start = file.length();
+    for (long at = start; at < bytes && disk.hasSpaceToSpare(); at += ZEROS.length) {
+      if (at > start && (at - start) % UNSYNCED_BYTES_MAX == 0) {
+        file.sync();
+      }
+      file.write(at, ZEROS, (int) Math.min(ZEROS.length, bytes - at));
+    }
+  }
+
+  /** Takes a closed file whose entries are all dropped, durably. */
+  synchronized void recycle(long number) {
+    free.addLast(number);
+  }
+
+  /** Deletes the free files but a few, or all if space is short. The writer need not wait. */
+  void deleteSurplus() {
+    for (Long number = takeSurplus(); number != null; number = takeSurplus()) {
+      try {
+        disk.delete(Segment.nameOf(number));
+      } catch (IOException e) {
+        LOG.warn("{} stays until the next start: {}", Segment.nameOf(number), e.toString());
+      }
+    }
+  }
+
+  private synchronized Long takeSurplus() {
+    boolean keep = free.isEmpty() || (free.size() <= FREE_FILES_MAX && disk.hasSpaceToSpare());
+    return keep ? null : free.removeFirst();
+  }
+}

@@ -1,0 +1,142 @@
+package dev.lockstep.server.log.entries;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * Appends batches to the newest segment. It has a handle of its own, so that no reader waits for
+ * it. For one thread at a time.
+ */
+final class SegmentWriter implements AutoCloseable {
+  /** Larger batches take several writes, and still one sync. */
+  private static final int BUFFER_BYTES = 256 << 10;
+
+  /** Entries leave this much, so that an empty batch seldom needs a new segment. */
+  private static final int SLACK_BYTES = 2 * Blocks.BYTES;
+
+  private final SegmentHeader segment;
+  private final OffsetTable table;
+  private final ByteBuffer buffer;
+  private final Disk.Handle file;
+
+  /** Where the buffer's content goes. Between batches, all before it is synced. */
+  private int position;
+
+  SegmentWriter(Disk disk, String name, SegmentHeader segment, OffsetTable table, int position)
+      throws IOException {
+    this.segment = segment;
+    this.table = table;
+    this.position = position;
+    this.buffer = Blocks.allocate(Math.min(BUFFER_BYTES, segment.bytes()));
+    this.file = disk.open(name);
+  }
+
+  static SegmentWriter at(Disk disk, Segment segment, int position) throws IOException {
+    return new SegmentWriter(
+        disk, Segment.nameOf(segment.number()), segment.header(), segment.table(), position);
+  }
+
+  SegmentHeader segment() {
+    return segment;
+  }
+
+  /** Allocates what the table needs for so many more entries. */
+  void reserve(int entries) {
+    table.reserve(entries);
+  }
+
+  boolean isHalfFull() {
+    return position > segment.bytes() / 2;
+  }
+
+  boolean fits(List<Entry> entries) {
+    return bytesNeeded(position, table, entries) <= segment.bytes();
+  }
+
+  /** The size of the smallest segment that these entries fit into. */
+  static int segmentBytesFor(List<Entry> entries) {
+    return bytesNeeded(Blocks.BYTES, new OffsetTable(), entries);
+  }
+
+  private static int bytesNeeded(long position, OffsetTable table, List<Entry> entries) {
+    int slack = entries.isEmpty() ? 0 : SLACK_BYTES;
+    int seal = table.bytesWith(entries.size()) + Blocks.BYTES;
+    return Blocks.roundUp(position + batchBytes(entries) + slack + seal);
+  }
+
+  private static int batchBytes(List<Entry> entries) {
+    long bytes = Blocks.BYTES;
+    for (Entry entry : entries) {
+      bytes += (long) RecordHeader.BYTES + entry.data().remaining();
+    }
+    return Blocks.roundUp(bytes);
+  }
+
+  /** Writes and syncs a batch that fits, and then shows it to readers. See {@link BatchHeader}. */
+  void write(long firstKept, long index, List<Entry> entries) throws IOException {
+    int count = entries.size();
+    ByteBuffer headers = Blocks.allocate(count * RecordHeader.BYTES);
+    for (Entry entry : entries) {
+      RecordHeader.of(entry, segment.generation()).encode(headers);
+    }
+    int checksum = Blocks.checksum(headers, headers.capacity());
+    BatchHeader batch =
+        new BatchHeader(position, batchBytes(entries), firstKept, index, count, checksum);
+    put(batch.encode(segment.generation()));
+    int[] slots = new int[count];
+    for (int i = 0; i < count; i++) {
+      slots[i] = OffsetTable.slot(position + buffer.position(), entries.get(i).type());
+      put(headers.slice(i * RecordHeader.BYTES, RecordHeader.BYTES));
+      put(entries.get(i).data());
+    }
+    flush();
+    file.sync();
+    position = batch.end();
+    table.put(index, slots);
+  }
+
+  private void put(ByteBuffer bytes) throws IOException {
+    int from = bytes.position();
+    while (from < bytes.limit()) {
+      if (!buffer.hasRemaining()) {
+        flush();
+      }
+      int length = Math.min(buffer.remaining(), bytes.limit() - from);
+      buffer.put(bytes.slice(from, length));
+      from += length;
+    }
+  }
+
+  private void flush() throws IOException {
+    file.write(position, buffer.array(), buffer.position());
+    position += buffer.position();
+    buffer.clear();
+  }
+
+  /**
+   * Makes durable what a start has found. After a failed sync, Linux keeps pages that look written
+   * and are not on the disk, so the last batch is written again. A torn batch and a seal behind it
+   * are erased.
+   */
+  void repairTail(BatchHeader last) throws IOException {
+    for (int at = last.position(); at < last.end(); at += buffer.capacity()) {
+      int length = Math.min(buffer.capacity(), last.end() - at);
+      file.read(at, buffer.array(), 0, length);
+      file.write(at, buffer.array(), length);
+    }
+    file.write(last.end(), Blocks.empty());
+    file.write(segment.sealPosition(), Blocks.empty());
+    file.sync();
+  }
+
+  void seal(SegmentHeader next) throws IOException {
+    new Seal(position, next.generation(), table.encode()).write(file, segment);
+    file.sync();
+  }
+
+  @Override
+  public void close() {
+    file.close();
+  }
+}

@@ -1,0 +1,63 @@
+package dev.lockstep.server.log.jraft;
+
+import com.alipay.sofa.jraft.core.Replicator;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.util.ThreadId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Sees to it that a leader goes on sending entries to each member. If anything is thrown while the
+ * engine makes a request, for want of memory for example, it forgets that member for good: writes
+ * hang, or the member lags for ever, while heartbeats go on as if all were well. For one thread.
+ */
+final class StalledMembers {
+  /** So often in a row a member must be seen waiting for entries that nobody sends. */
+  private static final int LOOKS = 10;
+
+  private final Member node;
+  private final MemberOptions options;
+
+  /** How often, by member. */
+  private final Map<PeerId, Integer> seen = new HashMap<>();
+
+  StalledMembers(Member node, MemberOptions options) {
+    this.node = node;
+    this.options = options;
+  }
+
+  void look() {
+    if (!node.isLeader(false)) {
+      seen.clear();
+      return;
+    }
+    try {
+      List<PeerId> others = new ArrayList<>(node.listPeers());
+      others.addAll(node.listLearners());
+      others.remove(options.client().self());
+      seen.keySet().retainAll(others);
+      long last = node.getLastLogIndex();
+      for (PeerId other : others) {
+        int looks = isStalled(other, last) ? seen.merge(other, 1, Integer::sum) : 0;
+        if (looks >= LOOKS) {
+          JRaftLog.LOG.warn("the replication to {} had stopped and is started again", other);
+          node.replicateAnew(options.client().replicators(), other);
+        }
+        if (looks == 0 || looks >= LOOKS) {
+          seen.remove(other);
+        }
+      }
+    } catch (IllegalStateException e) {
+      // The engine tells its leader alone.
+      seen.clear();
+    }
+  }
+
+  private boolean isStalled(PeerId other, long last) {
+    ThreadId replicator = options.client().replicators().getReplicator(other);
+    long next = Replicator.getNextIndexUnsafe(replicator);
+    return next > 0 && next <= last && options.client().isIdle(other.getEndpoint());
+  }
+}

@@ -1,0 +1,157 @@
+package dev.lockstep.server.log.rocksdb;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.DBOptions;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.StringAppendOperator;
+import org.rocksdb.WALRecoveryMode;
+
+/**
+ * A log of format 1, as SOFAJRaft's {@code RocksDBLogStorage} keeps it. Keys are indexes, and
+ * values are encoded entries. A second column family has the configurations again, and the first
+ * index.
+ */
+public final class RocksDbLog implements AutoCloseable {
+  private static final byte[] CONFIGURATIONS = "Configuration".getBytes(StandardCharsets.UTF_8);
+  private static final byte[] FIRST_INDEX = "meta/firstLogIndex".getBytes(StandardCharsets.UTF_8);
+
+  private final DBOptions options = new DBOptions();
+  private final ColumnFamilyOptions family = new ColumnFamilyOptions();
+  private final StringAppendOperator append = new StringAppendOperator();
+  private final List<ColumnFamilyHandle> families = new ArrayList<>();
+  private RocksDB database;
+
+  private RocksDbLog() {}
+
+  /** Opens a log and compares all its checksums. No file is changed. */
+  public static RocksDbLog read(Path directory) throws IOException {
+    WriteAheadLog.check(directory);
+    return open(directory, false);
+  }
+
+  /** Creates an empty log. */
+  public static RocksDbLog create(Path directory) throws IOException {
+    return open(directory, true);
+  }
+
+  private static RocksDbLog open(Path directory, boolean create) throws IOException {
+    RocksDB.loadLibrary();
+    RocksDbLog log = new RocksDbLog();
+    try {
+      log.connect(directory.toString(), create);
+      return log;
+    } catch (RocksDBException | RuntimeException e) {
+      log.close();
+      throw failure(e);
+    }
+  }
+
+  private void connect(String path, boolean create) throws RocksDBException {
+    family.setMergeOperator(append);
+    List<ColumnFamilyDescriptor> descriptors =
+        List.of(
+            new ColumnFamilyDescriptor(CONFIGURATIONS, family),
+            new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family));
+    if (create) {
+      options.setCreateIfMissing(true).setCreateMissingColumnFamilies(true);
+      database = RocksDB.open(options, path, descriptors, families);
+    } else {
+      // Ends at the first broken record. WriteAheadLog has made sure that this is a torn write.
+      options.setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery);
+      database = RocksDB.openReadOnly(options, path, descriptors, families);
+      database.verifyChecksum();
+    }
+  }
+
+  /** The stored first index, if there is one: keys before it are deleted without a sync. */
+  public long firstIndex() throws IOException {
+    try (RocksIterator keys = database.newIterator()) {
+      byte[] stored = database.get(families.get(0), FIRST_INDEX);
+      if (stored != null) {
+        return indexOf(stored);
+      }
+      keys.seekToFirst();
+      keys.status();
+      return keys.isValid() ? indexOf(keys.key()) : 1;
+    } catch (RocksDBException e) {
+      throw failure(e);
+    }
+  }
+
+  /** Less than the first index if the log is empty. */
+  public long lastIndex() throws IOException {
+    try (RocksIterator keys = database.newIterator()) {
+      keys.seekToLast();
+      keys.status();
+      return keys.isValid() ? indexOf(keys.key()) : 0;
+    } catch (RocksDBException e) {
+      throw failure(e);
+    }
+  }
+
+  /** Returns null if the entry is missing. */
+  public byte[] get(long index) throws IOException {
+    try {
+      return database.get(keyOf(index));
+    } catch (RocksDBException e) {
+      throw failure(e);
+    }
+  }
+
+  /** Adds an entry, which {@link #finish} makes durable. */
+  public void put(long index, byte[] entry, boolean configuration) throws IOException {
+    try {
+      database.put(keyOf(index), entry);
+      if (configuration) {
+        database.put(families.get(0), keyOf(index), entry);
+      }
+    } catch (RocksDBException e) {
+      throw failure(e);
+    }
+  }
+
+  /** Stores the first index, and syncs everything. */
+  public void finish(long firstIndex) throws IOException {
+    try (FlushOptions flush = new FlushOptions()) {
+      database.put(families.get(0), FIRST_INDEX, keyOf(firstIndex));
+      database.syncWal();
+      database.flush(flush.setWaitForFlush(true), families);
+    } catch (RocksDBException e) {
+      throw failure(e);
+    }
+  }
+
+  private static byte[] keyOf(long index) {
+    return ByteBuffer.allocate(Long.BYTES).putLong(index).array();
+  }
+
+  private static long indexOf(byte[] key) {
+    return ByteBuffer.wrap(key).getLong();
+  }
+
+  private static IOException failure(Exception cause) {
+    return new IOException(cause.getMessage(), cause);
+  }
+
+  @Override
+  public void close() {
+    families.forEach(ColumnFamilyHandle::close);
+    if (database != null) {
+      database.close();
+    }
+    family.close();
+    append.close();
+    options.close();
+  }
+}

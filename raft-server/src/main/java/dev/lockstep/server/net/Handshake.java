@@ -1,0 +1,76 @@
+package dev.lockstep.server.net;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.Message;
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.server.client.ClientConnection;
+import dev.lockstep.server.client.ClientService;
+import dev.lockstep.server.client.ClientService.Greeting;
+
+/** What a client is answered until it has logged in. Lives on its connection's event loop. */
+final class Handshake {
+  private final ClientService service;
+  private final FrontDoorOptions options;
+  private final boolean overLimit;
+
+  /** What the client's next message goes to; null before its Hello. */
+  private ClientService.LoginStep login;
+
+  /**
+   * @param overLimit whether the client was let in only to be told that there are too many
+   */
+  Handshake(ClientService service, FrontDoorOptions options, boolean overLimit) {
+    this.service = service;
+    this.options = options;
+    this.overLimit = overLimit;
+  }
+
+  /**
+   * Answers the client's next message.
+   *
+   * @throws ProtocolException if another one is due
+   */
+  Greeting take(ClientConnection connection, Message message) {
+    Greeting greeting;
+    if (login == null && message instanceof ClientMessage.Hello hello) {
+      greeting = greet(connection, hello);
+    } else if (login != null && message instanceof ClientMessage.Login next) {
+      greeting = login.take(next);
+    } else {
+      throw new ProtocolException(
+          message.type() + (login == null ? " before HELLO" : " before the login is done"));
+    }
+    login = greeting.next();
+    return greeting;
+  }
+
+  private Greeting greet(ClientConnection connection, ClientMessage.Hello hello) {
+    if (options.tls() != null && connection.tls() == null) {
+      return Greeting.refusal(
+          new Failure(
+              FailureKind.STATEMENT,
+              Limits.TLS_REQUIRED,
+              "this node speaks TLS only: use sslmode=verify-full, or at least require"));
+    }
+    if (overLimit) {
+      service.refused("53300");
+      return Greeting.refusal(
+          new Failure(
+              FailureKind.UNAVAILABLE,
+              "53300",
+              "too many connections: the limit of this node is " + options.connectionsMax()));
+    }
+    return service.greet(connection, hello);
+  }
+
+  /** What the client is told when its time is over. */
+  String overdue() {
+    return (login == null ? "no HELLO" : "no login")
+        + " within "
+        + options.handshakeTimeoutMillis()
+        + " ms";
+  }
+}

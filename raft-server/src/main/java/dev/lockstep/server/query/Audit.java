@@ -1,0 +1,35 @@
+package dev.lockstep.server.query;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The log of who came and what was changed, by the name {@code dev.lockstep.audit}, so that it can
+ * be sent elsewhere. Nothing in it is secret; names from outside stand in it without line breaks.
+ */
+public final class Audit {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.lockstep.audit");
+
+  private Audit() {}
+
+  public static void loggedIn(String user, String peer, boolean tls) {
+    LOG.info("login user={} peer={} tls={}", clean(user), peer, tls);
+  }
+
+  public static void refused(String user, String peer, String why) {
+    LOG.warn("login refused user={} peer={} reason={}", clean(user), peer, clean(why));
+  }
+
+  static void denied(Caller caller, String peer, String why) {
+    LOG.warn("denied user={} peer={} reason={}", clean(caller.user()), peer, clean(why));
+  }
+
+  /** Asked for; whether it was done stands in the database. */
+  static void changes(Caller caller, String peer, String what) {
+    LOG.info("change user={} peer={} statement={}", clean(caller.user()), peer, clean(what));
+  }
+
+  private static String clean(String text) {
+    return "\"" + text.replaceAll("[\\p{Cntrl}\"]", "?") + "\"";
+  }
+}

@@ -1,0 +1,50 @@
+package dev.lockstep.server.query;
+
+import dev.lockstep.protocol.ClientMessage.Hello;
+import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.ZoneOffsets;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.SqliteReader;
+import java.sql.SQLException;
+
+/** The time zone that {@code localtime} means in the statements of one connection. */
+public final class ClientZone {
+  private final ServedDatabase database;
+  private final ZoneOffsets offsets;
+
+  /**
+   * @throws dev.lockstep.protocol.ProtocolException if the client has named one that makes no sense
+   */
+  public ClientZone(ServedDatabase database, Hello hello) {
+    String text = hello.properties().get(ZoneOffsets.PROPERTY);
+    this.database = database;
+    this.offsets = text == null ? null : ZoneOffsets.parse(text);
+  }
+
+  /** What the log can be given; null for UTC. */
+  public ZoneOffsets offsets() {
+    return isAgreed() ? offsets : null;
+  }
+
+  /** Why a write or a step of a transaction must wait, or null. */
+  public Failure refusal(Plan plan) {
+    return offsets == null || isAgreed() || !plan.namesZone()
+        ? null
+        : new Failure(
+            FailureKind.BUSY,
+            "0AL01",
+            "localtime is always UTC until all nodes run a version that can do more; with the"
+                + " property localtime=UTC the driver wants no more");
+  }
+
+  private boolean isAgreed() {
+    return database.replica().format() >= StatementCommand.ZONE_FORMAT;
+  }
+
+  /** Has a reader answer in the zone, inside its snapshot. */
+  void use(SqliteReader reader) throws SQLException {
+    reader.setZone(offsets == null ? null : offsets::at);
+  }
+}

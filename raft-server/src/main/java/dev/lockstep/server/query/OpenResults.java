@@ -1,0 +1,166 @@
+package dev.lockstep.server.query;
+
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.RowsDigest;
+import dev.lockstep.protocol.RowsSeen;
+import dev.lockstep.protocol.ScriptStep;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.MemoryBudget;
+import dev.lockstep.server.request.RefusedException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+
+/** The results of a request in the making, and their cursors. */
+public final class OpenResults implements AutoCloseable {
+  private Plan plan;
+  private final List<Cursor> cursors = new ArrayList<>(1);
+  private final List<StatementResult> results = new ArrayList<>(1);
+  private final MemoryBudget budget;
+  private final RowsMemory memory;
+
+  /**
+   * @param budget accounts the rows until this is closed
+   */
+  OpenResults(MemoryBudget budget) {
+    this.budget = budget;
+    this.memory = new RowsMemory(budget);
+  }
+
+  /** What was executed, as it was planned under the schema that was read; null before that. */
+  public Plan plan() {
+    return plan;
+  }
+
+  /** The statement that is being executed, from 0. */
+  public int statement() {
+    return results.size();
+  }
+
+  /** Whether a result begins with these rows, of which its first batch was taken already. */
+  public boolean hasRows(ScriptStep.Fetched fetched) throws SQLException {
+    StatementResult.RowSet first =
+        fetched.result() < results.size() ? results.get(fetched.result()).rows() : null;
+    if (first == null) {
+      return false;
+    }
+    Cursor cursor = cursors.get(fetched.result());
+    RowsDigest digest = new RowsDigest();
+    digest.add(first.batch());
+    take(cursor, fetched.rows().count() - first.batch().rowCount(), digest);
+    return digest.seen().equals(fetched.rows()) && (!fetched.complete() || cursor.exhausted());
+  }
+
+  /** All rows of all results, as far as a transaction that may write could have shown them. */
+  public List<StatementResult> whole() throws SQLException {
+    List<StatementResult> whole = new ArrayList<>(results.size());
+    for (int i = 0; i < results.size(); i++) {
+      StatementResult result = results.get(i);
+      StatementResult.RowSet rows = result.rows();
+      if (rows != null) {
+        RowBatch batch = rows.batch();
+        while (!cursors.get(i).exhausted()
+            && batch.byteCount() < TransactionLimits.RESULT_BYTES_MAX) {
+          batch = batch.followedBy(cursors.get(i).next(0, memory, true));
+        }
+        result =
+            StatementResult.ofRows(new StatementResult.RowSet(false, rows.columns(), batch, 0));
+      }
+      whole.add(result);
+    }
+    return whole;
+  }
+
+  void setPlan(Plan executed) {
+    plan = executed;
+  }
+
+  /** Takes a cursor over, and the first of its rows that the client does not have yet. */
+  void add(Cursor cursor, Execute execute) throws SQLException, RefusedException {
+    cursors.add(cursor);
+    if (!cursor.hasRows()) {
+      results.add(StatementResult.ofCounts(0));
+      return;
+    }
+    if (execute.seen().count() > 0) {
+      skip(cursor, execute.seen());
+    }
+    // Whole: what a transaction has seen must not depend on the memory of this node.
+    RowBatch batch = cursor.next(execute.fetchSize(), memory, true);
+    results.add(
+        StatementResult.ofRows(new StatementResult.RowSet(false, cursor.columns(), batch, 0)));
+  }
+
+  /** The answer, given the index of the state that was read. */
+  public ServerMessage.Executed executed(long index) {
+    if (results.isEmpty()) {
+      results.add(StatementResult.ofCounts(0));
+    }
+    return new ServerMessage.Executed(index, false, results);
+  }
+
+  /** Passes over the rows that the client has, if they are the same. */
+  private void skip(Cursor cursor, RowsSeen seen) throws SQLException, RefusedException {
+    RowsDigest digest = new RowsDigest();
+    take(cursor, seen.count(), digest);
+    if (!digest.seen().equals(seen)) {
+      throw new RefusedException(
+          Failures.transactionLost(
+              "the rows that were read before their node was lost have changed"));
+    }
+  }
+
+  private void take(Cursor cursor, long count, RowsDigest digest) throws SQLException {
+    long left = count;
+    while (left > 0 && !cursor.exhausted()) {
+      try (RowsMemory memory = new RowsMemory(budget)) {
+        RowBatch batch = cursor.next((int) Math.min(left, Limits.ROWS_MAX), memory, false);
+        digest.add(batch);
+        left -= batch.rowCount();
+      }
+    }
+  }
+
+  /** Gives the cursors that have more rows to their connection, and their numbers to the answer. */
+  ServerMessage.Executed keep(ServerMessage.Executed executed, Cursors open)
+      throws RefusedException {
+    List<StatementResult> numbered = new ArrayList<>(executed.results());
+    List<Long> kept = new ArrayList<>(1);
+    int result = 0;
+    for (Iterator<Cursor> each = cursors.iterator(); each.hasNext(); result++) {
+      Cursor cursor = each.next();
+      if (cursor.exhausted()) {
+        continue;
+      }
+      long id = open.add(cursor);
+      if (id == 0) {
+        kept.stream().map(open::remove).filter(Objects::nonNull).forEach(Cursor::close);
+        throw new RefusedException(
+            Failures.statement("54000", "too many open results on this connection"));
+      }
+      each.remove();
+      kept.add(id);
+      StatementResult.RowSet rows = numbered.get(result).rows();
+      numbered.set(
+          result,
+          StatementResult.ofRows(
+              new StatementResult.RowSet(false, rows.columns(), rows.batch(), id)));
+    }
+    return kept.isEmpty()
+        ? executed
+        : new ServerMessage.Executed(executed.appliedIndex(), false, numbered);
+  }
+
+  @Override
+  public void close() {
+    memory.close();
+    cursors.forEach(Cursor::close);
+  }
+}

@@ -1,0 +1,258 @@
+package dev.lockstep.server.query;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.access.Rights;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.Analysis;
+import dev.lockstep.sql.AnalyzedStatement;
+import dev.lockstep.sql.RequiredRights;
+import dev.lockstep.sql.SqliteReader;
+import dev.lockstep.sql.StatementAnalyzer;
+import dev.lockstep.sql.StatementException;
+import dev.lockstep.sql.StatementKind;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * What the client of one connection may do, by the users and rights that this node has applied.
+ * Safe for use by several threads.
+ */
+public final class Permissions {
+  private static final String DENIED = "42501";
+
+  private final ServedDatabase database;
+  private final Caller caller;
+  private final String peer;
+
+  /** Whether the present request's denial is logged: it is checked again on a fresh state. */
+  private volatile boolean denialLogged;
+
+  /** Whether the present request can change nothing: a write comes again with a session. */
+  private volatile boolean lacksSession;
+
+  public Permissions(ServedDatabase database, Caller caller, String peer) {
+    this.database = database;
+    this.caller = caller;
+    this.peer = peer;
+  }
+
+  /** The present rights; null if the connection is one of nobody any more. */
+  private Rights rights() {
+    return switch (caller.kind()) {
+      case NODE -> Rights.ALL;
+      case ANYBODY -> database.loginRequired() ? null : Rights.ALL;
+      case USER -> database.replica().users().rightsOf(caller.user());
+    };
+  }
+
+  public boolean isAdministrator() {
+    Rights rights = rights();
+    return rights != null && rights.isSuperuser();
+  }
+
+  /** Begins a request: why it is refused whatever it says; null if it is not. Does not block. */
+  public Failure refusal(ClientMessage message) {
+    denialLogged = false;
+    lacksSession =
+        message instanceof ClientMessage.Execute execute
+            && execute.transaction() == 0
+            && execute.session().isNone();
+    Rights rights = rights();
+    if (rights == null) {
+      // The driver comes again, and logs in if it can.
+      return new Failure(
+          FailureKind.UNAVAILABLE,
+          "28000",
+          caller.kind() == Caller.Kind.USER
+              ? "the user is gone: log in again"
+              : "the cluster has users now: log in");
+    }
+    if (rights.isSuperuser()) {
+      return null;
+    }
+    return switch (message.type()) {
+      case EXECUTE,
+          FETCH,
+          CLOSE_CURSOR,
+          COMMIT,
+          ROLLBACK,
+          DESCRIBE,
+          CANCEL,
+          PING,
+          GET_STATUS,
+          RESUME,
+          OUTCOME,
+          OPEN_SESSION,
+          CLOSE_SESSION,
+          RENEW_SESSION,
+          CONFIGURE ->
+          null;
+      default -> {
+        String why = message.type() + " is for nodes and administrators";
+        Audit.denied(caller, peer, why);
+        yield Failures.statement(DENIED, why);
+      }
+    };
+  }
+
+  /**
+   * Refuses a text that changes the schema to whoever may not do that, before anybody has work with
+   * it.
+   *
+   * @param number of the text in its request, from 0
+   */
+  public void checkMayDefine(String sql, int number) throws RefusedException {
+    Rights rights = rights();
+    String missing = rights == null ? null : rights.missing(RequiredRights.CREATE);
+    if (missing != null && StatementAnalyzer.defines(sql)) {
+      throw denied(missing, number);
+    }
+  }
+
+  private RefusedException denied(String missing, int number) {
+    if (!denialLogged) {
+      denialLogged = true;
+      Audit.denied(caller, peer, missing);
+    }
+    return new RefusedException(
+        new Failure(FailureKind.STATEMENT, DENIED, 0, missing, number, 0, Topology.UNKNOWN));
+  }
+
+  /** Whether the statements are allowed, as far as that is known without asking SQLite. */
+  boolean allowAtOnce(List<Analysis> analyses) {
+    Rights rights = rights();
+    if (rights == null) {
+      return false;
+    }
+    if (rights.isSuperuser()) {
+      return !logs(analyses);
+    }
+    for (Analysis analysis : analyses) {
+      for (AnalyzedStatement statement : analysis.statements()) {
+        RequiredRights required = database.analyzer().requiredIfKnown(statement);
+        if (required == null || rights.missing(required) != null || logs(statement)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Checks all statements. May block on the disk.
+   *
+   * @throws RefusedException if one is not allowed
+   */
+  public void check(List<Analysis> analyses) throws RefusedException, SQLException {
+    for (int i = 0; i < analyses.size(); i++) {
+      for (AnalyzedStatement statement : analyses.get(i).statements()) {
+        check(statement, i);
+        if (statement.access() != null) {
+          checkNodesCanLogIn();
+        }
+        if (logs(statement) && !lacksSession) {
+          Audit.changes(
+              caller,
+              peer,
+              statement.access() != null
+                  ? statement.access().summary()
+                  : StatementStatistics.withoutLiterals(statement.sql()));
+        }
+      }
+    }
+  }
+
+  /**
+   * Checks the rights to a statement. May block on the disk.
+   *
+   * @param number of the statement in its request, from 0
+   * @throws RefusedException if it is not allowed
+   */
+  public void check(AnalyzedStatement statement, int number) throws RefusedException, SQLException {
+    check(statement, number, () -> database.analyzer().required(statement));
+  }
+
+  /**
+   * The same, of a statement that runs in the state that a reader has pinned.
+   *
+   * @param schemaVersion of that state
+   */
+  public void check(AnalyzedStatement statement, int number, SqliteReader reader, int schemaVersion)
+      throws RefusedException, SQLException {
+    check(
+        statement, number, () -> database.analyzer().requiredIn(reader, schemaVersion, statement));
+  }
+
+  /** Finds out what a statement requires, which may block on the disk. */
+  private interface Requirement {
+    RequiredRights find() throws StatementException, SQLException;
+  }
+
+  private void check(AnalyzedStatement statement, int number, Requirement requirement)
+      throws RefusedException, SQLException {
+    Rights rights = rights();
+    if (rights == null) {
+      throw new RefusedException(Failures.statement("28000", "log in first"));
+    }
+    if (rights.isSuperuser() || isOwnPassword(statement)) {
+      return;
+    }
+    String missing;
+    try {
+      missing = rights.missing(requirement.find());
+    } catch (StatementException e) {
+      throw new RefusedException(Failures.ofAnalysis(e, number));
+    }
+    if (missing != null) {
+      throw denied(missing, number);
+    }
+  }
+
+  private boolean isOwnPassword(AnalyzedStatement statement) {
+    return statement.access() != null
+        && statement.access().passwordOnly()
+        && caller.kind() == Caller.Kind.USER
+        && caller.user().equals(statement.access().user());
+  }
+
+  /** With the first user everybody has to log in, the nodes too. */
+  private void checkNodesCanLogIn() throws RefusedException {
+    if (!database.replica().users().hasAdministrator()
+        && database.topology().members().size() > 1
+        && database.options().login().tls() == null
+        && database.options().login().clusterSecret() == null) {
+      throw refused(
+          "55000",
+          "the nodes could not ask each other any more when all must log in: start them with"
+              + " certificates or a --cluster-secret-file first");
+    }
+  }
+
+  private static RefusedException refused(String sqlState, String message) {
+    return new RefusedException(Failures.statement(sqlState, message));
+  }
+
+  private boolean logs(List<Analysis> analyses) {
+    if (caller.kind() != Caller.Kind.USER) {
+      return false;
+    }
+    for (Analysis analysis : analyses) {
+      for (AnalyzedStatement statement : analysis.statements()) {
+        if (logs(statement)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private boolean logs(AnalyzedStatement statement) {
+    return statement.access() != null
+        || (statement.kind() == StatementKind.DDL && caller.kind() == Caller.Kind.USER);
+  }
+}

@@ -1,0 +1,65 @@
+package dev.lockstep.server.query;
+
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.SqliteReader;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.function.Supplier;
+
+/**
+ * The state that a reader sees until it lets go of it. Every answer that comes from a reader is of
+ * such a state, so that this is the one place that decides whether it may be shown.
+ *
+ * @param index the last entry of the log whose effect is in it
+ * @param schemaVersion compared with that of an analysis, tells whether both are of one schema
+ */
+public record PinnedState(long index, int schemaVersion) {
+  private static final String APPLIED_INDEX = "SELECT applied_index FROM sqlite_lockstep_state";
+
+  /**
+   * Pins the last committed state, or finds the one that the reader has pinned before.
+   *
+   * @param indexMin what the request was promised to see
+   * @throws RefusedException as for a node that is out of service, so that the client asks another
+   *     one: the state lacks what was promised, or is not to be trusted. The log counts entries as
+   *     applied that a condemned replica has dropped; it was condemned before it dropped them.
+   */
+  public static PinnedState of(ServedDatabase database, SqliteReader reader, long indexMin)
+      throws SQLException, RefusedException {
+    return of(reader, indexMin, database::unavailable);
+  }
+
+  /**
+   * The same.
+   *
+   * @param health asked once the state is pinned: why nothing of it must be shown, or null
+   */
+  public static PinnedState of(SqliteReader reader, long indexMin, Supplier<Failure> health)
+      throws SQLException, RefusedException {
+    int schemaVersion = reader.begin();
+    long index = appliedIndex(reader);
+    Failure unavailable = health.get();
+    if (unavailable != null) {
+      throw new RefusedException(unavailable);
+    }
+    if (index < indexMin) {
+      throw new RefusedException(
+          Failures.unavailable(
+              "the state is that of index " + index + ", and the read must see " + indexMin));
+    }
+    return new PinnedState(index, schemaVersion);
+  }
+
+  /** The index of exactly the state that is read, so that a session never goes back behind it. */
+  private static long appliedIndex(SqliteReader reader) throws SQLException {
+    PreparedStatement statement = reader.prepare(APPLIED_INDEX);
+    try (ResultSet row = statement.executeQuery()) {
+      row.next();
+      return row.getLong(1);
+    }
+  }
+}

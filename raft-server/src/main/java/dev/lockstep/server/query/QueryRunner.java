@@ -1,0 +1,105 @@
+package dev.lockstep.server.query;
+
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.state.SessionState;
+import dev.lockstep.sql.SqliteReader;
+import dev.lockstep.sql.SystemContent;
+import dev.lockstep.sql.SystemRead;
+import java.sql.SQLException;
+
+/** Runs the queries of one connection in the snapshot of a reader. */
+public final class QueryRunner {
+  private final ServedDatabase database;
+  private final SystemContent system;
+  private final Statements statements;
+  private final Permissions permissions;
+  private final ClientZone zone;
+
+  public QueryRunner(
+      ServedDatabase database,
+      SystemContent system,
+      Statements statements,
+      Permissions permissions,
+      ClientZone zone) {
+    this.database = database;
+    this.system = system;
+    this.statements = statements;
+    this.permissions = permissions;
+    this.zone = zone;
+  }
+
+  /** Chance and time of the statements of a read-only transaction. */
+  public interface StatementClock {
+    /** To be called before each statement. */
+    void fix(SqliteReader reader);
+  }
+
+  /**
+   * Executes all statements of the plan in the reader's snapshot.
+   *
+   * @param planned perhaps under another schema: this node may have been behind, or a definition
+   *     came in between, or the transaction's state is older
+   * @param clock null for the real one
+   * @param indexMin what must be seen
+   * @throws RefusedException if the rows that the client has already are not here, if one is not
+   *     allowed any more, or if this node cannot answer
+   */
+  public ServerMessage.Executed run(
+      Execute execute,
+      Plan planned,
+      ReaderPool.Lease lease,
+      OpenResults results,
+      StatementClock clock,
+      long indexMin)
+      throws SQLException, RefusedException {
+    SqliteReader reader = lease.reader();
+    PinnedState state = PinnedState.of(database, reader, indexMin);
+    Plan.Purpose purpose = clock == null ? Plan.Purpose.AUTOCOMMIT : Plan.Purpose.TRANSACTION;
+    Plan plan = statements.under(state.schemaVersion(), planned, reader, execute, purpose);
+    results.setPlan(plan);
+    zone.use(reader);
+    if (plan.usesSession()) {
+      setSession(reader, execute);
+    }
+    String typed = execute.calls().size() == 1 ? execute.calls().get(0).sql() : null;
+    for (Plan.Statement statement : plan.statements()) {
+      permissions.check(statement.analyzed(), results.statement(), reader, state.schemaVersion());
+      showSystem(statement.analyzed().systemRead(), lease);
+      if (clock != null) {
+        clock.fix(reader);
+      }
+      Cursor cursor =
+          Cursor.open(
+              lease,
+              statement.call(),
+              plan.schemaVersion() == state.schemaVersion() ? statement.analyzed().columns() : null,
+              typed == null ? statement.call().sql() : typed,
+              plan.statements().size() == 1 && clock == null,
+              execute.maxRows());
+      results.add(cursor, execute);
+    }
+    return results.executed(state.index());
+  }
+
+  /**
+   * The reader serves nobody else afterwards, who would find tables that are not the database's.
+   */
+  private void showSystem(SystemRead read, ReaderPool.Lease lease) throws SQLException {
+    if (read != null) {
+      lease.spoil();
+      lease.reader().showSystem(read.tables(), system);
+    }
+  }
+
+  private void setSession(SqliteReader reader, Execute execute) {
+    SessionState state = database.replica().session(execute.session()).orElse(null);
+    if (state == null) {
+      reader.setSession(0, 0, 0);
+    } else {
+      reader.setSession(state.lastInsertRowid(), state.changes(), state.totalChanges());
+    }
+  }
+}

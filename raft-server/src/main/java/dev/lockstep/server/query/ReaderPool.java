@@ -1,0 +1,227 @@
+package dev.lockstep.server.query;
+
+import dev.lockstep.server.log.Blocking;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.sql.SqliteReader;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The read-only connections of a node: opened when needed, up to a limit, and closed when idle.
+ * Whoever finds none free waits in a bounded queue for a bounded time. Safe for use by several
+ * threads.
+ */
+public final class ReaderPool implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ReaderPool.class);
+
+  /** How long a request waits for a reader. */
+  private static final long WAIT_MILLIS = 5_000;
+
+  /** How long a reader stays open without use. */
+  private static final long IDLE_NANOS = 30_000_000_000L;
+
+  private final Supplier<Path> file;
+  private final int readersMax;
+  private final int waitersMax;
+
+  /** The most recently used one first. */
+  private final Deque<Idle> idle = new ArrayDeque<>();
+
+  /** Each gets a lease, or null when the pool is closed. */
+  private final Deque<CompletableFuture<Lease>> waiters = new ArrayDeque<>();
+
+  private int leased;
+  private boolean closed;
+
+  private record Idle(SqliteReader reader, Path file, long sinceNanos) {}
+
+  public ReaderPool(Supplier<Path> file, int readersMax, int waitersMax) {
+    this.file = file;
+    this.readersMax = readersMax;
+    this.waitersMax = waitersMax;
+  }
+
+  /**
+   * Waits until a reader is free.
+   *
+   * @return the right to use it, which is the caller's to release
+   */
+  public Lease take(Request request) throws RefusedException {
+    Lease lease = request.await(queue());
+    if (lease == null) {
+      throw new RefusedException(Failures.busy("all readers of this node are in use"));
+    }
+    return lease;
+  }
+
+  /** The same for the node's own use; null if there was none in time. */
+  public Lease take() {
+    return Blocking.join(queue());
+  }
+
+  private synchronized CompletableFuture<Lease> queue() {
+    if (!closed && leased < readersMax) {
+      leased++;
+      return CompletableFuture.completedFuture(new Lease());
+    }
+    if (closed || waiting() >= waitersMax) {
+      return CompletableFuture.completedFuture(null);
+    }
+    CompletableFuture<Lease> turn = new CompletableFuture<>();
+    waiters.add(turn);
+    return turn.completeOnTimeout(null, WAIT_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Closes what was idle too long. */
+  public void sweep(long nanoTime) {
+    List<SqliteReader> unused = new ArrayList<>();
+    Path current = file.get();
+    synchronized (this) {
+      for (Iterator<Idle> each = idle.iterator(); each.hasNext(); ) {
+        Idle candidate = each.next();
+        if (nanoTime - candidate.sinceNanos() > IDLE_NANOS || !candidate.file().equals(current)) {
+          each.remove();
+          unused.add(candidate.reader());
+        }
+      }
+    }
+    unused.forEach(ReaderPool::closeQuietly);
+  }
+
+  public synchronized int leased() {
+    return leased;
+  }
+
+  public synchronized int waiting() {
+    waiters.removeIf(CompletableFuture::isDone);
+    return waiters.size();
+  }
+
+  public synchronized int idle() {
+    return idle.size();
+  }
+
+  /** Lends no more, and closes what is idle; what is lent is closed when it comes back. */
+  @Override
+  public void close() {
+    List<Idle> unused;
+    List<CompletableFuture<Lease>> refused;
+    synchronized (this) {
+      closed = true;
+      unused = new ArrayList<>(idle);
+      idle.clear();
+      refused = new ArrayList<>(waiters);
+      waiters.clear();
+    }
+    unused.forEach(each -> closeQuietly(each.reader()));
+    refused.forEach(each -> each.complete(null));
+  }
+
+  private synchronized Idle takeIdle() {
+    return idle.poll();
+  }
+
+  private void giveBack(SqliteReader reader, Path readerFile, boolean healthy) {
+    boolean keep;
+    synchronized (this) {
+      keep = reader != null && healthy && !closed;
+      if (keep) {
+        idle.push(new Idle(reader, readerFile, System.nanoTime()));
+      }
+      passOn();
+    }
+    if (reader != null && !keep) {
+      closeQuietly(reader);
+    }
+  }
+
+  /** Gives a lease that is free to the first who still waits. */
+  private void passOn() {
+    while (!waiters.isEmpty()) {
+      if (waiters.poll().complete(new Lease())) {
+        return;
+      }
+    }
+    leased--;
+  }
+
+  private static void closeQuietly(SqliteReader reader) {
+    try {
+      reader.close();
+    } catch (SQLException e) {
+      LOG.warn("a reader did not close", e);
+    }
+  }
+
+  /**
+   * The right to use one reader, until it is released as often as it was retained, its taking
+   * included. The reader itself is for one thread at a time.
+   */
+  public final class Lease {
+    private SqliteReader reader;
+    private Path readerFile;
+    private int users = 1;
+    private boolean healthy = true;
+
+    private Lease() {}
+
+    /** The reader; opened by the first call, which may block on the disk. */
+    public SqliteReader reader() throws SQLException {
+      if (reader == null) {
+        Path current = file.get();
+        for (Idle found = takeIdle(); found != null; found = takeIdle()) {
+          if (found.file().equals(current)) {
+            reader = found.reader();
+            readerFile = current;
+            return reader;
+          }
+          closeQuietly(found.reader());
+        }
+        reader = SqliteReader.open(current);
+        readerFile = current;
+      }
+      return reader;
+    }
+
+    /** The reader must not be used by others after this: it failed. */
+    public synchronized void spoil() {
+      healthy = false;
+    }
+
+    synchronized void retain() {
+      users++;
+    }
+
+    public void release() {
+      synchronized (this) {
+        if (--users > 0) {
+          return;
+        }
+        if (users < 0) {
+          throw new IllegalStateException("a reader was given back twice");
+        }
+      }
+      if (reader != null) {
+        try {
+          reader.end();
+        } catch (SQLException e) {
+          LOG.warn("a reader did not end its snapshot", e);
+          spoil();
+        }
+      }
+      giveBack(reader, readerFile, healthy);
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package dev.lockstep.server.query;
+
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ClientMessage.Fetch;
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.MemoryBudget;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.SqlFailure;
+import dev.lockstep.sql.SqliteReader;
+import java.sql.SQLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads of one connection: as fresh as asked for, on a reader, in batches. */
+public final class Reads {
+  private static final Logger LOG = LoggerFactory.getLogger(Reads.class);
+
+  private final ServedDatabase database;
+  private final Freshness freshness;
+  private final ReaderPool readers;
+  private final MemoryBudget memory;
+  private final StatementStatistics statistics;
+  private final QueryRunner runner;
+  private final Cursors cursors;
+
+  public Reads(
+      ServedDatabase database,
+      Freshness freshness,
+      ReaderPool readers,
+      MemoryBudget memory,
+      StatementStatistics statistics,
+      QueryRunner runner,
+      Cursors cursors) {
+    this.database = database;
+    this.freshness = freshness;
+    this.readers = readers;
+    this.memory = memory;
+    this.statistics = statistics;
+    this.runner = runner;
+    this.cursors = cursors;
+  }
+
+  /** What a request does with a reader. */
+  public interface Work {
+    ServerMessage run(OpenResults results) throws SQLException, RefusedException;
+  }
+
+  /** Runs queries in autocommit mode. Blocks. */
+  public ServerMessage read(Request request, Execute execute, Plan plan) throws RefusedException {
+    long indexMin = freshness.await(request, execute);
+    ReaderPool.Lease lease = readers.take(request);
+    try {
+      return run(
+          request, lease, results -> runner.run(execute, plan, lease, results, null, indexMin));
+    } finally {
+      lease.release();
+    }
+  }
+
+  /** Results that the caller closes. */
+  public OpenResults newResults() {
+    return new OpenResults(memory);
+  }
+
+  /** Does work that an end of the request interrupts. Cursors that stay open retain the lease. */
+  public ServerMessage run(Request request, ReaderPool.Lease lease, Work work)
+      throws RefusedException {
+    request.begun(System.nanoTime());
+    try (OpenResults results = newResults()) {
+      ServerMessage answer;
+      try {
+        SqliteReader reader = lease.reader();
+        request.enter(() -> interrupt(reader));
+        answer = work.run(results);
+      } catch (SQLException e) {
+        answer = failure(e, results.statement(), lease);
+      } catch (RefusedException e) {
+        answer = e.failure();
+      } catch (ProtocolException e) {
+        answer = rowTooLarge(e);
+      } catch (RowsMemory.ShortException e) {
+        answer = Failures.TOO_MANY_RESULTS;
+      } finally {
+        request.leave();
+      }
+      request.check();
+      if (answer instanceof ServerMessage.Stepped step && step.executed() != null) {
+        return new ServerMessage.Stepped(
+            step.receipt(), results.keep(step.executed(), cursors), null);
+      }
+      return answer instanceof ServerMessage.Executed executed
+          ? results.keep(executed, cursors)
+          : answer;
+    }
+  }
+
+  /** Fetches more rows. Blocks. */
+  public ServerMessage fetch(Request request, Fetch fetch) throws RefusedException {
+    Cursor cursor = cursors.take(fetch.cursor());
+    if (cursor == null) {
+      return closed(fetch.cursor());
+    }
+    ServerMessage answer;
+    Failure ended;
+    boolean keep = false;
+    try (RowsMemory rows = new RowsMemory(memory)) {
+      request.enter(() -> interrupt(cursor.reader()));
+      RowBatch batch = cursor.next(fetch.fetchSize(), rows, false);
+      keep = !cursor.exhausted();
+      statistics.fetched(cursor.counted(), batch.rowCount());
+      answer = new ServerMessage.Rows(batch, !keep);
+    } catch (SQLException e) {
+      Failure failure = failure(e, 0, cursor.lease());
+      // The client cannot ask again for the rows of a cursor that is closed.
+      answer = failure.equals(Failures.NO_MEMORY) ? Failures.MEMORY_LOST : failure;
+    } catch (ProtocolException e) {
+      answer = rowTooLarge(e);
+    } catch (RowsMemory.ShortException e) {
+      // No row was taken: the client asks again.
+      keep = true;
+      answer = Failures.TOO_MANY_RESULTS;
+    } finally {
+      ended = request.leave();
+      cursors.giveBack(fetch.cursor(), keep && ended == null);
+    }
+    return ended == null ? answer : ended;
+  }
+
+  private Failure closed(long cursor) {
+    return Failures.statement(
+        "24000",
+        cursors.expired(cursor)
+            ? "the result was closed because nothing was fetched from it for "
+                + database.limits().cursorIdleMillis() / 1_000
+                + " s"
+            : "the result is closed");
+  }
+
+  private static Failure rowTooLarge(ProtocolException e) {
+    return Failures.statement("54000", "a row is too large: " + e.getMessage());
+  }
+
+  /** What the client is told; a reader that failed is not used any more. */
+  public Failure failure(SQLException e, int statement, ReaderPool.Lease lease) {
+    SqlFailure failure = SqlErrors.classify(e);
+    return switch (failure.kind()) {
+      case STATEMENT, INTERRUPTED -> Failures.statement(failure.error(), statement);
+      case FAULT, DISK_FULL -> {
+        lease.spoil();
+        if (SqlErrors.isNoMemory(e)) {
+          yield Failures.NO_MEMORY;
+        }
+        LOG.error("a read failed", e);
+        database.replica().readFailed(e);
+        yield Failures.unavailable("the read failed on this node: " + failure.error().message());
+      }
+    };
+  }
+
+  private static void interrupt(SqliteReader reader) {
+    try {
+      reader.interrupt();
+    } catch (SQLException e) {
+      LOG.warn("a read was not interrupted", e);
+    }
+  }
+}

@@ -1,0 +1,264 @@
+package dev.lockstep.server.query;
+
+import dev.lockstep.protocol.ClientMessage.Describe;
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.Analysis;
+import dev.lockstep.sql.AnalyzedStatement;
+import dev.lockstep.sql.Explanation;
+import dev.lockstep.sql.Patience;
+import dev.lockstep.sql.SqliteReader;
+import dev.lockstep.sql.StatementException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds out what the statements of one connection are. Safe for use by several threads. */
+public final class Statements {
+  private static final Logger LOG = LoggerFactory.getLogger(Statements.class);
+
+  private final ServedDatabase database;
+  private final Permissions permissions;
+  private final Freshness freshness;
+
+  public Statements(ServedDatabase database, Permissions permissions, Freshness freshness) {
+    this.database = database;
+    this.permissions = permissions;
+    this.freshness = freshness;
+  }
+
+  /** The plan, if it is known without asking SQLite and nothing speaks against it; else null. */
+  public Plan knownPlan(Execute execute) {
+    List<Analysis> analyses = new ArrayList<>(execute.calls().size());
+    for (StatementCall call : execute.calls()) {
+      Analysis analysis = database.analyzer().cached(call.sql());
+      if (analysis == null) {
+        return null;
+      }
+      analyses.add(analysis);
+    }
+    if (!permissions.allowAtOnce(analyses)) {
+      return null;
+    }
+    try {
+      Plan plan = Plan.of(execute, analyses, Plan.Purpose.AUTOCOMMIT);
+      checkExplained(plan);
+      Plan.Statement insert = drawingInsert(plan);
+      return insert != null && database.analyzer().rowAccessIfKnown(insert.analyzed()) == null
+          ? null
+          : plan;
+    } catch (RefusedException e) {
+      return null;
+    }
+  }
+
+  /** Its INSERT, if that may have to avoid the keys of open transactions; else null. */
+  private Plan.Statement drawingInsert(Plan plan) {
+    return database.replica().transactions().keys().isEmpty() ? null : plan.soleInsert();
+  }
+
+  /** Finds the plan. Blocks. */
+  public Plan plan(Request request, Execute execute, Plan.Purpose purpose) throws RefusedException {
+    return confirmed(
+        request,
+        fresh -> {
+          Plan plan = analyze(execute, purpose, patienceOf(request));
+          if (!fresh) {
+            checkExplained(plan);
+          }
+          Plan.Statement insert = drawingInsert(plan);
+          if (insert != null) {
+            // Whoever proposes it must find this without blocking.
+            database.analyzer().rowAccess(insert.analyzed());
+          }
+          return plan;
+        });
+  }
+
+  /** Answers what a statement is. Blocks. */
+  public ServerMessage describe(Request request, Describe describe) throws RefusedException {
+    return confirmed(request, fresh -> described(describe, patienceOf(request)));
+  }
+
+  /** Work that ends in an answer, or in the discovery that the request is refused. */
+  private interface Work<T> {
+    /**
+     * @param fresh whether everything that was committed when the request came is applied
+     */
+    T run(boolean fresh) throws RefusedException, SQLException;
+  }
+
+  /** That a statement would be refused is to be found again like the refusal itself. */
+  private static void checkExplained(Plan plan) throws RefusedException {
+    for (Plan.Statement statement : plan.statements()) {
+      Explanation explanation = statement.analyzed().explanation();
+      if (explanation != null && explanation.refusal() != null) {
+        throw new RefusedException(Failures.statement(explanation.refusal(), 0));
+      }
+    }
+  }
+
+  /**
+   * A refusal may come from a state that is behind: the table was created a moment ago, through
+   * another node. It counts only if it is found again after all that is committed was applied.
+   */
+  private <T> T confirmed(Request request, Work<T> work) throws RefusedException {
+    for (boolean fresh = false; ; fresh = true) {
+      try {
+        return work.run(fresh);
+      } catch (RefusedException e) {
+        request.check();
+        if (fresh || e.failure().kind() == FailureKind.BUSY) {
+          throw e;
+        }
+      } catch (SQLException e) {
+        LOG.error("the analysis of a statement failed", e);
+        database.replica().readFailed(e);
+        throw new RefusedException(
+            Failures.unavailable("the analysis failed on this node: " + e.getMessage()));
+      }
+      freshness.awaitCommitted(request);
+    }
+  }
+
+  /** Analysis goes on as long as the request has neither an answer nor an end. */
+  private static Patience patienceOf(Request request) {
+    return () -> request.isOver() ? 0 : Long.MAX_VALUE;
+  }
+
+  /**
+   * The plan. May block on the disk.
+   *
+   * @param patience the request's
+   */
+  public Plan analyze(Execute execute, Plan.Purpose purpose, Patience patience)
+      throws RefusedException, SQLException {
+    List<StatementCall> calls = execute.calls();
+    List<Analysis> analyses = new ArrayList<>(calls.size());
+    for (StatementCall call : calls) {
+      try {
+        if (database.analyzer().cached(call.sql()) == null) {
+          permissions.checkMayDefine(call.sql(), analyses.size());
+        }
+        analyses.add(database.analyzer().analyze(call.sql(), patience));
+      } catch (StatementException e) {
+        Plan together = e.isGivenUp() ? null : analyzeTogether(execute, purpose, patience);
+        if (together != null) {
+          return together;
+        }
+        throw new RefusedException(Failures.ofAnalysis(e, analyses.size()));
+      }
+    }
+    permissions.check(analyses);
+    return Plan.of(execute, analyses, purpose);
+  }
+
+  /**
+   * A batch of texts may define what its later texts need: they are analysed like one text.
+   *
+   * @return null if that does not help
+   */
+  private Plan analyzeTogether(Execute execute, Plan.Purpose purpose, Patience patience)
+      throws RefusedException, SQLException {
+    List<StatementCall> calls = execute.calls();
+    if (calls.size() < 2 || calls.stream().anyMatch(call -> call.parameterCount() > 0)) {
+      return null;
+    }
+    String text = calls.stream().map(StatementCall::sql).collect(Collectors.joining("\n;\n"));
+    try {
+      Analysis analysis = database.analyzer().analyze(text, patience);
+      if (analysis.statements().size() != calls.size()) {
+        return null;
+      }
+      List<Analysis> analyses = new ArrayList<>(calls.size());
+      for (AnalyzedStatement statement : analysis.statements()) {
+        analyses.add(new Analysis(List.of(statement)));
+      }
+      permissions.check(analyses);
+      return Plan.of(execute, analyses, purpose);
+    } catch (StatementException e) {
+      return null;
+    }
+  }
+
+  /**
+   * The plan of reads under the schema of the state that they read: columns, functions and what was
+   * translated for SQLite are that schema's.
+   *
+   * @param schemaVersion of the state that the reader has pinned
+   * @param plan returned if it was made under that schema, which is nearly always so; null if there
+   *     is none
+   * @throws RefusedException if a statement is wrong or refused there
+   */
+  Plan under(
+      int schemaVersion, Plan plan, SqliteReader reader, Execute execute, Plan.Purpose purpose)
+      throws RefusedException, SQLException {
+    if (plan != null && plan.schemaVersion() == schemaVersion) {
+      return plan;
+    }
+    List<Analysis> analyses = new ArrayList<>(execute.calls().size());
+    for (StatementCall call : execute.calls()) {
+      try {
+        analyses.add(under(schemaVersion, reader, call.sql()));
+      } catch (StatementException e) {
+        throw new RefusedException(Failures.ofAnalysis(e, analyses.size()));
+      }
+    }
+    Plan there = Plan.of(execute, analyses, purpose);
+    if (there.writes()) {
+      throw new RefusedException(
+          Failures.unavailable("the statement writes since the schema has changed"));
+    }
+    return there;
+  }
+
+  private Analysis under(int schemaVersion, SqliteReader reader, String sql)
+      throws StatementException, SQLException {
+    try {
+      Analysis present = database.analyzer().analyze(sql);
+      if (present.schemaVersion() == schemaVersion || reader.showsSystem()) {
+        return present;
+      }
+    } catch (StatementException e) {
+      if (reader.showsSystem()) {
+        throw e;
+      }
+      // What is wrong now may have been right then.
+    }
+    return database.analyzer().analyzeIn(reader, sql);
+  }
+
+  /** Answers what a statement is in the state that a reader has pinned. */
+  public ServerMessage.Described describedUnder(
+      int schemaVersion, SqliteReader reader, Describe describe)
+      throws RefusedException, SQLException {
+    try {
+      Analysis analysis = under(schemaVersion, reader, describe.sql());
+      return Descriptions.of(
+          analysis.schemaVersion() == database.analyzer().schemaVersion() || reader.showsSystem()
+              ? database.analyzer().describe(describe.sql(), describe.statement())
+              : database.analyzer().describeIn(reader, describe.sql(), describe.statement()));
+    } catch (StatementException e) {
+      throw new RefusedException(Failures.ofAnalysis(e, 0));
+    }
+  }
+
+  private ServerMessage.Described described(Describe describe, Patience patience)
+      throws RefusedException, SQLException {
+    try {
+      return Descriptions.of(
+          database.analyzer().describe(describe.sql(), describe.statement(), patience));
+    } catch (StatementException e) {
+      throw new RefusedException(Failures.ofAnalysis(e, 0));
+    }
+  }
+}

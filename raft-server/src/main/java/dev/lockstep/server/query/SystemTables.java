@@ -1,0 +1,265 @@
+package dev.lockstep.server.query;
+
+import dev.lockstep.protocol.OpenConnection;
+import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.access.Users;
+import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.request.NodeStatuses;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.transaction.TransactionView;
+import dev.lockstep.sql.Privilege;
+import dev.lockstep.sql.SystemContent;
+import dev.lockstep.sql.SystemTable;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * What this node knows, as rows of the system tables: {@code docs/SQL.md}. Safe for use by several
+ * threads.
+ */
+public final class SystemTables implements SystemContent {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
+
+  /** Between a node's id and the number of a connection of it. */
+  private static final char SEPARATOR = '/';
+
+  private final ServedDatabase database;
+  private final StatementStatistics statistics;
+  private final Supplier<Map<String, String>> status;
+  private final NodeStatuses others;
+  private final Supplier<List<TransactionView>> snapshots;
+  private final OpenConnections connections;
+
+  /**
+   * @param status what this node says of itself
+   * @param others what the other nodes say
+   * @param snapshots the read-only transactions that are open here
+   * @param connections those of the clients of this node
+   */
+  public SystemTables(
+      ServedDatabase database,
+      StatementStatistics statistics,
+      Supplier<Map<String, String>> status,
+      NodeStatuses others,
+      Supplier<List<TransactionView>> snapshots,
+      OpenConnections connections) {
+    this.database = database;
+    this.statistics = statistics;
+    this.status = status;
+    this.others = others;
+    this.snapshots = snapshots;
+    this.connections = connections;
+  }
+
+  @Override
+  public void read(SystemTable table, Connection connection, Rows rows) throws SQLException {
+    switch (table) {
+      case NODES -> nodes(rows);
+      case DATABASES -> databases(connection, rows);
+      case SESSIONS -> sessions(connection, rows);
+      case LOCKS -> locks(connection, rows);
+      case TRANSACTIONS -> transactions(rows);
+      case CONNECTIONS -> connections(rows);
+      case STATEMENTS -> statistics.read(rows);
+      case USERS -> users(rows);
+      case GRANTS -> grants(rows);
+    }
+  }
+
+  private void nodes(Rows rows) throws SQLException {
+    Map<String, Map<String, String>> statuses = others.ask();
+    for (Topology.Member member : database.topology().members()) {
+      boolean self = member.nodeId().equals(database.options().nodeId());
+      Map<String, String> values = self ? status.get() : statuses.get(member.nodeId());
+      boolean reachable = values != null;
+      Map<String, String> known = reachable ? values : Map.of();
+      String role = known.get("role");
+      rows.add(
+          member.nodeId(),
+          member.host(),
+          member.port(),
+          self ? 1 : 0,
+          reachable ? 1 : 0,
+          role == null ? null : role.toLowerCase(Locale.ROOT),
+          number(known, "term"),
+          known.get("leader"),
+          number(known, "applied.index"),
+          known.get("fault"),
+          number(known, "connections"),
+          number(known, "uptime.seconds"),
+          known.get("version.lockstep"),
+          known.get("version.sqlite"));
+    }
+  }
+
+  /** Null where another version of the node says something else, or nothing. */
+  private static Long number(Map<String, String> values, String name) {
+    try {
+      return Long.valueOf(values.getOrDefault(name, ""));
+    } catch (NumberFormatException e) {
+      return null;
+    }
+  }
+
+  private void databases(Connection connection, Rows rows) throws SQLException {
+    LogStatus log = database.log().status();
+    try (Statement statement = connection.createStatement();
+        ResultSet state =
+            statement.executeQuery(
+                "SELECT name, applied_index, applied_term, page_count * page_size, schema_version"
+                    + " FROM main.sqlite_lockstep_state, pragma_page_count('main'),"
+                    + " pragma_page_size('main'), pragma_schema_version")) {
+      while (state.next()) {
+        rows.add(
+            state.getString(1),
+            log.leader(),
+            log.term(),
+            state.getLong(2),
+            state.getLong(3),
+            state.getLong(4),
+            state.getLong(5));
+      }
+    }
+  }
+
+  private static void sessions(Connection connection, Rows rows) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet session =
+            statement.executeQuery(
+                "SELECT lower(hex(id)), opened, last_used, last_sequence, last_index,"
+                    + " last_insert_rowid, changes, total_changes, length(last_result)"
+                    + " FROM main.sqlite_lockstep_session")) {
+      while (session.next()) {
+        rows.add(
+            session.getString(1),
+            session.getLong(2),
+            time(session.getLong(3)),
+            session.getLong(4),
+            session.getLong(5),
+            session.getLong(6),
+            session.getLong(7),
+            session.getLong(8),
+            session.getLong(9));
+      }
+    }
+  }
+
+  private static void locks(Connection connection, Rows rows) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet lock =
+            statement.executeQuery(
+                "SELECT name, lower(hex(session)), count FROM main.sqlite_lockstep_lock")) {
+      while (lock.next()) {
+        rows.add(lock.getString(1), lock.getString(2), lock.getInt(3));
+      }
+    }
+  }
+
+  private void transactions(Rows rows) throws SQLException {
+    List<TransactionView> views = new ArrayList<>(database.replica().transactions().views());
+    views.addAll(snapshots.get());
+    long now = System.currentTimeMillis();
+    for (TransactionView view : views) {
+      rows.add(
+          view.session().isNone() ? null : view.session().toString(),
+          view.mode(),
+          view.state(),
+          time(now - view.ageMillis()),
+          view.ageMillis(),
+          view.idleMillis(),
+          view.steps(),
+          view.writes() ? 1 : 0,
+          view.number(),
+          view.waitsFor(),
+          view.waitsOn());
+    }
+  }
+
+  private void users(Rows rows) throws SQLException {
+    Users users = database.replica().users();
+    for (Users.Entry entry : users.entries()) {
+      if (entry.kind().equals("user")) {
+        String roles =
+            users.entries().stream()
+                .filter(other -> other.kind().equals("role"))
+                .filter(other -> other.grantee().equals(entry.grantee()))
+                .map(Users.Entry::object)
+                .collect(Collectors.joining(", "));
+        rows.add(
+            entry.grantee(),
+            Privilege.SUPERUSER.in(entry.rights()) ? 1 : 0,
+            entry.verifier() == null ? 0 : 1,
+            roles);
+      }
+    }
+  }
+
+  private void grants(Rows rows) throws SQLException {
+    for (Users.Entry entry : database.replica().users().entries()) {
+      if (entry.rights() != 0 && !entry.kind().equals("user")) {
+        rows.add(
+            entry.grantee(),
+            entry.kind().equals("table") ? entry.object() : "ALL TABLES",
+            Privilege.describe(entry.rights()));
+      }
+    }
+  }
+
+  private void connections(Rows rows) throws SQLException {
+    connections(database.options().nodeId(), connections.views(), rows);
+    for (Map.Entry<String, List<OpenConnection>> other : others.connections().entrySet()) {
+      connections(other.getKey(), other.getValue(), rows);
+    }
+  }
+
+  private static void connections(String node, List<OpenConnection> views, Rows rows)
+      throws SQLException {
+    for (OpenConnection view : views) {
+      rows.add(
+          node + SEPARATOR + view.number(),
+          node,
+          view.application(),
+          view.user(),
+          view.client(),
+          time(view.connectedMillis()),
+          view.session().isNone() ? null : view.session().toString(),
+          view.active() ? "active" : "idle",
+          view.text(),
+          view.stateMillis());
+    }
+  }
+
+  @Override
+  public boolean end(String connection, boolean whole) {
+    int separator = connection.lastIndexOf(SEPARATOR);
+    long number;
+    try {
+      number = Long.parseLong(connection.substring(separator + 1));
+    } catch (NumberFormatException e) {
+      return false;
+    }
+    String node = connection.substring(0, Math.max(0, separator));
+    return node.equals(database.options().nodeId())
+        ? connections.end(number, whole)
+        : others.end(node, number, whole);
+  }
+
+  /** As SQLite writes timestamps, UTC. */
+  static String time(long millis) {
+    long second = Math.floorDiv(millis, 1_000L);
+    int nanos = (int) Math.floorMod(millis, 1_000L) * 1_000_000;
+    return TIME.format(LocalDateTime.ofEpochSecond(second, nanos, ZoneOffset.UTC));
+  }
+}

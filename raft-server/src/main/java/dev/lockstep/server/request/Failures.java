@@ -1,0 +1,206 @@
+package dev.lockstep.server.request;
+
+import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.execute.StatementRefused;
+import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.transaction.ProvisionalTransaction;
+import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.sql.SqlError;
+import dev.lockstep.sql.StatementException;
+
+/** What clients are told when something is not done, and how results of commands become answers. */
+public final class Failures {
+  private static final int MESSAGE_CHARS_MAX = Limits.ERROR_MESSAGE_BYTES_MAX / 4;
+
+  public static final Failure TOO_MANY_RESULTS =
+      new Failure(FailureKind.BUSY, "53200", "too many large results are waiting for slow clients");
+
+  /** A step of a transaction was not run; the client tries it again. */
+  public static final Failure TOO_MANY_STEPS =
+      new Failure(FailureKind.BUSY, "53200", ProvisionalTransaction.NO_ROOM.message());
+
+  /** Nothing was done for want of memory. Made while there is some. */
+  public static final Failure NO_MEMORY =
+      new Failure(FailureKind.BUSY, "53200", "this node is short of memory at the moment");
+
+  /** The same where something was begun, such as a step of a transaction. */
+  public static final Failure MEMORY_LOST =
+      new Failure(FailureKind.UNAVAILABLE, "53200", NO_MEMORY.message());
+
+  /** A write was applied, and there was no memory to say so. */
+  public static final Failure UNANSWERED =
+      outcomeUnknown("this node is short of memory", Topology.UNKNOWN);
+
+  private Failures() {}
+
+  public static Failure statement(String sqlState, String message) {
+    return new Failure(FailureKind.STATEMENT, sqlState, message);
+  }
+
+  public static Failure statement(SqlError error, int statement) {
+    return statement(error, statement, 0);
+  }
+
+  public static Failure statement(SqlError error, int statement, int row) {
+    return new Failure(
+        FailureKind.STATEMENT,
+        error.sqlState(),
+        error.vendorCode(),
+        cut(error.message()),
+        statement,
+        row,
+        Topology.UNKNOWN);
+  }
+
+  /**
+   * What a client is told of a text that was not analysed, or is refused by the analysis.
+   *
+   * @param statement its number in the request, from 0
+   */
+  public static Failure ofAnalysis(StatementException refused, int statement) {
+    return refused.error().sqlState().equals("53000")
+        ? busy(refused.error().message())
+        : statement(refused.error(), statement);
+  }
+
+  public static Failure busy(String message) {
+    return new Failure(FailureKind.BUSY, "53000", message);
+  }
+
+  /** A write was applied, and its answer cannot be sent. */
+  public static Failure answerLost(String why) {
+    return statement(
+        "54L01",
+        cut(
+            "the write was applied, but its result is too large to be sent. Do not run it again: "
+                + why));
+  }
+
+  /** Of all failures 54000 the one after which a client may send the same in smaller writes. */
+  public static Failure entryTooLarge(String why) {
+    return new Failure(
+        FailureKind.STATEMENT,
+        "54000",
+        Limits.ENTRY_TOO_LARGE,
+        cut("the write is too large: " + why),
+        0,
+        0,
+        Topology.UNKNOWN);
+  }
+
+  /** A write that was not begun because there is no room for it. */
+  public static Failure diskFull(String message) {
+    return new Failure(FailureKind.BUSY, "53100", cut(message));
+  }
+
+  public static Failure unavailable(String reason) {
+    return new Failure(FailureKind.UNAVAILABLE, "57P03", cut(reason));
+  }
+
+  public static Failure protocol(String message) {
+    return new Failure(FailureKind.PROTOCOL, "08P01", message);
+  }
+
+  public static Failure notLeader(Topology topology) {
+    String leader = topology.leader();
+    return new Failure(
+        FailureKind.NOT_LEADER,
+        "57P03",
+        0,
+        leader.isEmpty() ? "no leader is known at the moment" : leader + " leads",
+        0,
+        0,
+        topology);
+  }
+
+  public static Failure sessionRequired() {
+    return new Failure(FailureKind.SESSION_REQUIRED, "55000", "a write needs a session");
+  }
+
+  public static Failure transactionLost(String message) {
+    return new Failure(FailureKind.TRANSACTION_LOST, "40001", message);
+  }
+
+  /** What only this node lost may go on at another one, with the script that the client keeps. */
+  public static Failure of(TransactionLostException lost, Topology topology) {
+    FailureKind kind =
+        switch (lost.sqlState()) {
+          case "57P03" -> FailureKind.NOT_LEADER;
+          case "57P01", "58030" -> FailureKind.UNAVAILABLE;
+          // That may take hours, also at the next leader: the client is to be told at once.
+          case "53100" -> FailureKind.BUSY;
+          default -> FailureKind.TRANSACTION_LOST;
+        };
+    return new Failure(kind, lost.sqlState(), 0, cut(lost.getMessage()), 0, 0, topology);
+  }
+
+  public static Failure sessionUnknown(SessionId session) {
+    return new Failure(
+        FailureKind.SESSION_UNKNOWN, "08003", "session " + session + " is not open (any more)");
+  }
+
+  public static Failure notApplied(long sequence) {
+    return new Failure(
+        FailureKind.NOT_APPLIED, "40003", "the write " + sequence + " was not applied so far");
+  }
+
+  public static Failure of(LogFailure failure, Topology topology) {
+    return switch (failure.kind()) {
+      case NOT_LEADER -> notLeader(topology);
+      case BUSY -> busy(failure.message());
+      case NOT_READABLE -> statement("55000", failure.message());
+      case STOPPED, FAILED -> unavailable(failure.message());
+      case UNKNOWN -> outcomeUnknown(failure.message(), topology);
+    };
+  }
+
+  public static Failure outcomeUnknown(String why, Topology topology) {
+    return new Failure(
+        FailureKind.OUTCOME_UNKNOWN,
+        "40003",
+        0,
+        "it is not known whether the write will be applied: " + cut(why),
+        0,
+        0,
+        topology);
+  }
+
+  /** The answer to a write. */
+  public static ServerMessage answer(long index, CommandResult result) {
+    if (result instanceof CommandResult.Executed executed) {
+      return new ServerMessage.Executed(index, true, executed.results());
+    }
+    if (result instanceof CommandResult.Failed failed) {
+      return failure(failed);
+    }
+    if (result instanceof CommandResult.LockBusy busy) {
+      return statement("55P03", "another session has the lock " + busy.name());
+    }
+    if (result instanceof CommandResult.OverBudget) {
+      return busy("the write takes long, and could not be tried first");
+    }
+    return new ServerMessage.Done(index);
+  }
+
+  public static Failure failure(CommandResult.Failed failed) {
+    return new Failure(
+        failed.cause().failureKind(),
+        failed.sqlState(),
+        StatementRefused.isResultTooLarge(failed) ? Limits.RESULT_TOO_LARGE : failed.vendorCode(),
+        failed.message(),
+        failed.statement(),
+        failed.row(),
+        Topology.UNKNOWN);
+  }
+
+  private static String cut(String message) {
+    String text = String.valueOf(message);
+    return text.length() <= MESSAGE_CHARS_MAX ? text : text.substring(0, MESSAGE_CHARS_MAX);
+  }
+}

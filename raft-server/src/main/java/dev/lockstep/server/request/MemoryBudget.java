@@ -1,0 +1,55 @@
+package dev.lockstep.server.request;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The memory that large requests, or large answers, of all connections may take together, so that a
+ * crowd of them does not take the node down. Small ones are not counted: their number is limited
+ * otherwise. Safe for use by several threads.
+ */
+public final class MemoryBudget {
+  /** Requests and answers up to this many bytes are not counted. */
+  public static final int SMALL_BYTES = 16 << 10;
+
+  private final long bytesMax;
+  private final AtomicLong held = new AtomicLong();
+
+  public MemoryBudget(long bytesMax) {
+    this.bytesMax = bytesMax;
+  }
+
+  /**
+   * Takes more if there is room for it. One gets whatever it wants while nobody else holds
+   * anything, so that nothing is refused for ever.
+   *
+   * @param from bytes that the caller holds
+   * @param to bytes that it wants to hold
+   */
+  public boolean tryGrow(long from, long to) {
+    long before = held.getAndAdd(to - from);
+    if (to <= from || before == from || before + to - from <= bytesMax) {
+      return true;
+    }
+    held.addAndGet(from - to);
+    return false;
+  }
+
+  /** Takes it in any case; whoever asks {@link #isFull} before begins nothing more. */
+  public void take(long bytes) {
+    held.addAndGet(bytes);
+  }
+
+  public boolean isFull() {
+    return held.get() >= bytesMax;
+  }
+
+  public void release(long bytes) {
+    if (held.addAndGet(-bytes) < 0) {
+      throw new IllegalStateException("more bytes given back than taken: " + held.get());
+    }
+  }
+
+  public long held() {
+    return held.get();
+  }
+}

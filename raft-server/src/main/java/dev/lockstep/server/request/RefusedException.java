@@ -1,0 +1,43 @@
+package dev.lockstep.server.request;
+
+import dev.lockstep.protocol.ServerMessage;
+
+/** A request that is answered by a failure, before it had any effect. */
+public final class RefusedException extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  private final transient ServerMessage.Failure failure;
+  private final transient String probe;
+
+  public RefusedException(ServerMessage.Failure failure) {
+    this(failure, null);
+  }
+
+  /**
+   * @param probe see {@link #probe}
+   */
+  public RefusedException(ServerMessage.Failure failure, String probe) {
+    super(failure.message(), null, false, false);
+    this.failure = failure;
+    this.probe = probe;
+  }
+
+  /** Throws the refusal, unless it is null. */
+  public static void throwIfAny(ServerMessage.Failure refusal) throws RefusedException {
+    if (refusal != null) {
+      throw new RefusedException(refusal);
+    }
+  }
+
+  public ServerMessage.Failure failure() {
+    return failure;
+  }
+
+  /**
+   * A query that fails as long as the schema is as the failure tells; null if it tells nothing of
+   * the schema.
+   */
+  public String probe() {
+    return probe;
+  }
+}

@@ -1,0 +1,157 @@
+package dev.lockstep.server.request;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.server.log.Blocking;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A request until it has its one answer. One thread carries it out, as a call that may wait.
+ * Cancel, the time limit, an operator and the loss of the client all end it through its {@link
+ * #outcome}; the call notices that wherever it waits or has SQLite work.
+ */
+public abstract class Request implements RequestOutcome.Recipient {
+  private static final Runnable NO_INTERRUPT = () -> {};
+
+  /** Never sent: somebody else has answered, or will. */
+  private static final Failure OVER = Failures.unavailable("the request is over");
+
+  private final int id;
+  private final ClientMessage message;
+  private final long arrivedNanos = System.nanoTime();
+  private final RequestOutcome outcome = new RequestOutcome(this);
+
+  // Written before the answer, which makes them known to the event loop.
+  private long begunNanos = arrivedNanos;
+  private long committedNanos = arrivedNanos;
+
+  /** Why it was ended, once the thread that carries it out has noticed; of that thread alone. */
+  private Failure ended;
+
+  protected Request(int id, ClientMessage message) {
+    this.id = id;
+    this.message = message;
+  }
+
+  /** Its number on its connection, chosen by the client. */
+  public final int id() {
+    return id;
+  }
+
+  public final ClientMessage message() {
+    return message;
+  }
+
+  /** What became of it; settling it sends the answer, from any thread and without blocking. */
+  public final RequestOutcome outcome() {
+    return outcome;
+  }
+
+  /** Answers, unless that is decided elsewhere. */
+  public final boolean answer(ServerMessage answer) {
+    return outcome.answer(answer);
+  }
+
+  /** The answer, or null before it was given. */
+  public final ServerMessage given() {
+    return outcome.given();
+  }
+
+  // ---- for the thread that carries it out
+
+  /** Takes the request over; false if it was ended while it waited for a thread. */
+  public final boolean start() {
+    return outcome.run(NO_INTERRUPT);
+  }
+
+  /** Whether going on is in vain. */
+  public final boolean isOver() {
+    return ended != null || outcome.over();
+  }
+
+  /** Throws why the request has ended, if it has. */
+  public final void check() throws RefusedException {
+    enter(NO_INTERRUPT);
+  }
+
+  /**
+   * Begins work that an end of the request interrupts.
+   *
+   * @param interrupt called by any thread, perhaps several times, until {@link #leave}
+   * @throws RefusedException if the request has ended already
+   */
+  public final void enter(Runnable interrupt) throws RefusedException {
+    require(ended == null && outcome.run(interrupt));
+  }
+
+  /** Ends that work. Returns why the request has ended, or null. */
+  public final Failure leave() {
+    return ended == null && outcome.run(NO_INTERRUPT) ? null : whyEnded();
+  }
+
+  /** From here on the log decides, to which the caller gives a write next. */
+  public final void claim() throws RefusedException {
+    require(ended == null && outcome.claim());
+  }
+
+  /** From here on the request waits without a thread. */
+  public final void park(RequestOutcome.Waiting waiting) throws RefusedException {
+    require(ended == null && outcome.await(waiting));
+  }
+
+  /**
+   * Waits for an event. If the request ends first, the event is cancelled, so that who completes it
+   * finds out.
+   */
+  public final <T> T await(CompletableFuture<T> event) throws RefusedException {
+    if (!event.isDone() && (ended != null || !outcome.run(() -> event.cancel(false)))) {
+      event.cancel(false);
+    }
+    try {
+      return Blocking.join(event);
+    } catch (CancellationException e) {
+      throw new RefusedException(whyEnded());
+    }
+  }
+
+  private void require(boolean open) throws RefusedException {
+    if (!open) {
+      throw new RefusedException(whyEnded());
+    }
+  }
+
+  private Failure whyEnded() {
+    if (ended == null) {
+      ended = Objects.requireNonNullElse(outcome.stop(), OVER);
+    }
+    return ended;
+  }
+
+  // ---- where its time went, by System.nanoTime
+
+  /** Work for it begins, after what it had to wait for; the last call before the answer counts. */
+  public final void begun(long nanoTime) {
+    begunNanos = nanoTime;
+    committedNanos = nanoTime;
+  }
+
+  /** Its entry in the log is committed. */
+  public final void committed(long nanoTime) {
+    committedNanos = nanoTime;
+  }
+
+  public final long arrivedNanos() {
+    return arrivedNanos;
+  }
+
+  public final long begunNanos() {
+    return begunNanos;
+  }
+
+  public final long committedNanos() {
+    return committedNanos;
+  }
+}

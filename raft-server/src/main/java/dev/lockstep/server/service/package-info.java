@@ -1,2 +1,0 @@
-/** What a node does with the requests of its clients: checks, commands, reads, transactions. */
-package dev.lockstep.server.service;

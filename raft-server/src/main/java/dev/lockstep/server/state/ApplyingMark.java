@@ -1,0 +1,168 @@
+package dev.lockstep.server.state;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Says which entry a node is applying, also when its process is gone, and how often processes have
+ * died of it. It stands in a file beside the state that is never forced: it outlives the process,
+ * and after a power failure it may be of any time. So a death counts only if the machine has not
+ * been started since, nor had anybody asked the node to stop.
+ *
+ * <p>{@link #set} is for the thread that applies, {@link #stopping} for any.
+ */
+public final class ApplyingMark implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ApplyingMark.class);
+  private static final String SUFFIX = ".applying";
+  private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
+  // Places in the file.
+  private static final int INDEX = 0;
+  private static final int UNFINISHED = 8;
+  private static final int DEATHS = 16;
+  private static final int BOOT = 24;
+  private static final int STOPPING = 32;
+  private static final int BYTES = 40;
+
+  private final Path path;
+  private final RandomAccessFile file;
+
+  /** What the file has. */
+  private final ByteBuffer values = ByteBuffer.allocate(BYTES);
+
+  private ApplyingMark(Path path) throws IOException {
+    this.path = path;
+    this.file = new RandomAccessFile(path.toFile(), "rw");
+    try {
+      if (file.length() == BYTES) {
+        file.readFully(values.array());
+      } else {
+        values.putLong(BOOT, bootId());
+        file.setLength(0);
+        file.write(values.array());
+      }
+    } catch (IOException e) {
+      file.close();
+      throw e;
+    }
+  }
+
+  /**
+   * @param state the directory of the generations
+   */
+  public static ApplyingMark open(Path state) throws IOException {
+    return new ApplyingMark(fileOf(state));
+  }
+
+  /** Leaves the file only if it says something. */
+  @Override
+  public synchronized void close() {
+    try {
+      file.close();
+      if (values.getLong(INDEX) == 0 && unfinished() == 0) {
+        Files.deleteIfExists(path);
+      }
+    } catch (IOException e) {
+      LOG.debug("{} was not closed in order", path, e);
+    }
+  }
+
+  private synchronized void put(int place, long value) {
+    values.putLong(place, value);
+    try {
+      file.seek(place);
+      file.write(values.array(), place, Long.BYTES);
+    } catch (IOException e) {
+      // It only helps to find out why a process died.
+      LOG.debug("{} was not written", path, e);
+    }
+  }
+
+  /**
+   * Takes over what the former process has left; before the first {@link #set}.
+   *
+   * @param appliedIndex the last entry in the state: nobody died of it, or of one before
+   */
+  public void takeOver(long appliedIndex) {
+    takeOver(appliedIndex, bootId());
+  }
+
+  /**
+   * @param boot another number after each start of the machine
+   */
+  public void takeOver(long appliedIndex, long boot) {
+    long index = values.getLong(INDEX);
+    boolean died = values.getLong(BOOT) == boot && values.getLong(STOPPING) == 0;
+    // First, so that no death counts twice.
+    put(INDEX, 0);
+    put(STOPPING, 0);
+    put(BOOT, boot);
+    if (index > appliedIndex) {
+      long before = index == unfinished() ? deaths() : 0;
+      put(DEATHS, died ? before + 1 : before);
+      put(UNFINISHED, index);
+    } else if (unfinished() <= appliedIndex) {
+      put(DEATHS, 0);
+      put(UNFINISHED, 0);
+    }
+  }
+
+  /** 0 where it cannot be told: then it is taken for the same. */
+  private static long bootId() {
+    try {
+      UUID id = UUID.fromString(Files.readString(BOOT_ID).strip());
+      return id.getMostSignificantBits() ^ id.getLeastSignificantBits();
+    } catch (IOException | IllegalArgumentException e) {
+      return 0;
+    }
+  }
+
+  /**
+   * The entry that a process was applying when it ended; 0 if none, or if it was applied since.
+   *
+   * @param state the directory of the generations
+   */
+  public static long read(Path state) throws IOException {
+    Path file = fileOf(state);
+    if (!Files.exists(file) || Files.size(file) != BYTES) {
+      return 0;
+    }
+    ByteBuffer values = ByteBuffer.wrap(Files.readAllBytes(file));
+    return values.getLong(INDEX) > 0 ? values.getLong(INDEX) : values.getLong(UNFINISHED);
+  }
+
+  /** The entry that the former process was applying when it ended; 0 if none. */
+  public long unfinished() {
+    return values.getLong(UNFINISHED);
+  }
+
+  /** How many processes have died one after the other while they applied it. */
+  public long deaths() {
+    return values.getLong(DEATHS);
+  }
+
+  /** What to delete to have them forgotten. */
+  public Path file() {
+    return path;
+  }
+
+  /** 0 for none. */
+  public void set(long newIndex) {
+    put(INDEX, newIndex);
+  }
+
+  /** Whether somebody wants the process to end, who may kill it if that takes long. */
+  public void stopping(boolean wanted) {
+    put(STOPPING, wanted ? 1 : 0);
+  }
+
+  private static Path fileOf(Path state) {
+    return state.resolveSibling(state.getFileName() + SUFFIX);
+  }
+}

@@ -1,0 +1,165 @@
+package dev.lockstep.server.state;
+
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.CommandResult.Executed;
+import dev.lockstep.server.command.CommandResult.LockBusy;
+import dev.lockstep.server.state.LockTable.Lock;
+import dev.lockstep.sql.NamedLocks;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The calls of {@code lockstep_lock()} and {@code lockstep_unlock()} by the command that is being
+ * applied. What they decide depends on the log alone: on the sessions and the clock as of this
+ * entry. It takes effect if the whole command does.
+ */
+public final class LockCalls implements NamedLocks {
+  /**
+   * A lock is lost to others when its session was not used for so long, by the replicated clock.
+   * Drivers renew four times as often.
+   */
+  public static final long LEASE_MILLIS = 60_000;
+
+  /** Format of the log from which on one session cannot take all locks. */
+  public static final int SESSION_LIMIT_FORMAT = 2;
+
+  private static final double SECONDS_MAX = 1e9;
+
+  private final SessionTable sessions;
+  private final LockTable locks;
+  private final Map<String, Lock> changed = new LinkedHashMap<>();
+  private Session session;
+  private long clockMillis;
+  private boolean waits;
+  private int sessionMax;
+
+  /** Locks that the command has taken of those that nobody had; not fewer than it holds. */
+  private int added;
+
+  /** Locks that the session has now; negative until somebody wants to know. */
+  private int own = -1;
+
+  private LockBusy busy;
+
+  public LockCalls(SessionTable sessions) {
+    this.sessions = sessions;
+    this.locks = sessions.locks();
+  }
+
+  /**
+   * The calls that follow are this session's.
+   *
+   * @param limited whether a session has a limit of its own
+   */
+  public void begin(Session caller, long clock, boolean callerWaits, boolean limited) {
+    session = caller;
+    clockMillis = clock;
+    waits = callerWaits;
+    sessionMax = limited ? LockTable.SESSION_LOCKS_MAX : LockTable.LOCKS_MAX;
+  }
+
+  /**
+   * The command has ended.
+   *
+   * @return its result: instead of an error, that it found a lock taken which it waits for
+   */
+  public CommandResult end(CommandResult result) {
+    if (result instanceof Executed) {
+      changed.forEach(
+          (name, lock) -> {
+            if (lock == null) {
+              locks.remove(name);
+            } else {
+              locks.put(lock);
+            }
+          });
+    }
+    CommandResult told = busy == null ? result : busy;
+    abandon();
+    return told;
+  }
+
+  /** Forgets the command. */
+  public void abandon() {
+    changed.clear();
+    added = 0;
+    own = -1;
+    session = null;
+    busy = null;
+  }
+
+  @Override
+  public boolean lock(String name, double seconds) throws Refused {
+    Lock held = get(name);
+    if (isMine(held)) {
+      if (held.count() == Integer.MAX_VALUE) {
+        throw new Refused("the lock was taken too often");
+      }
+      changed.put(name, new Lock(name, session.id(), session.opened(), held.count() + 1));
+      return true;
+    }
+    if (held != null && isAlive(held)) {
+      if (waits && seconds > 0) {
+        busy = new LockBusy(name, (long) (Math.min(seconds, SECONDS_MAX) * 1_000));
+        throw new Refused("another session has the lock");
+      }
+      return false;
+    }
+    if (held == null && locks.count() + added >= LockTable.LOCKS_MAX) {
+      throw new Refused("the database has " + LockTable.LOCKS_MAX + " named locks already");
+    }
+    // Who has fewer locks than there are needs not be counted.
+    if (locks.count() + added >= sessionMax && own() >= sessionMax) {
+      throw new Refused("the session has " + sessionMax + " named locks already");
+    }
+    added += held == null ? 1 : 0;
+    own += own < 0 ? 0 : 1;
+    changed.put(name, new Lock(name, session.id(), session.opened(), 1));
+    return true;
+  }
+
+  @Override
+  public boolean unlock(String name) throws Refused {
+    Lock held = get(name);
+    if (!isMine(held)) {
+      return false;
+    }
+    own -= own > 0 && held.count() == 1 ? 1 : 0;
+    changed.put(
+        name,
+        held.count() == 1 ? null : new Lock(name, held.session(), held.opened(), held.count() - 1));
+    return true;
+  }
+
+  private Lock get(String name) throws Refused {
+    if (session == null) {
+      throw new Refused(ALONE);
+    }
+    return changed.containsKey(name) ? changed.get(name) : locks.get(name);
+  }
+
+  private int own() {
+    if (own < 0) {
+      own = locks.countOf(session.opened());
+      changed.forEach(
+          (name, lock) -> own += (isMine(lock) ? 1 : 0) - (isMine(locks.get(name)) ? 1 : 0));
+    }
+    return own;
+  }
+
+  /**
+   * @param lock null for one that nobody has
+   */
+  private boolean isMine(Lock lock) {
+    return lock != null && lock.opened() == session.opened() && lock.session().equals(session.id());
+  }
+
+  private boolean isAlive(Lock lock) {
+    SessionId id = lock.session();
+    Session holder = sessions.get(id);
+    return holder != null
+        && holder.opened() == lock.opened()
+        && clockMillis - holder.lastUsedMillis() <= LEASE_MILLIS;
+  }
+}

@@ -1,0 +1,32 @@
+package dev.lockstep.server.state;
+
+/** What is stored, or what a cluster has agreed on, is for a newer version of the product. */
+public final class NewerFormatException extends StateException {
+  private static final long serialVersionUID = 1L;
+
+  private NewerFormatException(String message) {
+    super(message);
+  }
+
+  /**
+   * Compares a format with what is read here.
+   *
+   * @param what is of this format, for the message
+   * @param formatMax the newest format that is read
+   * @throws NewerFormatException if it is newer
+   */
+  public static void check(String what, int format, int formatMax) {
+    if (format > formatMax) {
+      String version = NewerFormatException.class.getPackage().getImplementationVersion();
+      throw new NewerFormatException(
+          what
+              + " is of format "
+              + format
+              + ", and this Lockstep"
+              + (version == null ? "" : " " + version)
+              + " reads up to format "
+              + formatMax
+              + ": it needs a newer version, such as the one that made it");
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package dev.lockstep.server.state;
+
+import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.SqlFailure;
+import java.sql.SQLException;
+
+/** Something that must not happen on this node alone: it stops serving the database. */
+public final class ReplicaFault extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final boolean diskFull;
+
+  public ReplicaFault(String message) {
+    super(message);
+    this.diskFull = false;
+  }
+
+  public ReplicaFault(String message, Throwable cause) {
+    this(message, cause, false);
+  }
+
+  public ReplicaFault(String message, Throwable cause, boolean diskFull) {
+    super(message, cause);
+    this.diskFull = diskFull;
+  }
+
+  /** What SQLite reports that is not a statement's own error. */
+  public static ReplicaFault of(SQLException e) {
+    SqlFailure failure = SqlErrors.classify(e);
+    boolean diskFull = failure.kind() == SqlFailure.Kind.DISK_FULL;
+    return new ReplicaFault(
+        (diskFull ? "the disk is full: " : "SQLite failed: ")
+            + failure.error().message()
+            + " ["
+            + failure.error().sqlState()
+            + "]",
+        e,
+        diskFull);
+  }
+
+  /** Whether it is nothing worse than a disk without room. */
+  public boolean isDiskFull() {
+    return diskFull;
+  }
+
+  /** Whether there was no memory for it, in Java's heap or for SQLite. */
+  public boolean isNoMemory() {
+    return getCause() instanceof OutOfMemoryError || SqlErrors.isNoMemory(getCause());
+  }
+}

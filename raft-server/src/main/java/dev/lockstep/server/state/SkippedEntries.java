@@ -1,0 +1,56 @@
+package dev.lockstep.server.state;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Entries of the log that an operator has every node record as failed, without running them,
+ * because no node survives them. They stand in a file beside the state, an index in each line. All
+ * nodes must have the same.
+ */
+public final class SkippedEntries {
+  private static final String SUFFIX = ".skipped";
+
+  private SkippedEntries() {}
+
+  /**
+   * Adds one.
+   *
+   * @param state the directory of the generations, of no open replica
+   */
+  public static void add(Path state, long index) throws IOException {
+    Set<Long> all = new TreeSet<>(read(state));
+    all.add(index);
+    List<String> lines = all.stream().map(String::valueOf).toList();
+    Path file = fileOf(state);
+    Path unfinished = file.resolveSibling(file.getFileName() + ".new");
+    Disk disk = new Disk();
+    Files.write(unfinished, lines);
+    disk.force(unfinished);
+    disk.rename(unfinished, file);
+    disk.force(file.getParent());
+  }
+
+  public static Set<Long> read(Path state) throws IOException {
+    Set<Long> all = new HashSet<>();
+    if (Files.exists(fileOf(state))) {
+      for (String line : Files.readAllLines(fileOf(state))) {
+        try {
+          all.add(Long.parseLong(line));
+        } catch (NumberFormatException e) {
+          throw new IOException(fileOf(state) + " has a line that is no index: " + line, e);
+        }
+      }
+    }
+    return all;
+  }
+
+  private static Path fileOf(Path state) {
+    return state.resolveSibling(state.getFileName() + SUFFIX);
+  }
+}

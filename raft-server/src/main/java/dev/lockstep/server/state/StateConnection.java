@@ -1,0 +1,404 @@
+package dev.lockstep.server.state;
+
+import dev.lockstep.server.command.Digest;
+import dev.lockstep.sql.AccessStatements;
+import dev.lockstep.sql.NextValueFunction;
+import dev.lockstep.sql.RandomKey;
+import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.SqliteWriter;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The writing connection to the state's file, with its transactions. Statements on Lockstep's own
+ * tables are prepared once and kept apart from the users' statements. For one thread at a time.
+ */
+public final class StateConnection implements SchemaAccess, AutoCloseable {
+  /**
+   * The format that each state begins with, whatever this version reads: nodes of several versions
+   * may found a cluster, and their states must be alike. An entry of the log raises it.
+   */
+  static final int FIRST_FORMAT = 1;
+
+  private static final String LOCK_TABLE =
+      "CREATE TABLE IF NOT EXISTS sqlite_lockstep_lock(name TEXT PRIMARY KEY,"
+          + " session BLOB NOT NULL, opened INTEGER NOT NULL, count INTEGER NOT NULL)"
+          + " WITHOUT ROWID";
+
+  private static final List<String> TABLES =
+      List.of(
+          "CREATE TABLE sqlite_lockstep_state("
+              + "id INTEGER PRIMARY KEY CHECK (id = 1), format INTEGER NOT NULL,"
+              + " cluster TEXT NOT NULL, name TEXT NOT NULL, applied_index INTEGER NOT NULL,"
+              + " applied_term INTEGER NOT NULL, clock INTEGER NOT NULL, digest BLOB NOT NULL,"
+              + " cluster_id TEXT NOT NULL DEFAULT '', members_index INTEGER NOT NULL DEFAULT 0)",
+          "CREATE TABLE sqlite_lockstep_session("
+              + "opened INTEGER PRIMARY KEY, id BLOB NOT NULL, last_used INTEGER NOT NULL,"
+              + " last_sequence INTEGER NOT NULL, last_index INTEGER NOT NULL,"
+              + " last_insert_rowid INTEGER NOT NULL, changes INTEGER NOT NULL,"
+              + " total_changes INTEGER NOT NULL, last_result BLOB)",
+          LOCK_TABLE,
+          "CREATE TABLE sqlite_lockstep_member("
+              + "place INTEGER PRIMARY KEY, id TEXT NOT NULL, host TEXT NOT NULL,"
+              + " raft_port INTEGER NOT NULL, client_port INTEGER NOT NULL, role INTEGER NOT NULL,"
+              + " incarnation TEXT NOT NULL)",
+          AccessStatements.CREATE_TABLE);
+
+  private static final String BEGIN = "BEGIN IMMEDIATE";
+  private static final String COMMIT = "COMMIT";
+  private static final String ROLLBACK = "ROLLBACK";
+  private static final String SAVEPOINT = "SAVEPOINT sqlite_lockstep_command";
+  private static final String ROLLBACK_TO_SAVEPOINT = "ROLLBACK TO sqlite_lockstep_command";
+  private static final String RELEASE_SAVEPOINT = "RELEASE sqlite_lockstep_command";
+
+  private final SqliteWriter writer;
+  private final List<PreparedStatement> statements = new ArrayList<>();
+  private final PreparedStatement writeApplied;
+  private final StoredSessions sessions;
+  private boolean schemaTouched;
+
+  /** The format that the cluster has agreed on, as of the last commit. */
+  private int committedFormat;
+
+  /** The same with what is open. */
+  private int format;
+
+  private StateConnection(SqliteWriter writer) throws SQLException {
+    this.writer = writer;
+    writeApplied =
+        prepare(
+            "UPDATE sqlite_lockstep_state SET applied_index = ?, applied_term = ?, clock = ?,"
+                + " digest = ? WHERE id = 1");
+    sessions = new StoredSessions(this);
+    format = readFormat();
+    formatCommitted();
+  }
+
+  private void formatCommitted() throws SQLException {
+    committedFormat = format;
+    if (hasAgreedOn(NextValueFunction.FORMAT)) {
+      writer.offerSequences();
+    }
+  }
+
+  /** Makes a file with an empty state. */
+  public static void create(Path file, String clusterId, String database) throws SQLException {
+    try (SqliteWriter writer = SqliteWriter.open(file);
+        Statement statement = writer.connection().createStatement()) {
+      statement.execute("BEGIN IMMEDIATE");
+      for (String table : TABLES) {
+        writer.createInternalTable(table);
+      }
+      try (PreparedStatement row =
+          writer
+              .connection()
+              .prepareStatement(
+                  "INSERT INTO sqlite_lockstep_state(id, format, cluster, name, applied_index,"
+                      + " applied_term, clock, digest) VALUES (1, ?, ?, ?, 0, 0, 0, ?)")) {
+        row.setInt(1, FIRST_FORMAT);
+        row.setString(2, clusterId);
+        row.setString(3, database);
+        row.setBytes(4, bytesOf(Digest.ZERO));
+        row.execute();
+      }
+      statement.execute("COMMIT");
+    }
+  }
+
+  /**
+   * Opens the state.
+   *
+   * @throws NewerFormatException if it is of a newer format than is read
+   * @throws StateException if it belongs to another cluster or database
+   */
+  public static StateConnection open(Path file, StateOptions options) throws SQLException {
+    SqliteWriter writer = SqliteWriter.open(file);
+    try {
+      check(writer, file, options);
+      // Files of the first builds have no locks, and no users.
+      writer.createInternalTable(LOCK_TABLE);
+      writer.createInternalTable(AccessStatements.CREATE_TABLE);
+      try (Statement statement = writer.connection().createStatement()) {
+        // Checkpoints cost two fsyncs: WalCheckpoints makes them where nobody waits.
+        statement.execute("PRAGMA wal_autocheckpoint = 0");
+      }
+      return new StateConnection(writer);
+    } catch (SQLException | RuntimeException | Error e) {
+      try (writer) {
+        throw e;
+      }
+    }
+  }
+
+  private static void check(SqliteWriter writer, Path file, StateOptions options)
+      throws SQLException {
+    try (Statement statement = writer.connection().createStatement()) {
+      try (ResultSet tables =
+          statement.executeQuery(
+              "SELECT count(*) FROM sqlite_schema WHERE name = 'sqlite_lockstep_state'")) {
+        if (!tables.next() || tables.getInt(1) == 0) {
+          throw new StateException(file + " is a SQLite database, but not one of Lockstep");
+        }
+      }
+      try (ResultSet row = statement.executeQuery("SELECT * FROM sqlite_lockstep_state")) {
+        if (!row.next()) {
+          throw new StateException(file + " does not say what it holds");
+        }
+        NewerFormatException.check(file.toString(), row.getInt("format"), options.formatMax());
+        expect(file, "cluster", row.getString("cluster"), options.clusterId());
+        expect(file, "database", row.getString("name"), options.database());
+      }
+    }
+  }
+
+  private static void expect(Path file, String what, String found, String expected) {
+    if (!found.equals(expected)) {
+      throw new StateException(
+          file + " belongs to " + what + " " + found + ", not to " + what + " " + expected);
+    }
+  }
+
+  public SqliteWriter writer() {
+    return writer;
+  }
+
+  public StoredSessions sessions() {
+    return sessions;
+  }
+
+  public StoredCluster cluster() {
+    return new StoredCluster(writer);
+  }
+
+  public StoredSchema schema() {
+    return new StoredSchema(writer);
+  }
+
+  public void begin() throws SQLException {
+    begin(true);
+  }
+
+  /**
+   * As {@link #begin()}.
+   *
+   * @param foreignKeys whether foreign keys are enforced up to the end of the transaction
+   */
+  public void begin(boolean foreignKeys) throws SQLException {
+    writer.enforceForeignKeys(foreignKeys);
+    writer.control(BEGIN);
+  }
+
+  public void commit() throws SQLException {
+    writer.control(COMMIT);
+    formatCommitted();
+    forgetSchema();
+  }
+
+  /** Rolls back what is open; SQLite may have done so itself. */
+  public void rollback() throws SQLException {
+    format = committedFormat;
+    try {
+      writer.control(ROLLBACK);
+    } catch (SQLException e) {
+      if (inTransaction()) {
+        throw e;
+      }
+    }
+    forgetSchema();
+  }
+
+  /** To be called before a statement may change the schema or the planner's statistics. */
+  @Override
+  public void defining() {
+    schemaTouched = true;
+  }
+
+  @Override
+  public boolean isBeingDefined() {
+    return schemaTouched;
+  }
+
+  /**
+   * The schema and the statistics that a connection holds after DDL and ANALYZE, or after their
+   * rollback, are not quite those that it would read from the file; plans, and so the order of
+   * rows, depend on them. All nodes must have what a node has that was just restarted.
+   */
+  private void forgetSchema() throws SQLException {
+    if (schemaTouched) {
+      writer.forgetSchema();
+      // It may have come or gone with what is over now.
+      writer.readRandomKey();
+      schemaTouched = false;
+    }
+  }
+
+  /**
+   * Whether a transaction is open. SQLite closes it by itself after INSERT OR ROLLBACK, RAISE
+   * (ROLLBACK), an interrupt, and grave errors; sqlite-jdbc does not show that, so this tries.
+   */
+  public boolean inTransaction() throws SQLException {
+    try {
+      writer.control(BEGIN);
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+      return true;
+    }
+    writer.control(ROLLBACK);
+    return false;
+  }
+
+  /** Begins something that can be undone alone; such may be nested. */
+  public void savepoint() throws SQLException {
+    writer.control(SAVEPOINT);
+  }
+
+  public void releaseSavepoint() throws SQLException {
+    writer.control(RELEASE_SAVEPOINT);
+  }
+
+  /**
+   * Undoes what was done since the innermost {@link #savepoint}, and ends it.
+   *
+   * @return false if SQLite has rolled back the whole transaction before
+   */
+  public boolean rollbackToSavepoint() throws SQLException {
+    try {
+      writer.control(ROLLBACK_TO_SAVEPOINT);
+    } catch (SQLException e) {
+      if (inTransaction()) {
+        throw e;
+      }
+      return false;
+    }
+    writer.control(RELEASE_SAVEPOINT);
+    return true;
+  }
+
+  /** Begins a savepoint that {@link #rollbackToSavepoint(int)} finds by its number. */
+  public void savepoint(int number) throws SQLException {
+    writer.control("SAVEPOINT sqlite_lockstep_proposed_" + number);
+  }
+
+  /** Undoes what was done since this savepoint, which stays open. */
+  public void rollbackToSavepoint(int number) throws SQLException {
+    writer.control("ROLLBACK TO sqlite_lockstep_proposed_" + number);
+    // Made anew: SQLite keeps the journal of one that is rolled back to, and plays it every time.
+    writer.control("RELEASE sqlite_lockstep_proposed_" + number);
+    savepoint(number);
+  }
+
+  public AppliedState readApplied() throws SQLException {
+    try (Statement statement = writer.connection().createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                "SELECT applied_index, applied_term, clock, digest FROM sqlite_lockstep_state")) {
+      if (!row.next()) {
+        throw new SQLException("sqlite_lockstep_state is empty");
+      }
+      ByteBuffer digest = ByteBuffer.wrap(row.getBytes(4));
+      return new AppliedState(
+          row.getLong(1),
+          row.getLong(2),
+          row.getLong(3),
+          new Digest(digest.getLong(), digest.getLong()));
+    }
+  }
+
+  public void writeApplied(AppliedState state) throws SQLException {
+    writeApplied.setLong(1, state.index());
+    writeApplied.setLong(2, state.term());
+    writeApplied.setLong(3, state.clockMillis());
+    writeApplied.setBytes(4, bytesOf(state.digest()));
+    int rows = writeApplied.executeUpdate();
+    if (rows != 1) {
+      throw new ReplicaFault("sqlite_lockstep_state has " + rows + " rows instead of 1");
+    }
+  }
+
+  /**
+   * Whether the cluster has agreed on this format before the entry that is being applied. Whatever
+   * decides a result differently than in an older format asks here: all replicas get the same
+   * answer at the same entry.
+   */
+  public boolean hasAgreedOn(int wanted) {
+    return format >= wanted;
+  }
+
+  /** The format that the cluster has agreed on. */
+  public int readFormat() throws SQLException {
+    try (Statement statement = writer.connection().createStatement();
+        ResultSet row = statement.executeQuery("SELECT format FROM sqlite_lockstep_state")) {
+      return row.next() ? row.getInt(1) : FIRST_FORMAT;
+    }
+  }
+
+  /**
+   * Raises the format that the cluster has agreed on; it is never lowered.
+   *
+   * @param key what random numbers are drawn from, from now on; left out if there is a key already,
+   *     or if it is null
+   */
+  public void raiseFormat(int agreed, RandomKey key) throws SQLException {
+    try (PreparedStatement state =
+        writer
+            .connection()
+            .prepareStatement("UPDATE sqlite_lockstep_state SET format = max(format, ?)")) {
+      state.setInt(1, agreed);
+      state.execute();
+    }
+    format = Math.max(format, agreed);
+    if (key != null) {
+      defining();
+      writer.storeRandomKey(key);
+    }
+  }
+
+  @Override
+  public boolean schemaUsesSession() throws SQLException {
+    return schema().usesSession();
+  }
+
+  @Override
+  public String referringToShadowTable() throws SQLException {
+    return schema().referringToShadowTable();
+  }
+
+  @Override
+  public void close() throws SQLException {
+    try (writer) {
+      SQLException failure = null;
+      for (PreparedStatement statement : statements) {
+        try {
+          statement.close();
+        } catch (SQLException e) {
+          failure = e;
+        }
+      }
+      if (failure != null) {
+        throw failure;
+      }
+    }
+  }
+
+  PreparedStatement prepare(String sql) throws SQLException {
+    PreparedStatement statement = writer.connection().prepareStatement(sql);
+    statements.add(statement);
+    return statement;
+  }
+
+  private static byte[] bytesOf(Digest digest) {
+    return bytesOf(digest.high(), digest.low());
+  }
+
+  static byte[] bytesOf(long high, long low) {
+    return ByteBuffer.allocate(16).putLong(high).putLong(low).array();
+  }
+}

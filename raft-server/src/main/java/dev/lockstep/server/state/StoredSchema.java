@@ -1,0 +1,82 @@
+package dev.lockstep.server.state;
+
+import dev.lockstep.sql.SqliteWriter;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/** What applying must know of the users' schema. For the thread that has the connection. */
+public final class StoredSchema {
+  private final SqliteWriter writer;
+
+  StoredSchema(SqliteWriter writer) {
+    this.writer = writer;
+  }
+
+  /**
+   * Whether a constraint of the schema may be deferred to the end of the transaction. Any other
+   * mention of the word has the same cautious consequence.
+   */
+  public boolean defersConstraints() throws SQLException {
+    return schemaHas("sql LIKE '%deferr%'");
+  }
+
+  /** Whether the schema has a table of full-text search, whose writes are stored at the commit. */
+  public boolean hasFullTextTables() throws SQLException {
+    return schemaHas("type = 'table' AND rootpage = 0 AND sql LIKE '%fts%'");
+  }
+
+  /** Whether a trigger, a view or a default may call a function of the session. */
+  boolean usesSession() throws SQLException {
+    return schemaHas(
+        "(sql LIKE '%changes%' OR sql LIKE '%last_insert_rowid%')"
+            + " AND name <> 'sqlite_lockstep_session'");
+  }
+
+  /**
+   * A foreign key to a table behind a virtual table makes its module fail in the middle of a write,
+   * or while a transaction commits: FTS5 then says that the file is damaged, or calls itself until
+   * the process has no stack left, because its own statements need a savepoint then, and a
+   * savepoint makes it write.
+   */
+  String referringToShadowTable() throws SQLException {
+    if (!schemaHas("type = 'table' AND rootpage = 0") || !schemaHas("sql LIKE '%references%'")) {
+      return null;
+    }
+    try (Statement statement = writer.connection().createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                "SELECT t.name FROM main.sqlite_schema AS t,"
+                    + " pragma_foreign_key_list(t.name, 'main') AS f WHERE t.type = 'table'"
+                    + " AND f.\"table\" COLLATE NOCASE IN (SELECT name FROM pragma_table_list"
+                    + " WHERE schema = 'main' AND type = 'shadow') LIMIT 1")) {
+      return row.next() ? row.getString(1) : null;
+    }
+  }
+
+  /** Whether an AUTOINCREMENT table has given out the greatest rowid there is. */
+  public boolean isSequenceUsedUp() throws SQLException {
+    try (Statement statement = writer.connection().createStatement()) {
+      try (ResultSet table =
+          statement.executeQuery("SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_sequence'")) {
+        if (!table.next()) {
+          return false;
+        }
+      }
+      try (ResultSet row =
+          statement.executeQuery(
+              "SELECT 1 FROM sqlite_sequence WHERE CAST(seq AS INTEGER) = " + Long.MAX_VALUE)) {
+        return row.next();
+      }
+    }
+  }
+
+  private boolean schemaHas(String condition) throws SQLException {
+    try (Statement statement = writer.connection().createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                "SELECT EXISTS (SELECT 1 FROM sqlite_schema WHERE " + condition + ")")) {
+      return row.next() && row.getInt(1) > 0;
+    }
+  }
+}

@@ -1,0 +1,135 @@
+package dev.lockstep.server.state;
+
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.sql.SqliteWriter;
+import java.nio.ByteBuffer;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.function.Consumer;
+
+/** The rows of sessions and of their named locks. For the thread that has the connection. */
+public final class StoredSessions {
+  private final SqliteWriter writer;
+  private final PreparedStatement writeSession;
+  private final PreparedStatement touchSession;
+  private final PreparedStatement deleteSession;
+  private final PreparedStatement readResult;
+  private final PreparedStatement writeLock;
+  private final PreparedStatement deleteLock;
+
+  /** The connection owns the statements. */
+  StoredSessions(StateConnection connection) throws SQLException {
+    writer = connection.writer();
+    writeSession =
+        connection.prepare(
+            "INSERT OR REPLACE INTO sqlite_lockstep_session VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)");
+    touchSession =
+        connection.prepare("UPDATE sqlite_lockstep_session SET last_used = ? WHERE opened = ?");
+    deleteSession = connection.prepare("DELETE FROM sqlite_lockstep_session WHERE opened = ?");
+    readResult =
+        connection.prepare("SELECT last_result FROM sqlite_lockstep_session WHERE opened = ?");
+    writeLock =
+        connection.prepare("INSERT OR REPLACE INTO sqlite_lockstep_lock VALUES (?, ?, ?, ?)");
+    deleteLock = connection.prepare("DELETE FROM sqlite_lockstep_lock WHERE name = ?");
+  }
+
+  /** Reads all sessions, with their results up to the given size. */
+  void readSessions(int resultBytesMax, Consumer<Session> sink) throws SQLException {
+    try (PreparedStatement statement =
+        writer
+            .connection()
+            .prepareStatement(
+                "SELECT opened, id, last_used, last_sequence, last_index, last_insert_rowid,"
+                    + " changes, total_changes,"
+                    + " CASE WHEN length(last_result) <= ? THEN last_result END,"
+                    + " coalesce(length(last_result), 0)"
+                    + " FROM sqlite_lockstep_session")) {
+      statement.setInt(1, resultBytesMax);
+      try (ResultSet row = statement.executeQuery()) {
+        while (row.next()) {
+          ByteBuffer id = ByteBuffer.wrap(row.getBytes(2));
+          sink.accept(
+              new Session(
+                  new SessionId(id.getLong(), id.getLong()),
+                  row.getLong(1),
+                  row.getLong(4),
+                  row.getLong(5),
+                  row.getLong(3),
+                  row.getBytes(9),
+                  row.getInt(10),
+                  new SessionValues(row.getLong(6), row.getLong(7), row.getLong(8))));
+        }
+      }
+    }
+  }
+
+  void writeSession(Session session) throws SQLException {
+    if (session.result() == null && session.lastSequence() > 0) {
+      // Its result stands in the file alone and is as it was.
+      touchSession.setLong(1, session.lastUsedMillis());
+      touchSession.setLong(2, session.opened());
+      touchSession.execute();
+      return;
+    }
+    writeSession.setLong(1, session.opened());
+    writeSession.setBytes(2, StateConnection.bytesOf(session.id().high(), session.id().low()));
+    writeSession.setLong(3, session.lastUsedMillis());
+    writeSession.setLong(4, session.lastSequence());
+    writeSession.setLong(5, session.lastIndex());
+    writeSession.setLong(6, session.values().lastInsertRowid());
+    writeSession.setLong(7, session.values().changes());
+    writeSession.setLong(8, session.values().totalChanges());
+    writeSession.setBytes(9, session.result());
+    writeSession.execute();
+  }
+
+  void deleteSession(long opened) throws SQLException {
+    deleteSession.setLong(1, opened);
+    deleteSession.execute();
+  }
+
+  /** The stored result of a session's last write. */
+  public byte[] readResult(Session session) throws SQLException {
+    readResult.setLong(1, session.opened());
+    try (ResultSet row = readResult.executeQuery()) {
+      byte[] result = row.next() ? row.getBytes(1) : null;
+      if (result == null) {
+        throw new SQLException("session " + session.id() + " has no stored result");
+      }
+      return result;
+    }
+  }
+
+  /** Reads all named locks. */
+  void readLocks(Consumer<LockTable.Lock> sink) throws SQLException {
+    try (Statement statement = writer.connection().createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                "SELECT name, session, opened, count FROM sqlite_lockstep_lock")) {
+      while (row.next()) {
+        ByteBuffer id = ByteBuffer.wrap(row.getBytes(2));
+        sink.accept(
+            new LockTable.Lock(
+                row.getString(1),
+                new SessionId(id.getLong(), id.getLong()),
+                row.getLong(3),
+                row.getInt(4)));
+      }
+    }
+  }
+
+  void writeLock(LockTable.Lock lock) throws SQLException {
+    writeLock.setString(1, lock.name());
+    writeLock.setBytes(2, StateConnection.bytesOf(lock.session().high(), lock.session().low()));
+    writeLock.setLong(3, lock.opened());
+    writeLock.setInt(4, lock.count());
+    writeLock.execute();
+  }
+
+  void deleteLock(String name) throws SQLException {
+    deleteLock.setString(1, name);
+    deleteLock.execute();
+  }
+}

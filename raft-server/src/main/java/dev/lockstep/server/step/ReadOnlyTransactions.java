@@ -1,0 +1,364 @@
+package dev.lockstep.server.step;
+
+import dev.lockstep.protocol.ClientMessage.Describe;
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ClientMessage.Resume;
+import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.Fingerprint;
+import dev.lockstep.protocol.ScriptStep;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.TransactionOptions;
+import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.Digest;
+import dev.lockstep.server.execute.StepDigest;
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.query.Freshness;
+import dev.lockstep.server.query.OpenResults;
+import dev.lockstep.server.query.PinnedState;
+import dev.lockstep.server.query.Plan;
+import dev.lockstep.server.query.QueryRunner;
+import dev.lockstep.server.query.ReaderPool;
+import dev.lockstep.server.query.Reads;
+import dev.lockstep.server.query.Statements;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.request.Workers;
+import dev.lockstep.server.transaction.TransactionView;
+import dev.lockstep.sql.Patience;
+import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.SqlFailure;
+import dev.lockstep.sql.SqliteReader;
+import java.sql.SQLException;
+
+/**
+ * The read-only transactions of one connection, one at a time: on any node, without a turn, without
+ * an entry of the log. Their requests come one after another, and block; the rest is for any
+ * thread.
+ */
+public final class ReadOnlyTransactions {
+  private static final int BUFFER_BYTES = 1 << 10;
+
+  private final ServedDatabase database;
+  private final Workers workers;
+  private final Freshness freshness;
+  private final ReaderPool readers;
+  private final Statements statements;
+  private final QueryRunner runner;
+  private final Reads reads;
+
+  /** The latest one, also when it is over; null before the first. */
+  private volatile SnapshotTransaction latest;
+
+  public ReadOnlyTransactions(
+      ServedDatabase database,
+      Workers workers,
+      Freshness freshness,
+      ReaderPool readers,
+      Statements statements,
+      QueryRunner runner,
+      Reads reads) {
+    this.database = database;
+    this.workers = workers;
+    this.freshness = freshness;
+    this.readers = readers;
+    this.statements = statements;
+    this.runner = runner;
+    this.reads = reads;
+  }
+
+  /** Whether this is the number of the latest one. */
+  boolean has(long number) {
+    return latest != null && latest.number() == number;
+  }
+
+  /** Whether a transaction with this number came, or one after it. */
+  boolean isPast(long number) {
+    return latest != null && latest.number() >= number;
+  }
+
+  public void begin(long number, TransactionOptions options) {
+    begin(number, options, database.clockMillis(), database.nextSeed());
+  }
+
+  private void begin(long number, TransactionOptions options, long clockMillis, long seed) {
+    end();
+    TransactionLimits most = database.replica().transactions().limits();
+    latest =
+        new SnapshotTransaction(
+            number,
+            clockMillis,
+            seed,
+            limit(options.idleMillisMax(), most.idleMillisMax()),
+            limit(options.totalMillisMax(), most.totalMillisMax()));
+  }
+
+  private static long limit(int wanted, long most) {
+    return wanted == 0 ? most : Math.min(wanted, most);
+  }
+
+  /** Runs a step of the latest one. */
+  public ServerMessage step(Request request, Execute execute) throws RefusedException {
+    SnapshotTransaction snapshot = latest;
+    // Once the state is pinned, the plan is made under that state's schema.
+    Plan plan = isPinned() ? null : statements.plan(request, execute, Plan.Purpose.TRANSACTION);
+    return inSnapshot(
+        request,
+        snapshot,
+        execute,
+        (lease, results, indexMin) -> step(execute, plan, snapshot, lease, results, indexMin));
+  }
+
+  /** Whether the latest one has pinned its state: its statements are of that state's schema. */
+  boolean isPinned() {
+    return latest != null && !latest.over() && latest.pinned();
+  }
+
+  /** Describes a statement under the schema of the pinned state. */
+  public ServerMessage describe(Request request, Describe describe) throws RefusedException {
+    return inSnapshot(
+        request,
+        latest,
+        null,
+        (lease, results, indexMin) -> {
+          SqliteReader reader = lease.reader();
+          int schemaVersion = PinnedState.of(database, reader, indexMin).schemaVersion();
+          return statements.describedUnder(schemaVersion, reader, describe);
+        });
+  }
+
+  /** Begins one with the steps that it has taken elsewhere. */
+  public ServerMessage resume(Request request, Resume resume) throws RefusedException {
+    begin(resume.transaction(), resume.options(), resume.clockMillis(), resume.seed());
+    SnapshotTransaction snapshot = latest;
+    return inSnapshot(
+        request,
+        snapshot,
+        Steps.executeOf(resume, resume.steps().get(0)),
+        (lease, results, indexMin) -> replay(request, resume, snapshot, lease, indexMin));
+  }
+
+  /** Work in a snapshot. */
+  private interface Work {
+    /**
+     * @param indexMin what the snapshot must show
+     */
+    ServerMessage run(ReaderPool.Lease lease, OpenResults results, long indexMin)
+        throws SQLException, RefusedException;
+  }
+
+  /**
+   * @param first says how fresh the state must be, if none is pinned yet
+   */
+  private ServerMessage inSnapshot(
+      Request request, SnapshotTransaction snapshot, Execute first, Work work)
+      throws RefusedException {
+    ReaderPool.Lease pinned = snapshot.enter();
+    if (pinned == null && snapshot.over()) {
+      return over(snapshot);
+    }
+    long indexMin = pinned == null ? freshness.await(request, first) : 0;
+    ReaderPool.Lease lease = pinned == null ? readers.take(request) : pinned;
+    if (pinned == null && !snapshot.enter(lease)) {
+      lease.release();
+      return over(snapshot);
+    }
+    try {
+      return reads.run(request, lease, results -> run(work, lease, results, indexMin));
+    } finally {
+      snapshot.leave();
+    }
+  }
+
+  private static ServerMessage run(
+      Work work, ReaderPool.Lease lease, OpenResults results, long indexMin)
+      throws SQLException, RefusedException {
+    try {
+      return work.run(lease, results, indexMin);
+    } catch (SQLException e) {
+      if (!SqlErrors.isNoMemory(e)) {
+        throw e;
+      }
+      // SQLite lets go of the snapshot then: here the transaction would go on in a newer state.
+      lease.spoil();
+      throw new RefusedException(Failures.MEMORY_LOST);
+    }
+  }
+
+  private static Failure over(SnapshotTransaction snapshot) {
+    Failure expired = snapshot.expired();
+    return expired == null ? Failures.transactionLost(WritingTransactions.OVER) : expired;
+  }
+
+  private ServerMessage step(
+      Execute execute,
+      Plan plan,
+      SnapshotTransaction snapshot,
+      ReaderPool.Lease lease,
+      OpenResults results,
+      long indexMin)
+      throws SQLException, RefusedException {
+    int before = snapshot.statementsRun();
+    ServerMessage answer = null;
+    try {
+      answer = run(execute, plan, snapshot, lease, results, indexMin);
+      return answer;
+    } finally {
+      if (!(answer instanceof ServerMessage.Stepped)) {
+        // The client does not know of it where it goes on with the transaction elsewhere.
+        snapshot.setStatementsRun(before);
+      }
+    }
+  }
+
+  private ServerMessage run(
+      Execute execute,
+      Plan plan,
+      SnapshotTransaction snapshot,
+      ReaderPool.Lease lease,
+      OpenResults results,
+      long indexMin)
+      throws SQLException, RefusedException {
+    try {
+      ServerMessage.Executed executed =
+          runner.run(execute, plan, lease, results, snapshot::fixClock, indexMin);
+      check(snapshot, executed.appliedIndex());
+      if (results.plan().isOfTheNode()) {
+        // Another node would answer something else: no step.
+        return executed;
+      }
+      return new ServerMessage.Stepped(snapshot.receipt(fingerprint(executed)), executed, null);
+    } catch (SQLException e) {
+      Plan executed = results.plan();
+      if (SqlErrors.classify(e).kind() != SqlFailure.Kind.STATEMENT
+          || executed == null
+          || executed.isOfTheNode()) {
+        throw e;
+      }
+      check(snapshot, PinnedState.of(database, lease.reader(), indexMin).index());
+      Failure failure = reads.failure(e, results.statement(), lease);
+      return new ServerMessage.Stepped(snapshot.receipt(fingerprint(failure)), null, failure);
+    }
+  }
+
+  private ServerMessage replay(
+      Request request,
+      Resume resume,
+      SnapshotTransaction snapshot,
+      ReaderPool.Lease lease,
+      long indexMin)
+      throws SQLException, RefusedException {
+    for (ScriptStep step : resume.steps()) {
+      Execute execute = Steps.executeOf(resume, step);
+      if (request.isOver() || !isAsBefore(execute, step, snapshot, lease, indexMin)) {
+        snapshot.end();
+        return Failures.transactionLost(Steps.CHANGED);
+      }
+    }
+    return database.done();
+  }
+
+  private boolean isAsBefore(
+      Execute execute,
+      ScriptStep step,
+      SnapshotTransaction snapshot,
+      ReaderPool.Lease lease,
+      long indexMin)
+      throws SQLException, RefusedException {
+    OpenResults results = reads.newResults();
+    try {
+      Plan plan = statements.analyze(execute, Plan.Purpose.TRANSACTION, Patience.ENDLESS);
+      ServerMessage answer = step(execute, plan, snapshot, lease, results, indexMin);
+      if (!(answer instanceof ServerMessage.Stepped stepped)
+          || !(stepped.receipt().seen().equals(step.seen())
+              || hasShownWhole(stepped, step, results))) {
+        return false;
+      }
+      for (ScriptStep.Fetched fetched : step.fetched()) {
+        if (!results.hasRows(fetched)) {
+          return false;
+        }
+      }
+      return true;
+    } catch (RefusedException e) {
+      if (e.failure().kind() == FailureKind.UNAVAILABLE) {
+        throw e;
+      }
+      // It was not refused then: a table is gone, or is another one now.
+      return false;
+    } finally {
+      results.close();
+    }
+  }
+
+  /**
+   * Whether the step showed the same in a transaction that could have written, and has become a
+   * read-only one to have results of any size. There results came whole.
+   */
+  private static boolean hasShownWhole(
+      ServerMessage.Stepped stepped, ScriptStep step, OpenResults results) throws SQLException {
+    if (stepped.executed() == null || !step.fetched().isEmpty()) {
+      return false;
+    }
+    Digest whole = new StepDigest().of(new CommandResult.Executed(results.whole()));
+    return new Fingerprint(whole.high(), whole.low()).equals(step.seen());
+  }
+
+  private static void check(SnapshotTransaction snapshot, long appliedIndex)
+      throws RefusedException {
+    if (!snapshot.isAt(appliedIndex)) {
+      throw new RefusedException(
+          Failures.transactionLost("the snapshot of the read-only transaction was lost"));
+    }
+  }
+
+  private static Fingerprint fingerprint(ServerMessage.Executed executed) {
+    WireWriter out = new WireWriter(BUFFER_BYTES, Integer.MAX_VALUE - 64);
+    ServerMessage.Executed.encodeResults(out, executed.results());
+    return fingerprint(out);
+  }
+
+  private static Fingerprint fingerprint(Failure failure) {
+    WireWriter out = new WireWriter(BUFFER_BYTES, Integer.MAX_VALUE - 64);
+    failure.encode(out);
+    return fingerprint(out);
+  }
+
+  private static Fingerprint fingerprint(WireWriter out) {
+    Digest digest = Digest.of(out.buffer(), 0, out.size());
+    return new Fingerprint(digest.high(), digest.low());
+  }
+
+  /** The application reads on in a result of the transaction. */
+  public void used() {
+    SnapshotTransaction snapshot = latest;
+    if (snapshot != null) {
+      snapshot.used();
+    }
+  }
+
+  /** What others see of the open one, or null. From any thread. */
+  TransactionView view(long nanoTime) {
+    SnapshotTransaction snapshot = latest;
+    return snapshot == null ? null : snapshot.view(nanoTime);
+  }
+
+  /** Ends what was idle or took too long. From any thread. */
+  public void sweep(long nanoTime) {
+    SnapshotTransaction snapshot = latest;
+    if (snapshot != null && snapshot.expires(nanoTime)) {
+      workers.release(snapshot::end);
+    }
+  }
+
+  /** Ends what is open; its reader is given back by a worker. */
+  public void end() {
+    SnapshotTransaction snapshot = latest;
+    if (snapshot != null && snapshot.finish()) {
+      workers.release(snapshot::end);
+    }
+  }
+}

@@ -1,0 +1,374 @@
+package dev.lockstep.server.step;
+
+import dev.lockstep.protocol.ClientMessage.Describe;
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ClientMessage.Resume;
+import dev.lockstep.protocol.Expectation;
+import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.RowsSeen;
+import dev.lockstep.protocol.ScriptStep;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.StatementCommand.Kind;
+import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.query.ClientZone;
+import dev.lockstep.server.query.Descriptions;
+import dev.lockstep.server.query.Permissions;
+import dev.lockstep.server.query.Plan;
+import dev.lockstep.server.query.SystemQuery;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.transaction.DrawnKeys;
+import dev.lockstep.server.transaction.Intent;
+import dev.lockstep.server.transaction.KeyedStep;
+import dev.lockstep.server.transaction.ProvisionalTransaction;
+import dev.lockstep.server.transaction.RowTakenException;
+import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.server.write.Writes;
+import dev.lockstep.sql.Analysis;
+import dev.lockstep.sql.RowLock;
+import dev.lockstep.sql.StatementAnalyzer;
+import dev.lockstep.sql.StatementException;
+import dev.lockstep.sql.SystemContent;
+import dev.lockstep.sql.rows.KeyedInsert;
+import dev.lockstep.sql.rows.RowAccess;
+import dev.lockstep.sql.rows.RowAccesses;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the steps of transactions that may write, on workers. Safe for use by several threads. */
+public final class Steps {
+  private static final Logger LOG = LoggerFactory.getLogger(Steps.class);
+  static final String CHANGED =
+      "could not serialize access: what the transaction read before its node was lost has changed";
+
+  private final ServedDatabase database;
+  private final SystemContent system;
+  private final Writes writes;
+  private final Permissions permissions;
+  private final ClientZone zone;
+
+  public Steps(
+      ServedDatabase database,
+      SystemContent system,
+      Writes writes,
+      Permissions permissions,
+      ClientZone zone) {
+    this.database = database;
+    this.system = system;
+    this.writes = writes;
+    this.permissions = permissions;
+    this.zone = zone;
+  }
+
+  /** Work in a transaction whose turn has come. */
+  private interface Work {
+    ServerMessage run() throws TransactionLostException, RefusedException, SQLException;
+  }
+
+  /** Runs a step when the transaction's turn has come. */
+  ServerMessage run(Request request, Execute execute, OpenTransaction transaction)
+      throws RefusedException {
+    SystemQuery query = new SystemQuery(database, system, zone);
+    Runnable interrupt =
+        () -> {
+          transaction.provisional().cancel();
+          query.interrupt();
+        };
+    Intent intent = intentOf(request, execute, transaction.provisional());
+    return inTurn(
+        request, intent, transaction, interrupt, () -> step(execute, intent, transaction, query));
+  }
+
+  /** What a step is going to touch. Whatever is wrong with it is found again in its turn. */
+  private Intent intentOf(Request request, Execute execute, ProvisionalTransaction provisional) {
+    String text = execute.calls().get(0).sql();
+    if (execute.calls().size() > 1
+        || text.length() > RowAccesses.CHARACTERS_MAX
+        || provisional.definesSchema()) {
+      return Intent.unknown(text);
+    }
+    try {
+      StatementAnalyzer analyzer = database.analyzer();
+      if (analyzer.cached(text) == null && StatementAnalyzer.defines(text)) {
+        return Intent.unknown(text);
+      }
+      Analysis analysis = analyzer.analyze(text, () -> request.isOver() ? 0 : Long.MAX_VALUE);
+      if (analysis.statements().size() != 1 || analysis.statements().get(0).access() != null) {
+        return Intent.unknown(text);
+      }
+      Plan plan = Plan.of(execute, List.of(analysis), Plan.Purpose.TRANSACTION);
+      Plan.Statement only = plan.statements().get(0);
+      DrawnKeys keys = database.replica().transactions().keys();
+      boolean mayDraw =
+          plan.soleInsert() != null && (only.analyzed().returnsRows() || !keys.isEmpty());
+      if (provisional.isLong() && !mayDraw) {
+        return Intent.unknown(text);
+      }
+      RowAccess access = analyzer.rowAccess(only.analyzed());
+      KeyedInsert insert = mayDraw ? access.keyedInsert() : null;
+      boolean draws = insert != null && (access.returnsRows() || keys.has(insert.table()));
+      return new Intent(text, access, only.call().parameterRows(), draws);
+    } catch (StatementException | RefusedException | SQLException e) {
+      return Intent.unknown(text);
+    }
+  }
+
+  /**
+   * The step as one whose keys are drawn; null if the schema does not allow that.
+   *
+   * @param given the first key, if another leader has drawn it; else 0
+   */
+  private KeyedStep keyed(Plan plan, List<StatementCommand> commands, long given)
+      throws SQLException {
+    Plan.Statement only = plan.soleInsert();
+    KeyedInsert insert =
+        only == null ? null : database.analyzer().rowAccess(only.analyzed()).keyedInsert();
+    return insert == null ? null : new KeyedStep(commands.get(0), insert, given);
+  }
+
+  /** Answers what a statement is, under the schema that the transaction sees. No step. */
+  public ServerMessage describe(Request request, Describe describe, OpenTransaction transaction)
+      throws RefusedException {
+    return inTurn(
+        request,
+        Intent.unknown(describe.sql()),
+        transaction,
+        transaction.provisional()::cancel,
+        () -> {
+          try {
+            return Descriptions.of(
+                transaction
+                    .provisional()
+                    .describe(database.analyzer(), describe.sql(), describe.statement()));
+          } catch (StatementException e) {
+            return Failures.statement(e.error(), 0);
+          }
+        });
+  }
+
+  /** Runs the steps that the transaction has taken elsewhere. */
+  ServerMessage replay(Request request, Resume resume, OpenTransaction transaction)
+      throws RefusedException {
+    return inTurn(
+        request,
+        Intent.unknown(null),
+        transaction,
+        transaction.provisional()::cancel,
+        () -> {
+          transaction.provisional().allow(resume.timeoutMillis());
+          for (ScriptStep step : resume.steps()) {
+            if (request.isOver() || !isAsBefore(executeOf(resume, step), step, transaction)) {
+              transaction.rollback();
+              return Failures.transactionLost(CHANGED);
+            }
+          }
+          return database.done();
+        });
+  }
+
+  private ServerMessage inTurn(
+      Request request, Intent intent, OpenTransaction transaction, Runnable interrupt, Work work)
+      throws RefusedException {
+    try {
+      transaction.awaitTurn(request, intent);
+      request.begun(System.nanoTime());
+      request.enter(interrupt);
+      ServerMessage answer = work.run();
+      Failure ended = request.leave();
+      // A step that was taken is reported as taken, whatever has ended the request.
+      return ended == null || answer instanceof ServerMessage.Stepped ? answer : ended;
+    } catch (TransactionLostException e) {
+      transaction.ended();
+      return Failures.of(e, database.topology());
+    } catch (SQLException e) {
+      LOG.error("the analysis of a statement failed", e);
+      database.replica().readFailed(e);
+      return Failures.unavailable("the analysis failed on this node: " + e.getMessage());
+    } finally {
+      request.leave();
+      transaction.requestEnded();
+    }
+  }
+
+  private ServerMessage step(
+      Execute execute, Intent intent, OpenTransaction transaction, SystemQuery query)
+      throws TransactionLostException, RefusedException, SQLException {
+    long index = database.replica().appliedIndex();
+    Plan plan;
+    try {
+      plan = plan(execute, transaction.provisional());
+    } catch (RefusedException e) {
+      StepResult refusal = refusal(e, transaction.provisional());
+      if (refusal != null) {
+        return refusal.seen() == null
+            ? answer(index, refusal.result())
+            : new ServerMessage.Stepped(transaction.receipt(refusal.seen(), 0), null, e.failure());
+      }
+      if (e.probe() == null) {
+        throw e;
+      }
+      // The schema is another one by now.
+      plan = plan(execute, transaction.provisional());
+    }
+    if (plan.statements().isEmpty()) {
+      return new ServerMessage.Executed(index, false, List.of(StatementResult.ofCounts(0)));
+    }
+    if (plan.systemRead() != null) {
+      return query.run(
+          plan.statements().get(0),
+          execute.maxRows(),
+          transaction.provisional().resultBytesMax(),
+          transaction.provisional());
+    }
+    writes.check(plan, zone);
+    List<StatementCommand> commands = plan.commands(execute.maxRows(), zone.offsets());
+    if (plan.isOfTheNode()) {
+      return answer(index, transaction.provisional().ask(commands));
+    }
+    transaction.provisional().allow(execute.timeoutMillis());
+    KeyedStep keyed = intent.drawsKeys() ? keyed(plan, commands, 0) : null;
+    StepResult result = run(plan, commands, keyed, transaction.provisional());
+    long firstKey = keyed == null ? 0 : keyed.firstKey();
+    if (result.result() == ProvisionalTransaction.NO_ROOM) {
+      throw new RefusedException(Failures.TOO_MANY_STEPS);
+    }
+    if (result.seen() == null) {
+      return answer(index, result.result());
+    }
+    return result.result() instanceof CommandResult.Executed executed
+        ? new ServerMessage.Stepped(
+            transaction.receipt(result.seen(), firstKey),
+            new ServerMessage.Executed(index, false, executed.results()),
+            null)
+        : new ServerMessage.Stepped(
+            transaction.receipt(result.seen(), firstKey),
+            null,
+            Failures.failure((CommandResult.Failed) result.result()));
+  }
+
+  /**
+   * A refusal that tells what the schema is like is seen by the client like rows, and is a step
+   * like a read.
+   *
+   * @return null if it is none: it does not tell anything, or the schema is another one by now
+   */
+  private static StepResult refusal(RefusedException refused, ProvisionalTransaction provisional)
+      throws TransactionLostException {
+    String probe = refused.probe();
+    if (probe == null || probe.getBytes(StandardCharsets.UTF_8).length > Limits.SQL_BYTES_MAX) {
+      return null;
+    }
+    StepResult result =
+        provisional.stepIfFailing(
+            List.of(new StatementCommand(new StatementCall(probe), Kind.QUERY)));
+    return result.result() instanceof CommandResult.Executed ? null : result;
+  }
+
+  private static StepResult run(
+      Plan plan,
+      List<StatementCommand> commands,
+      KeyedStep keyed,
+      ProvisionalTransaction provisional)
+      throws TransactionLostException, RefusedException {
+    if (plan.mayHang()) {
+      provisional.noteMayHang();
+    }
+    RowLock lock = plan.rowLock();
+    if (lock == null) {
+      return keyed == null ? provisional.step(commands) : provisional.step(keyed);
+    }
+    try {
+      return provisional.stepLocking(commands.get(0), lock);
+    } catch (RowTakenException e) {
+      // The client asks again for a row that it waits for, and others go on meanwhile.
+      throw new RefusedException(
+          new Failure(
+              e.waits() ? FailureKind.BUSY : FailureKind.STATEMENT, "55P03", e.getMessage()));
+    }
+  }
+
+  /** The answer to what is no step. */
+  private static ServerMessage answer(long index, CommandResult result) {
+    return result instanceof CommandResult.Executed executed
+        ? new ServerMessage.Executed(index, false, executed.results())
+        : Failures.answer(index, result);
+  }
+
+  private boolean isAsBefore(Execute execute, ScriptStep step, OpenTransaction transaction)
+      throws TransactionLostException, RefusedException, SQLException {
+    ProvisionalTransaction provisional = transaction.provisional();
+    StepResult result;
+    long firstKey = 0;
+    try {
+      Plan plan = plan(execute, provisional);
+      if (plan.statements().isEmpty() || plan.isOfTheNode()) {
+        return false;
+      }
+      List<StatementCommand> commands = plan.commands(step.maxRows(), zone.offsets());
+      long given = OpenTransaction.firstKeyOf(step.seen());
+      KeyedStep keyed = given == 0 ? null : keyed(plan, commands, given);
+      firstKey = keyed == null ? 0 : given;
+      result = run(plan, commands, keyed, provisional);
+    } catch (RefusedException e) {
+      // Was it refused then, and for the same reason? Or is a table gone, or another one now?
+      result = refusal(e, provisional);
+    }
+    if (result != null && result.result() == ProvisionalTransaction.NO_ROOM) {
+      // The client tries the whole script again, from its beginning.
+      transaction.rollback();
+      throw new RefusedException(Failures.TOO_MANY_STEPS);
+    }
+    return result != null
+        && result.seen() != null
+        && transaction.receipt(result.seen(), firstKey).seen().equals(step.seen());
+  }
+
+  private Plan plan(Execute execute, ProvisionalTransaction provisional)
+      throws TransactionLostException, RefusedException, SQLException {
+    List<Analysis> analyses = new ArrayList<>(execute.calls().size());
+    for (StatementCall call : execute.calls()) {
+      try {
+        if (database.analyzer().cached(call.sql()) == null) {
+          permissions.checkMayDefine(call.sql(), analyses.size());
+        }
+        analyses.add(provisional.analyze(database.analyzer(), call.sql()));
+      } catch (StatementException e) {
+        throw new RefusedException(Failures.ofAnalysis(e, analyses.size()), e.probe());
+      }
+    }
+    permissions.check(analyses);
+    return Plan.of(execute, analyses, Plan.Purpose.TRANSACTION);
+  }
+
+  /** The request by which a step was taken, as far as it matters for what the step shows. */
+  static Execute executeOf(Resume resume, ScriptStep step) {
+    return new Execute(
+        resume.session(),
+        0,
+        resume.transaction(),
+        null,
+        resume.readOnly(),
+        Expectation.ANY,
+        step.keys(),
+        step.fetchSize(),
+        step.maxRows(),
+        0,
+        resume.consistency(),
+        resume.appliedIndexMin(),
+        resume.maxStalenessMillis(),
+        RowsSeen.NONE,
+        step.calls());
+  }
+}

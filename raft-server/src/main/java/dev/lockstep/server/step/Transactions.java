@@ -1,0 +1,156 @@
+package dev.lockstep.server.step;
+
+import dev.lockstep.protocol.ClientMessage.Commit;
+import dev.lockstep.protocol.ClientMessage.Describe;
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ClientMessage.Resume;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.query.Statements;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.transaction.TransactionView;
+import dev.lockstep.server.write.Outcomes;
+
+/**
+ * The requests of one connection with autocommit off. It has one transaction at a time, which is
+ * read-only or may write. Requests come one after another, and block unless they say otherwise.
+ */
+public final class Transactions {
+  private final ServedDatabase database;
+  private final Outcomes outcomes;
+  private final Statements statements;
+  private final ReadOnlyTransactions readOnly;
+  private final WritingTransactions writing;
+
+  public Transactions(
+      ServedDatabase database,
+      Outcomes outcomes,
+      Statements statements,
+      ReadOnlyTransactions readOnly,
+      WritingTransactions writing) {
+    this.database = database;
+    this.outcomes = outcomes;
+    this.statements = statements;
+    this.readOnly = readOnly;
+    this.writing = writing;
+  }
+
+  /**
+   * Runs a step.
+   *
+   * @param foreignKeys whether a transaction that begins with it enforces foreign keys
+   */
+  public ServerMessage step(Request request, Execute execute, boolean foreignKeys)
+      throws RefusedException {
+    long number = execute.transaction();
+    if (execute.seen().count() > 0 && !execute.readOnly()) {
+      return Failures.protocol("rows to skip in a transaction that may write");
+    }
+    if (!begin(execute, foreignKeys)) {
+      return Failures.notLeader(database.topology());
+    }
+    return readOnly.has(number)
+        ? readOnly.step(request, execute)
+        : writing.execute(request, execute);
+  }
+
+  /**
+   * Begins the transaction of a step, if it is its first. Does not block.
+   *
+   * @return false if that is for the leader, and this node is not it
+   */
+  public boolean begin(Execute execute, boolean foreignKeys) {
+    if (execute.begin() == null || isPast(execute.transaction())) {
+      return true;
+    }
+    rollback();
+    if (execute.readOnly()) {
+      readOnly.begin(execute.transaction(), execute.begin());
+    } else if (database.leads()) {
+      writing.begin(execute, foreignKeys);
+    }
+    return isPast(execute.transaction());
+  }
+
+  /** Begins a transaction with the steps that it has taken elsewhere. */
+  public ServerMessage resume(Request request, Resume resume, boolean foreignKeys)
+      throws RefusedException {
+    if (isPast(resume.transaction())) {
+      return Failures.protocol("transaction " + resume.transaction() + " came before");
+    }
+    rollback();
+    return resume.readOnly()
+        ? readOnly.resume(request, resume)
+        : writing.resume(request, resume, foreignKeys);
+  }
+
+  private boolean isPast(long number) {
+    return readOnly.isPast(number) || writing.isPast(number);
+  }
+
+  /** Describes a statement under the schema that the connection sees. */
+  public ServerMessage describe(Request request, Describe describe) throws RefusedException {
+    if (readOnly.isPinned()) {
+      return readOnly.describe(request, describe);
+    }
+    return writing.definesSchema()
+        ? writing.describe(request, describe)
+        : statements.describe(request, describe);
+  }
+
+  /** Whether this one is read-only: its commit does not block. */
+  public boolean isReadOnly(long number) {
+    return readOnly.has(number);
+  }
+
+  /** Commits. Returns null if the answer is given elsewhere. */
+  public ServerMessage commit(Request request, Commit commit) throws RefusedException {
+    if (readOnly.has(commit.transaction())) {
+      return rollback(commit.transaction());
+    }
+    Outcomes.requireSequence(commit.sequence());
+    if (database.replica().lastSequence(commit.session()) == commit.sequence()) {
+      // It was committed while it was carried over to here. What is open here keeps others waiting.
+      rollback(commit.transaction());
+      if (outcomes.answerAgain(request, commit.session(), commit.sequence())) {
+        return null;
+      }
+    }
+    return writing.commit(request, commit);
+  }
+
+  // ---- from any thread, without blocking
+
+  /** Rolls this one back, if it is open. */
+  public ServerMessage rollback(long number) {
+    if (readOnly.has(number)) {
+      readOnly.end();
+    } else if (writing.has(number)) {
+      writing.rollback();
+    }
+    return database.done();
+  }
+
+  /** Rolls back whatever is open. */
+  public void rollback() {
+    writing.rollback();
+    readOnly.end();
+  }
+
+  /** The application reads on in a result, so its transaction is not idle. */
+  public void used() {
+    readOnly.used();
+  }
+
+  /** The read-only transaction that is open, as others see it, or null. */
+  public TransactionView readOnlyView(long nanoTime) {
+    return readOnly.view(nanoTime);
+  }
+
+  /** Ends a read-only transaction that was idle or took too long. */
+  public void sweep(long nanoTime) {
+    readOnly.sweep(nanoTime);
+  }
+}

@@ -1,0 +1,226 @@
+package dev.lockstep.server.step;
+
+import dev.lockstep.protocol.ClientMessage.Commit;
+import dev.lockstep.protocol.ClientMessage.Describe;
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ClientMessage.Resume;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.TransactionOptions;
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.query.Freshness;
+import dev.lockstep.server.request.DatabaseClock;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.transaction.Intent;
+import dev.lockstep.server.transaction.ProvisionalTransaction;
+import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.server.transaction.TransactionMode;
+import dev.lockstep.server.transaction.TransactionStart;
+import dev.lockstep.server.write.PendingWrite;
+import dev.lockstep.server.write.Proposals;
+import java.util.List;
+
+/**
+ * The transactions of one connection that may write, one at a time. Their requests come one after
+ * another, and block; {@link #rollback} is for any thread.
+ */
+public final class WritingTransactions {
+  static final String OVER = "the transaction is over: it was rolled back";
+
+  /**
+   * How far the clock of a resumed transaction may be ahead of this node's: it becomes the
+   * database's with the commit.
+   */
+  private static final long CLOCK_AHEAD_MILLIS_MAX = 3_600_000;
+
+  private final ServedDatabase database;
+  private final Freshness freshness;
+  private final Proposals proposals;
+  private final Steps steps;
+
+  /** The latest one, also when it is over; null before the first. */
+  private volatile OpenTransaction latest;
+
+  public WritingTransactions(
+      ServedDatabase database, Freshness freshness, Proposals proposals, Steps steps) {
+    this.database = database;
+    this.freshness = freshness;
+    this.proposals = proposals;
+    this.steps = steps;
+  }
+
+  /** Begins the one whose first step this is. */
+  void begin(Execute execute, boolean foreignKeys) {
+    begin(
+        execute.transaction(),
+        execute.session(),
+        execute.begin(),
+        database.clockMillis(),
+        database.nextSeed(),
+        foreignKeys);
+  }
+
+  /** Runs a step. */
+  ServerMessage execute(Request request, Execute execute) throws RefusedException {
+    return has(execute.transaction()) && !latest.over()
+        ? steps.run(request, execute, latest)
+        : Failures.transactionLost(OVER);
+  }
+
+  /** Whether one is open that has changed the schema. */
+  boolean definesSchema() {
+    return latest != null && !latest.over() && latest.provisional().definesSchema();
+  }
+
+  /** Describes a statement under that schema. */
+  public ServerMessage describe(Request request, Describe describe) throws RefusedException {
+    return steps.describe(request, describe, latest);
+  }
+
+  /** Begins a transaction with the steps that it has taken elsewhere. */
+  public ServerMessage resume(Request request, Resume resume, boolean foreignKeys)
+      throws RefusedException {
+    if (resume.clockMillis() - database.clockMillis() > CLOCK_AHEAD_MILLIS_MAX) {
+      return Failures.protocol("the transaction began in the future");
+    }
+    database.requireLeader();
+    begin(
+        resume.transaction(),
+        resume.session(),
+        resume.options(),
+        resume.clockMillis(),
+        resume.seed(),
+        foreignKeys);
+    return steps.replay(request, resume, latest);
+  }
+
+  private void begin(
+      long number,
+      SessionId session,
+      TransactionOptions options,
+      long clockMillis,
+      long seed,
+      boolean foreignKeys) {
+    TransactionStart start =
+        new TransactionStart(
+            session,
+            clockMillis,
+            seed,
+            switch (options.mode()) {
+              case QUEUED -> TransactionMode.QUEUED;
+              case OPTIMISTIC -> TransactionMode.OPTIMISTIC;
+            },
+            foreignKeys,
+            limits(options).inFormat(database.replica().format()),
+            List.of());
+    latest = new OpenTransaction(number, start, database.replica().transactions().begin(start));
+  }
+
+  /** Those asked for; the registry cuts them to the node's own. */
+  private static TransactionLimits limits(TransactionOptions options) {
+    TransactionLimits most = TransactionLimits.DEFAULT;
+    return new TransactionLimits(
+        orElse(options.totalMillisMax(), Integer.MAX_VALUE),
+        orElse(options.idleMillisMax(), Integer.MAX_VALUE),
+        orElse(options.turnMillisMax(), Integer.MAX_VALUE),
+        Math.min(orElse(options.stepsMax(), Integer.MAX_VALUE), most.stepsMax()),
+        orElse(options.scriptBytesMax(), Integer.MAX_VALUE),
+        orElse(options.resultBytesMax(), Integer.MAX_VALUE));
+  }
+
+  private static int orElse(int limit, int none) {
+    return limit == 0 ? none : limit;
+  }
+
+  /**
+   * Commits. Until the log has the commit, an end of the request rolls the transaction back.
+   *
+   * @return the answer, or null if the log gives it
+   */
+  public ServerMessage commit(Request request, Commit commit) {
+    OpenTransaction transaction = latest;
+    if (!has(commit.transaction()) || !transaction.beginCommit()) {
+      return Failures.transactionLost(OVER);
+    }
+    ServerMessage answer;
+    try {
+      transaction.awaitTurn(request, Intent.COMMIT);
+      ProvisionalTransaction provisional = transaction.provisional();
+      if (!provisional.hasWritten() && !provisional.hasReadOneState()) {
+        // What it has read is compared with the state, which must be as fresh as the commit.
+        freshness.awaitCommitted(request);
+      }
+      request.enter(transaction::abort);
+      answer = propose(request, commit, transaction);
+    } catch (RefusedException e) {
+      Failure ended = request.leave();
+      if (ended != null) {
+        transaction.abort();
+      }
+      return ended == null ? e.failure() : ended;
+    } catch (TransactionLostException e) {
+      transaction.ended();
+      answer = Failures.of(e, database.topology());
+    } finally {
+      transaction.requestEnded();
+      transaction.endCommit();
+    }
+    Failure ended = request.outcome().stop();
+    return ended == null ? answer : ended;
+  }
+
+  /**
+   * @return the answer, or null if the log has the commit
+   */
+  private ServerMessage propose(Request request, Commit commit, OpenTransaction transaction)
+      throws TransactionLostException {
+    ProvisionalTransaction provisional = transaction.provisional();
+    if (transaction.clockMillis() - database.clockMillis() > DatabaseClock.WAIT_MILLIS_MAX) {
+      // It would take the time of the database ahead again.
+      transaction.abort();
+      return Failures.transactionLost("the transaction began while a clock was wrong");
+    }
+    if (commit.session().isNone() && provisional.hasWritten()) {
+      return Failures.sessionRequired();
+    }
+    PendingWrite.Proposer proposer =
+        new PendingWrite.Proposer() {
+          @Override
+          public ServerMessage ended(ServerMessage answer) {
+            provisional.committed();
+            return answer;
+          }
+        };
+    boolean proposed =
+        provisional.commit(
+            commit.session(),
+            commit.sequence(),
+            entry -> {
+              transaction.ended();
+              return request.outcome().claim() && proposals.propose(request, entry, proposer);
+            });
+    transaction.ended();
+    return proposed ? null : database.done();
+  }
+
+  /** Whether this is the number of the latest one. */
+  boolean has(long number) {
+    return latest != null && latest.number() == number;
+  }
+
+  /** Whether a transaction with this number came, or one after it. */
+  boolean isPast(long number) {
+    return latest != null && latest.number() >= number;
+  }
+
+  /** Rolls back what is open; never blocks. */
+  public void rollback() {
+    if (latest != null) {
+      latest.rollback();
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package dev.lockstep.server.tls;
+
+import java.io.ByteArrayOutputStream;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.security.PublicKey;
+import java.util.Arrays;
+
+/**
+ * A private key in the form of its own kind: PKCS#1 for RSA (RFC 8017), SEC 1 for elliptic curves
+ * (RFC 5915). OpenSSL and cert-manager write them so.
+ */
+final class PlainKey {
+  private static final byte[] VERSION_0 = {0x02, 1, 0};
+  private static final int OCTET_STRING = 0x04;
+  private static final int SEQUENCE = 0x30;
+
+  private PlainKey() {}
+
+  /**
+   * The same key in PKCS#8 (RFC 5208), which Java reads: there it says of which kind it is.
+   *
+   * @param publicKey of the certificate, whose kind it has
+   */
+  static byte[] toPkcs8(byte[] key, PublicKey publicKey) {
+    return der(SEQUENCE, VERSION_0, kind(publicKey), der(OCTET_STRING, key));
+  }
+
+  /** The AlgorithmIdentifier, which is the first part of an encoded public key (RFC 5280). */
+  private static byte[] kind(PublicKey publicKey) {
+    ByteBuffer encoded = ByteBuffer.wrap(publicKey.getEncoded());
+    enter(encoded);
+    int start = encoded.position();
+    int length = enter(encoded);
+    return Arrays.copyOfRange(encoded.array(), start, encoded.position() + length);
+  }
+
+  /** Goes behind tag and length, which it returns. */
+  private static int enter(ByteBuffer encoded) {
+    encoded.get();
+    int length = encoded.get() & 0xff;
+    if (length < 0x80) {
+      return length;
+    }
+    byte[] bytes = new byte[length & 0x7f];
+    encoded.get(bytes);
+    return new BigInteger(1, bytes).intValueExact();
+  }
+
+  /** Tag, length, content. */
+  private static byte[] der(int tag, byte[]... parts) {
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    for (byte[] part : parts) {
+      content.writeBytes(part);
+    }
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    out.write(tag);
+    if (content.size() < 0x80) {
+      out.write(content.size());
+    } else {
+      byte[] length = BigInteger.valueOf(content.size()).toByteArray();
+      int zeros = length[0] == 0 ? 1 : 0;
+      out.write(0x80 | (length.length - zeros));
+      out.write(length, zeros, length.length - zeros);
+    }
+    out.writeBytes(content.toByteArray());
+    return out.toByteArray();
+  }
+}

@@ -1,0 +1,26 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.sql.rows.RowAccess;
+import java.util.List;
+
+/**
+ * What a request of a transaction is going to do, told before it waits for its turn.
+ *
+ * @param text its SQL, or null
+ * @param access which rows that touches; null if it touches none, as a commit
+ * @param parameters its rows of parameters
+ * @param drawsKeys whether the leader draws the keys of the rows that it inserts
+ */
+public record Intent(String text, RowAccess access, List<Object[]> parameters, boolean drawsKeys) {
+  public static final Intent COMMIT = new Intent(null, null, List.of(), false);
+
+  /** Of a request that may touch anything. */
+  public static Intent unknown(String text) {
+    return new Intent(text, RowAccess.UNKNOWN, List.of(), false);
+  }
+
+  /** Whether the client is shown what others could change. */
+  boolean reads() {
+    return access != null && access.returnsRows() && !drawsKeys;
+  }
+}

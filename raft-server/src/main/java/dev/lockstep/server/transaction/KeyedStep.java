@@ -1,0 +1,77 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.rows.Footprint;
+import dev.lockstep.sql.rows.KeyedInsert;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+
+/** An INSERT in a transaction whose keys the leader draws. For the thread that works on it. */
+public final class KeyedStep {
+  private final StatementCommand command;
+  private final KeyedInsert insert;
+  private final long given;
+  private long firstKey;
+
+  /**
+   * @param given the first key, if another leader has drawn it; else 0
+   */
+  public KeyedStep(StatementCommand command, KeyedInsert insert, long given) {
+    this.command = command;
+    this.insert = insert;
+    this.given = given;
+  }
+
+  /** The key of its first row, once it has run; 0 if SQLite has chosen it after all. */
+  public long firstKey() {
+    return firstKey;
+  }
+
+  /** The step with keys that take as much room as any can. */
+  List<StatementCommand> atItsLargest() {
+    return withKeys(1L << DrawnKeys.KEY_BITS);
+  }
+
+  /**
+   * The step with its keys. With the writer's lock held, on top of the steps before it.
+   *
+   * @param seesOwn whether all of these are in place
+   */
+  List<StatementCommand> draw(
+      TransactionRegistry registry, ProvisionalTransaction transaction, boolean seesOwn)
+      throws SQLException {
+    int count = command.call().parameterRows().size();
+    if (given > 0) {
+      firstKey = given;
+      registry.keys().keep(transaction, insert.table(), given + count - 1);
+    } else {
+      long stored = greatestKey(registry.access().connection().writer());
+      firstKey = registry.keys().draw(transaction, insert.table(), stored, seesOwn, count);
+    }
+    registry.claimDrawn(
+        transaction, firstKey == 0 ? Footprint.everything() : insert.rows(firstKey, count));
+    return firstKey == 0 ? List.of(command) : withKeys(firstKey);
+  }
+
+  private long greatestKey(SqliteWriter writer) throws SQLException {
+    try (ResultSet row = writer.prepare(insert.greatestKey()).executeQuery()) {
+      row.next();
+      return row.getLong(1);
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+      // The table is gone, or another one: the statement itself finds that out.
+      return Long.MAX_VALUE;
+    }
+  }
+
+  private List<StatementCommand> withKeys(long first) {
+    List<Object[]> rows = insert.withKeys(command.call().parameterRows(), first);
+    return List.of(command.withCall(new StatementCall(insert.exact(), rows)));
+  }
+}

@@ -1,0 +1,96 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.protocol.RowReader;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.Dissolved;
+import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.ScriptRunner;
+import dev.lockstep.server.execute.StatementRefused;
+import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.sql.RowLock;
+import dev.lockstep.sql.RowLock.WhenTaken;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A query with FOR UPDATE as a step of a transaction: finds out which rows it returns, takes them,
+ * and runs it then. Nothing comes between, since the caller has the writer.
+ */
+final class LockingStep {
+  private final TransactionRegistry registry;
+  private final ProvisionalTransaction transaction;
+  private final StatementCommand query;
+  private final RowLock lock;
+
+  LockingStep(
+      TransactionRegistry registry,
+      ProvisionalTransaction transaction,
+      StatementCommand query,
+      RowLock lock) {
+    this.registry = registry;
+    this.transaction = transaction;
+    this.query = query;
+    this.lock = lock;
+  }
+
+  /** Runs the query itself. */
+  interface Step {
+    StepResult run(List<StatementCommand> statements) throws Dissolved, Interrupted;
+  }
+
+  StepResult run(ScriptRunner runner, Script script, Step step)
+      throws Dissolved, Interrupted, RowTakenException, TransactionLostException {
+    Map<String, List<Object>> skipped =
+        lock.whenTaken() == WhenTaken.SKIP ? registry.rowsOfOthers(transaction) : Map.of();
+    CommandResult keys = runner.runStep(List.of(withText(lock.withKeys(skipped))), script.aside());
+    if (keys instanceof CommandResult.Failed failed
+        && failed.sqlState().equals(StatementRefused.TOO_LARGE)) {
+      // The query alone might just have room, and would lock nothing.
+      return new StepResult(keys, null);
+    }
+    // If it fails otherwise, the query itself does, and says why.
+    if (keys instanceof CommandResult.Executed executed) {
+      List<RowLocks.Row> rows = rows(executed.results().get(0).rows());
+      if (rows.size() > RowLocks.ROWS_MAX) {
+        return new StepResult(
+            new CommandResult.Failed(
+                CommandResult.Cause.STATEMENT,
+                "54000",
+                "a statement locks at most " + RowLocks.ROWS_MAX + " rows"),
+            null);
+      }
+      RowTakenException taken =
+          registry.takeRows(transaction, rows, lock.whenTaken() == WhenTaken.WAIT);
+      if (taken != null) {
+        throw taken;
+      }
+    }
+    return step.run(List.of(skipped.isEmpty() ? query : withText(lock.query(skipped))));
+  }
+
+  private StatementCommand withText(String sql) {
+    return query.withCall(new StatementCall(sql, query.call().parameterRows()));
+  }
+
+  /** The keys are the last columns. */
+  private List<RowLocks.Row> rows(StatementResult.RowSet set) {
+    List<RowLocks.Row> rows = new ArrayList<>();
+    int columns = set.columns().size();
+    int first = columns - lock.keys().size();
+    RowReader row = new RowReader(set.batch(), columns);
+    while (row.next()) {
+      for (int i = first; i < columns; i++) {
+        Object key = row.value(i);
+        if (key != null) {
+          rows.add(new RowLocks.Row(lock.keys().get(i - first).table(), key));
+        }
+      }
+    }
+    return rows;
+  }
+}

@@ -1,0 +1,35 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.protocol.SessionId;
+import java.util.function.BooleanSupplier;
+
+/**
+ * What others propose is kept back, so that a transaction works on the committed state, and nothing
+ * that is applied undoes its steps. Safe for use by several threads.
+ */
+public interface LogHold extends AutoCloseable {
+  /** Who keeps it back. */
+  interface Source {
+    /**
+     * Waits until everything that was proposed before is applied here. Blocks; not to be called
+     * with the writer's lock.
+     *
+     * @param session of the transaction, or {@link SessionId#NONE}
+     * @param sql what takes long, for those who wait
+     * @param wanted asked every few milliseconds whether to go on waiting
+     * @param look to be called every few milliseconds until it is closed
+     * @return null if that cannot be had at present
+     */
+    LogHold hold(SessionId session, String sql, BooleanSupplier wanted, Runnable look);
+  }
+
+  /** Whether somebody waits for the end. */
+  boolean isWaitedFor();
+
+  /** Lets through what the caller proposes in this call; gives back what it returns. */
+  boolean pass(BooleanSupplier proposal);
+
+  /** The others go on, soon. Idempotent; never blocks. */
+  @Override
+  void close();
+}

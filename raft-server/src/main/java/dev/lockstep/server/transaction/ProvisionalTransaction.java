@@ -1,0 +1,849 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.CommandResult.Cause;
+import dev.lockstep.server.command.CommandResult.Failed;
+import dev.lockstep.server.command.Digest;
+import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.server.execute.Dissolved;
+import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.ScriptRunner;
+import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.execute.UnchangedReads;
+import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.sql.Analysis;
+import dev.lockstep.sql.DescribedStatement;
+import dev.lockstep.sql.RowLock;
+import dev.lockstep.sql.SchemaDescriber;
+import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.StatementAnalyzer;
+import dev.lockstep.sql.StatementException;
+import dev.lockstep.sql.rows.Footprint;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A transaction before its commit. Its steps run on the writer, on top of those that are proposed,
+ * in a SQLite transaction that is rolled back whenever something else must be applied, and
+ * re-created by running the script again. Reads that take long run on a state of their own. {@link
+ * #cancel}, {@link #rollback} and {@link #committed} may be called by any thread; the other methods
+ * by one thread at a time.
+ */
+public final class ProvisionalTransaction {
+  /** Where a transaction stands; moved by the registry and its turns. */
+  enum State {
+    /** Has had no turn. */
+    NEW,
+    /** A request waits for the turn. */
+    WAITING,
+    /** Has the turn, or needs none. */
+    ACTIVE,
+    /** Has had the turn, and others may have it now. */
+    LENT,
+    /** Is given to the log. */
+    COMMITTING,
+    ENDED
+  }
+
+  /**
+   * What a step is answered where open transactions keep too much in memory together. It was not
+   * run, and may be tried again.
+   */
+  public static final Failed NO_ROOM =
+      new Failed(
+          Cause.STATEMENT,
+          "53200",
+          "open transactions keep too many large statements in memory at the moment");
+
+  /** A script up to this size is not counted with those of others. */
+  private static final int SMALL_BYTES = 16 << 10;
+
+  /** Of a command beside its steps, at most. */
+  private static final int BESIDE_STEPS_BYTES = 1 << 10;
+
+  /** Memory is taken for so much more than a step needs, not for each of them. */
+  private static final int ROOM_BYTES = 64 << 10;
+
+  /** Different texts that a transaction is compared by; hashes, because texts may be long. */
+  private static final int TEXTS_MAX = 256;
+
+  /**
+   * With more steps, or more of SQLite's operations, running them again for others costs too much.
+   */
+  private static final int SHORT_STEPS_MAX = 64;
+
+  private static final int SHORT_OPERATIONS_MAX = 50_000;
+
+  private final TransactionRegistry registry;
+  private final long number;
+  private final TransactionStart start;
+  private final TransactionLimits limits;
+  private final WriterRun writer;
+
+  // Guarded by the registry.
+  final Claims claims = new Claims();
+  State state = State.NEW;
+  TransactionLostException lost;
+  TransactionRegistry.TurnCompletion onTurn;
+  ProposedTransaction proposal;
+  boolean hadTurn;
+  boolean requesting;
+  long beganNanos;
+  long waitsNanos;
+  long turnNanos;
+  int turnRequests;
+  long activeNanos;
+  long heldBytes;
+  private final Set<Integer> textHashes = new HashSet<>();
+
+  private volatile List<Step> steps = new ArrayList<>();
+  private int scriptBytes;
+
+  /** What the script may come to before more memory is taken for it. */
+  private long roomBytes = SMALL_BYTES;
+
+  /** How many steps there are, for those who look on. */
+  private volatile int stepCount;
+
+  /** Where its reads run, if they took too long for the writer; else null. */
+  private volatile SnapshotReads snapshot;
+
+  /** What {@link #certainIndex} is when all steps have shown the same there. */
+  private long snapshotIndex;
+
+  /** Whether all steps show in the committed state at {@link #certainIndex} what they did. */
+  private volatile boolean certain = true;
+
+  /** The applied index of that state; -1 if they were not seen together in any. */
+  private volatile long certainIndex;
+
+  /**
+   * What was committed when the transaction began, up to this index; not known as long as it is the
+   * greatest. A state that has it can be the one in which the transaction has taken place.
+   */
+  private volatile long beganIndex = Long.MAX_VALUE;
+
+  private volatile boolean wrote;
+  private volatile boolean onlyPlainReads = true;
+  private volatile boolean definesSchema;
+  private volatile boolean cancelled;
+
+  /** Whether it may ask again for a row that another one has; of the thread that works. */
+  private boolean waitsForRow;
+
+  /** Operations of SQLite that its steps have taken on the writer; of the thread that works. */
+  private long operations;
+
+  /** Work for a request that can be cancelled, and is begun again when others come between. */
+  private final WriterRun.Wish again = wish(() -> cancelled, true);
+
+  /** The same, but it is not begun again on the writer. */
+  private final WriterRun.Wish once = wish(() -> cancelled, false);
+
+  /** Work that is always done. */
+  private final WriterRun.Wish always = wish(() -> false, true);
+
+  ProvisionalTransaction(
+      TransactionRegistry registry, long number, TransactionStart start, TransactionLimits limits) {
+    this.number = number;
+    this.registry = registry;
+    this.start = start;
+    this.limits = limits;
+    this.writer = new WriterRun(registry, this);
+    for (Step step : start.script()) {
+      add(step, bytesOf(step));
+      certain = false;
+    }
+  }
+
+  TransactionStart start() {
+    return start;
+  }
+
+  /** Counts the transactions of this node. */
+  long number() {
+    return number;
+  }
+
+  /** What it has touched so far. For the thread that works on it. */
+  Footprint footprint() {
+    return start.mode() == TransactionMode.QUEUED ? claims.held : Footprint.everything();
+  }
+
+  /** Whether it runs alone from now on, whatever its rows are. Between two of its requests. */
+  public boolean isLong() {
+    return stepCount >= SHORT_STEPS_MAX
+        || operations > SHORT_OPERATIONS_MAX
+        || !start.foreignKeys()
+        || footprint().isEverything()
+        || hasLog();
+  }
+
+  long operations() {
+    return operations;
+  }
+
+  TransactionLimits limits() {
+    return limits;
+  }
+
+  List<Step> steps() {
+    return steps;
+  }
+
+  /** Whether what others write is kept back for it. */
+  boolean hasLog() {
+    return writer.hasLog();
+  }
+
+  /** Whether other transactions wait for its turn. */
+  boolean isWaitedFor() {
+    return registry.isWaitedFor(this);
+  }
+
+  /** It is over, and nobody works on it: its connection may know it for a long time yet. */
+  void dropSteps() {
+    steps = new ArrayList<>();
+  }
+
+  /** Whether one of its statements was DDL. */
+  public boolean definesSchema() {
+    return definesSchema;
+  }
+
+  /** Bytes of the rows that a statement may return. */
+  public int resultBytesMax() {
+    return limits.resultBytesMax();
+  }
+
+  int stepCount() {
+    return stepCount;
+  }
+
+  /**
+   * A request of the client begins. To be called before each one that works on the transaction,
+   * {@link #rollback} excepted; never blocks. A later call takes the place of one whose turn has
+   * not come.
+   *
+   * @param onTurn called once, by this thread or the one that ends another's turn, when the request
+   *     may be worked on, or the transaction is lost; must not block
+   */
+  public void whenTurn(TransactionRegistry.TurnCompletion onTurn) {
+    whenTurn(Intent.unknown(null), onTurn);
+  }
+
+  /** The same for a request that tells what it touches, and waits only for who has that. */
+  public void whenTurn(Intent intent, TransactionRegistry.TurnCompletion onTurn) {
+    registry.requestTurn(this, intent, onTurn);
+  }
+
+  /** Guarded by the registry. */
+  void noteText(String text) {
+    if (text != null && textHashes.size() < TEXTS_MAX) {
+      textHashes.add(text.hashCode());
+    }
+  }
+
+  /** Whether both have run the same SQL, and so use the same tables. Guarded by the registry. */
+  boolean resembles(ProvisionalTransaction other) {
+    return !Collections.disjoint(textHashes, other.textHashes);
+  }
+
+  /**
+   * The request that began with {@link #whenTurn} is over, also if its turn did not come.
+   * Idempotent; never blocks.
+   */
+  public void requestEnded() {
+    registry.endRequest(this);
+  }
+
+  /**
+   * Runs the script that the transaction was begun with. Blocks like {@link #step}.
+   *
+   * @throws TransactionLostException if the client would see something else than before
+   */
+  public void replay() throws TransactionLostException {
+    registry.checkActive(this);
+    onWriter(
+        (runner, script) -> {
+          noteCertainty();
+          return true;
+        });
+  }
+
+  /**
+   * Runs the statements of a step, at most one in a request: all take effect, or none and the
+   * result says why; then the transaction goes on without them. Blocks on the writer's lock and on
+   * SQLite.
+   *
+   * @throws TransactionLostException if what the transaction has read has changed, its time is
+   *     over, or this node does not lead any more
+   */
+  public StepResult step(List<StatementCommand> statements) throws TransactionLostException {
+    return step(statements, false, null);
+  }
+
+  /** As {@link #step}, of an INSERT whose keys the leader draws. */
+  public StepResult step(KeyedStep insert) throws TransactionLostException {
+    return step(insert.atItsLargest(), false, insert);
+  }
+
+  /**
+   * As {@link #step}, of a query that takes its rows: no other transaction gets them in this way
+   * until this one is over.
+   *
+   * @throws RowTakenException if another one has a row; then this is no step
+   */
+  public StepResult stepLocking(StatementCommand query, RowLock lock)
+      throws TransactionLostException, RowTakenException {
+    registry.checkActive(this);
+    cancelled = false;
+    writer.expect(List.of(query));
+    leaveSnapshot();
+    // It must be run where the others are.
+    onlyPlainReads = false;
+    RowTakenException[] taken = new RowTakenException[1];
+    TransactionLostException[] over = new TransactionLostException[1];
+    StepResult result;
+    try {
+      result =
+          writer.run(
+              (runner, script) -> {
+                try {
+                  return new LockingStep(registry, this, query, lock)
+                      .run(
+                          runner,
+                          script,
+                          step -> {
+                            int bytes = bytesOf(new Step(step, Digest.ZERO));
+                            Failed refusal = refuse(bytes);
+                            if (refusal == null && !takeRoom(bytes)) {
+                              refusal = NO_ROOM;
+                            }
+                            return refusal != null
+                                ? new StepResult(refusal, null)
+                                : runStep(runner, script, step, bytes, false);
+                          });
+                } catch (RowTakenException e) {
+                  taken[0] = e;
+                } catch (TransactionLostException e) {
+                  over[0] = e;
+                }
+                return null;
+              },
+              again);
+    } catch (WriterRun.GivenUp e) {
+      return new StepResult(cancelledStatement(), null);
+    }
+    if (over[0] != null) {
+      throw over[0];
+    }
+    waitsForRow = taken[0] != null && taken[0].waits();
+    if (taken[0] != null) {
+      if (waitsForRow) {
+        registry.passTurn(this);
+      }
+      throw taken[0];
+    }
+    return result;
+  }
+
+  /** The client allows so much time for a request: so long others may have to wait for it. */
+  public void allow(int millis) {
+    writer.allow(millis);
+  }
+
+  /**
+   * SQLite may compute for hours on the statements that follow before it looks whether they are to
+   * end. If that happens this node gives up: see {@link TransactionRegistry#expire}.
+   */
+  public void noteMayHang() {
+    writer.noteMayHang();
+  }
+
+  /**
+   * As {@link #step}, of a query that is a part of the script only if it fails: what it shows
+   * otherwise may differ from node to node.
+   */
+  public StepResult stepIfFailing(List<StatementCommand> query) throws TransactionLostException {
+    return step(query, true, null);
+  }
+
+  private StepResult step(List<StatementCommand> statements, boolean ifFailing, KeyedStep keyed)
+      throws TransactionLostException {
+    registry.checkActive(this);
+    if (waitsForRow) {
+      waitsForRow = false;
+      registry.stopWaiting(this);
+    }
+    cancelled = false;
+    int bytes;
+    Failed refusal;
+    try {
+      bytes = bytesOf(new Step(statements, Digest.ZERO));
+      refusal = refuse(bytes);
+    } catch (ProtocolException e) {
+      bytes = 0;
+      refusal = tooLarge("the request is too large: " + e.getMessage());
+    }
+    if (refusal == null && !takeRoom(bytes)) {
+      refusal = NO_ROOM;
+    }
+    if (refusal != null) {
+      return new StepResult(refusal, null);
+    }
+    writer.expect(statements);
+    int size = bytes;
+    boolean onlyReads = onlyPlainReads && PinnedSnapshot.canRun(statements);
+    if (!onlyReads) {
+      leaveSnapshot();
+    }
+    if (onlyReads && steps.isEmpty()) {
+      registry.askReadIndex(index -> beganIndex = index);
+    }
+    if (snapshot == null) {
+      try {
+        return writer.run(
+            (runner, script) ->
+                runStep(
+                    runner,
+                    script,
+                    keyed == null ? statements : keyed.draw(registry, this, !writer.isPartial()),
+                    size,
+                    ifFailing),
+            onlyReads ? once : again);
+      } catch (WriterRun.GivenUp e) {
+        registry.counters().interrupted();
+      }
+    }
+    if (!cancelled && onlyReads) {
+      try {
+        return stepOnSnapshot(statements, bytes);
+      } catch (Interrupted e) {
+        registry.check(this);
+      } catch (ReplicaFault e) {
+        throw lose(TransactionLostException.of(e));
+      }
+    }
+    return new StepResult(cancelledStatement(), null);
+  }
+
+  private static WriterRun.Wish wish(BooleanSupplier cancelled, boolean again) {
+    return new WriterRun.Wish() {
+      @Override
+      public boolean cancelled() {
+        return cancelled.getAsBoolean();
+      }
+
+      @Override
+      public boolean again() {
+        return again;
+      }
+    };
+  }
+
+  private static Failed cancelledStatement() {
+    return new Failed(Cause.STATEMENT, "57014", "the statement was cancelled");
+  }
+
+  /**
+   * Runs a query whose answer may differ from node to node, such as page numbers, after the steps
+   * so far. It is not part of the script: the commit does not depend on it. Blocks like {@link
+   * #step}.
+   */
+  public CommandResult ask(List<StatementCommand> query) throws TransactionLostException {
+    registry.checkActive(this);
+    cancelled = false;
+    try {
+      return writer.run((runner, script) -> runner.runStep(query, script.aside()), again);
+    } catch (WriterRun.GivenUp e) {
+      return cancelledStatement();
+    }
+  }
+
+  private static int bytesOf(Step step) {
+    WireWriter out = new WireWriter(256, Command.BYTES_MAX);
+    step.encode(out);
+    return out.size();
+  }
+
+  private Failed refuse(int bytes) {
+    if (steps.size() >= limits.stepsMax()) {
+      return tooLarge(
+          "a transaction has at most " + limits.stepsMax() + " requests: commit, or use batches");
+    }
+    if (bytes > limits.scriptBytesMax() - scriptBytes) {
+      return tooLarge(
+          "the statements of a transaction take at most " + limits.scriptBytesMax() + " bytes");
+    }
+    return null;
+  }
+
+  private boolean takeRoom(int bytes) {
+    long needed = (long) scriptBytes + bytes;
+    if (needed <= roomBytes) {
+      return true;
+    }
+    if (!registry.takeRoom(this, needed + ROOM_BYTES)) {
+      return false;
+    }
+    roomBytes = needed + ROOM_BYTES;
+    return true;
+  }
+
+  private static Failed tooLarge(String message) {
+    return new Failed(Cause.STATEMENT, "54000", message);
+  }
+
+  private StepResult runStep(
+      ScriptRunner runner,
+      Script script,
+      List<StatementCommand> statements,
+      int bytes,
+      boolean ifFailing)
+      throws Dissolved, Interrupted {
+    int before = script.statementsRun();
+    CommandResult result;
+    try {
+      result = runner.runStep(statements, script, limits.resultBytesMax());
+    } finally {
+      operations += runner.stepOperations();
+    }
+    if (limits.refuse(result) || ifFailing && result instanceof CommandResult.Executed) {
+      script.setStatementsRun(before);
+      return new StepResult(result, null);
+    }
+    Step step = new Step(statements, runner.digestOf(result));
+    if (Script.containsDefinition(statements)) {
+      registry.access().speculation().noteDefinition();
+    }
+    add(step, bytes);
+    writer.stepTook(runner.stepOperations());
+    noteCertainty();
+    return new StepResult(result, step.seen());
+  }
+
+  private void noteCertainty() {
+    Speculation speculation = registry.access().speculation();
+    long index = registry.access().appliedIndex();
+    boolean partial = writer.isPartial();
+    // Footprints are no proof: reads that were not seen in one state run again at the commit.
+    boolean oneState =
+        !partial
+            || (speculation.isNothingBuilt()
+                && (steps.size() == 1 || (certain && certainIndex == index)));
+    certain =
+        !wrote
+            && onlyPlainReads
+            && (partial ? !speculation.touches(footprint()) : speculation.isOnCommittedState());
+    certainIndex = oneState ? index : -1;
+  }
+
+  /**
+   * Reads without holding up anybody, from the first read on that took too long until the first
+   * write. The turn is for others meanwhile.
+   */
+  private StepResult stepOnSnapshot(List<StatementCommand> statements, int bytes)
+      throws TransactionLostException, Interrupted {
+    registry.passTurn(this);
+    if (snapshot == null) {
+      snapshotIndex = registry.awaitReadIndex() ? Long.MAX_VALUE : registry.access().appliedIndex();
+      snapshot = new SnapshotReads(start, registry.access());
+      if (registry.isOver(this)) {
+        leaveSnapshot();
+      }
+    }
+    SnapshotReads reads = snapshot;
+    if (reads == null || !reads.showSame(steps)) {
+      registry.check(this);
+      throw conflict();
+    }
+    certainIndex = snapshotIndex;
+    StepResult result = reads.run(statements, limits);
+    if (result.seen() != null) {
+      add(new Step(statements, result.seen()), bytes);
+    }
+    certain = true;
+    return result;
+  }
+
+  /** For any thread. */
+  void leaveSnapshot() {
+    SnapshotReads reads = snapshot;
+    snapshot = null;
+    if (reads != null) {
+      reads.close();
+    }
+  }
+
+  private void add(Step step, int bytes) {
+    steps.add(step);
+    stepCount = steps.size();
+    scriptBytes += bytes;
+    definesSchema |= Script.containsDefinition(step.statements());
+    onlyPlainReads &= PinnedSnapshot.canRun(step.statements());
+    for (StatementCommand statement : step.statements()) {
+      wrote |=
+          statement.kind() == StatementCommand.Kind.CHANGE
+              || statement.kind() == StatementCommand.Kind.DEFINITION;
+    }
+  }
+
+  private <T> T onWriter(WriterRun.Work<T> work) throws TransactionLostException {
+    try {
+      return writer.run(work, always);
+    } catch (WriterRun.GivenUp e) {
+      throw new IllegalStateException("work was given up that nobody may give up", e);
+    }
+  }
+
+  /**
+   * What a text's statements do, seen with the transaction's own DDL. Blocks like {@link #step}.
+   *
+   * @throws StatementException if a statement is wrong or refused; the transaction goes on
+   * @throws SQLException a fault of this node
+   */
+  public Analysis analyze(StatementAnalyzer analyzer, String sql)
+      throws TransactionLostException, StatementException, SQLException {
+    return seesOwnDefinitions()
+        ? inside(writer -> analyzer.analyzeWith(writer, sql))
+        : analyzer.analyze(sql);
+  }
+
+  /** The types of one statement of a text, as {@link #analyze} tells what it does. */
+  public DescribedStatement describe(StatementAnalyzer analyzer, String sql, int number)
+      throws TransactionLostException, StatementException, SQLException {
+    if (!seesOwnDefinitions()) {
+      return analyzer.describe(sql, number);
+    }
+    // The writer is not held while types are found.
+    try (SchemaDescriber describer = inside(writer -> analyzer.describerWith(writer, sql))) {
+      return describer.describe(number);
+    }
+  }
+
+  private boolean seesOwnDefinitions() {
+    return definesSchema && registry.isActive(this);
+  }
+
+  /** What is asked of the schema that the transaction has made. */
+  private interface Question<T> {
+    T ask(SqliteWriter writer) throws StatementException, SQLException;
+  }
+
+  private <T> T inside(Question<T> question)
+      throws TransactionLostException, StatementException, SQLException {
+    StatementException[] refused = new StatementException[1];
+    T answer =
+        onWriter(
+            (runner, script) -> {
+              try {
+                return question.ask(registry.access().connection().writer());
+              } catch (StatementException e) {
+                refused[0] = e;
+                return null;
+              }
+            });
+    if (refused[0] != null) {
+      throw refused[0];
+    }
+    return answer;
+  }
+
+  /** Interrupts a running step, which then fails with SQLSTATE 57014; else does nothing. */
+  public void cancel() {
+    cancelled = true;
+    interrupt();
+  }
+
+  void interrupt() {
+    writer.letGo();
+    registry.access().lock().interrupt(writer);
+    SnapshotReads reads = snapshot;
+    if (reads != null) {
+      reads.interrupt();
+    }
+  }
+
+  /**
+   * Whether the commit needs an entry of the log, and so a session: because a step has tried to
+   * change something, or the reads have shown what is not committed yet.
+   */
+  public boolean hasWritten() {
+    return wrote || !certain;
+  }
+
+  /**
+   * Whether the commit is certain: all that was read is of one committed state, which was the
+   * newest since the transaction began. If not, and it has not {@link #hasWritten}, the caller of
+   * {@link #commit} first waits until a read index, asked for after the client's request came, is
+   * applied: the reads are certified on a state that is as fresh as that.
+   */
+  public boolean hasReadOneState() {
+    return !hasWritten() && (steps.isEmpty() || certainIndex >= beganIndex);
+  }
+
+  /** Hands the entry of a commit to the log. */
+  public interface Proposer {
+    /**
+     * Called at most once, by the thread that commits, while no other transaction can commit; must
+     * not block.
+     *
+     * @param entry the encoded {@link TransactionCommand}
+     * @return false if the log has not taken it over; then the transaction is over
+     */
+    boolean propose(byte[] entry);
+  }
+
+  /**
+   * Commits. A transaction that has not {@link #hasWritten} is over by this call. For another one
+   * its command is proposed; the caller calls {@link #committed} when the proposal has ended,
+   * whatever came of it. May block like {@link #step}.
+   *
+   * @param committing the session that commits; the one the transaction began with, unless that was
+   *     {@link SessionId#NONE}
+   * @return whether a command was made and given to the proposer
+   */
+  public boolean commit(SessionId committing, long sequence, Proposer proposer)
+      throws TransactionLostException {
+    registry.checkActive(this);
+    registry.learnFrom(this);
+    if (!hasWritten()) {
+      certifyReads();
+      registry.end(this, null);
+      return false;
+    }
+    if (!start.session().isNone() && !committing.equals(start.session())) {
+      throw lose(
+          new TransactionLostException(
+              "25000", "the transaction began with another session than it is committed with"));
+    }
+    propose(committing, sequence, proposer);
+    return true;
+  }
+
+  /** What was read must be so in a committed state that nobody can have seen a newer one before. */
+  private void certifyReads() throws TransactionLostException {
+    if (hasReadOneState() || certainIndex == registry.access().appliedIndex()) {
+      return;
+    }
+    leaveSnapshot();
+    try {
+      SnapshotReads now = new SnapshotReads(start, registry.access());
+      snapshot = now;
+      if (registry.isOver(this)) {
+        registry.check(this);
+      }
+      if (!now.showSame(steps)) {
+        throw conflict();
+      }
+    } catch (Interrupted e) {
+      registry.check(this);
+      throw conflict();
+    } catch (ReplicaFault e) {
+      throw lose(TransactionLostException.of(e));
+    } finally {
+      leaveSnapshot();
+    }
+  }
+
+  private void propose(SessionId committing, long sequence, Proposer proposer)
+      throws TransactionLostException {
+    TransactionCommand command =
+        new TransactionCommand(
+            registry.database(),
+            committing,
+            sequence,
+            start.clockMillis(),
+            start.seed(),
+            UnchangedReads.areCountedAlike(steps) ? writer.seenIndex() : 0,
+            writer.operationsMax(),
+            start.foreignKeys(),
+            steps);
+    propose(new ProposedTransaction(command, encode(command)), proposer);
+  }
+
+  /**
+   * Gives an autocommit write to the log that has run here as the only step, and leaves it in
+   * place. Otherwise like {@link #commit}.
+   *
+   * @param write as it is to be in the log
+   * @param result what the step has come to
+   */
+  void propose(ExecuteCommand write, CommandResult result, Proposer proposer)
+      throws TransactionLostException {
+    registry.checkActive(this);
+    propose(new ProposedTransaction(write, result, write.encode()), proposer);
+  }
+
+  private void propose(ProposedTransaction made, Proposer proposer)
+      throws TransactionLostException {
+    WriterAccess access = registry.access();
+    boolean given = false;
+    access.lock().lock();
+    try {
+      writer.checkOpen();
+      registry.beginCommit(this, made);
+      access.speculation().propose(this, made, writer.scriptInPlace());
+      given = writer.propose(() -> proposer.propose(made.entry()));
+      if (given && !definesSchema && start.foreignKeys()) {
+        registry.proposed(this);
+      }
+    } catch (SQLException e) {
+      throw writer.failed(ReplicaFault.of(e));
+    } finally {
+      writer.letGo();
+      if (!given) {
+        registry.end(this, null);
+      }
+      access.lock().unlock();
+    }
+  }
+
+  private byte[] encode(TransactionCommand command) throws TransactionLostException {
+    try {
+      return command.encode(scriptBytes + BESIDE_STEPS_BYTES);
+    } catch (OutOfMemoryError e) {
+      // Else it would wait for the end of a commit that nobody carries out.
+      throw lose(
+          new TransactionLostException(
+              "53200", "this node is short of memory: the transaction is rolled back"));
+    }
+  }
+
+  /** The command for the commit was applied, or failed: the transaction is over. Idempotent. */
+  public void committed() {
+    registry.end(this, null);
+  }
+
+  /** Gives the transaction up, whatever its state. Idempotent; never blocks. */
+  public void rollback() {
+    registry.end(this, null);
+  }
+
+  TransactionLostException conflict() {
+    registry.counters().conflict();
+    return lose(
+        new TransactionLostException(
+            "40001", "could not serialize access: what the transaction read has changed"));
+  }
+
+  TransactionLostException lose(TransactionLostException reason) {
+    registry.end(this, reason);
+    return new TransactionLostException(reason.sqlState(), reason.getMessage());
+  }
+}

@@ -1,0 +1,100 @@
+package dev.lockstep.server.transaction;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The rows that open transactions have taken with FOR UPDATE, in the memory of the leader. They
+ * keep out others that ask in the same way, so that what is done about a row outside of the
+ * database is done by one at a time. That no change is lost does not depend on them: commits are
+ * certified. Of use with the registry's monitor held.
+ */
+final class RowLocks {
+  /** Of one transaction. */
+  static final int ROWS_MAX = 100_000;
+
+  /**
+   * A row.
+   *
+   * @param table in lower case
+   * @param key what tells it apart in its table
+   */
+  record Row(String table, Object key) {}
+
+  private final Map<Row, ProvisionalTransaction> holders = new HashMap<>();
+  private final Map<ProvisionalTransaction, List<Row>> taken = new HashMap<>();
+
+  /** For whom a transaction waits that has found a row taken. */
+  private final Map<ProvisionalTransaction, ProvisionalTransaction> waits = new HashMap<>();
+
+  /**
+   * Takes the rows for a transaction, all or none.
+   *
+   * @return who has one of them; null if it has them now
+   */
+  ProvisionalTransaction take(ProvisionalTransaction transaction, List<Row> rows) {
+    waits.remove(transaction);
+    for (Row row : rows) {
+      ProvisionalTransaction holder = holders.get(row);
+      if (holder != null && holder != transaction) {
+        return holder;
+      }
+    }
+    if (!rows.isEmpty()) {
+      List<Row> own = taken.computeIfAbsent(transaction, first -> new ArrayList<>());
+      for (Row row : rows) {
+        if (holders.put(row, transaction) == null) {
+          own.add(row);
+        }
+      }
+    }
+    return null;
+  }
+
+  /**
+   * A transaction waits for another one.
+   *
+   * @return false if that one waits for it, so that neither could go on
+   */
+  boolean await(ProvisionalTransaction transaction, ProvisionalTransaction holder) {
+    for (ProvisionalTransaction next = holder; next != null; next = waits.get(next)) {
+      if (next == transaction) {
+        return false;
+      }
+    }
+    waits.put(transaction, holder);
+    return true;
+  }
+
+  /** The transaction does not ask again for the row that it has found taken. */
+  void stopWaiting(ProvisionalTransaction transaction) {
+    waits.remove(transaction);
+  }
+
+  /** The keys of rows that others than this transaction have, by table. */
+  Map<String, List<Object>> ofOthers(ProvisionalTransaction transaction) {
+    Map<String, List<Object>> keys = new HashMap<>();
+    holders.forEach(
+        (row, holder) -> {
+          if (holder != transaction) {
+            keys.computeIfAbsent(row.table(), first -> new ArrayList<>()).add(row.key());
+          }
+        });
+    return keys;
+  }
+
+  int count(ProvisionalTransaction transaction) {
+    return taken.getOrDefault(transaction, List.of()).size();
+  }
+
+  /** The transaction is over. */
+  void release(ProvisionalTransaction transaction) {
+    waits.remove(transaction);
+    List<Row> rows = taken.remove(transaction);
+    if (rows != null) {
+      rows.forEach(holders::remove);
+    }
+  }
+}

@@ -1,0 +1,494 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.execute.Dissolved;
+import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.OperationBudget;
+import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.ScriptRunner;
+import dev.lockstep.server.log.CommittedEntry;
+import dev.lockstep.server.state.SessionValues;
+import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.rows.Footprint;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Function;
+
+/**
+ * The open SQLite transaction of a leader: the committed state, on it the transactions that are
+ * proposed and not applied, in the order of their proposal, and on these the steps of one that goes
+ * on. Each has a savepoint of its own, so that any number of them can be kept. Nothing of it counts
+ * before the log says the same.
+ *
+ * <p>It is used and changed only with the writer's lock held. What other threads know, that a
+ * proposal has ended, they only record; {@link #takeEnded} takes it over, once at the beginning of
+ * each call.
+ */
+public final class Speculation {
+  private final StateConnection connection;
+  private final ScriptRunner runner;
+  private final Function<SessionId, SessionValues> sessions;
+  private final TransactionCounters counters;
+  private final WriterLock lock;
+
+  /** Ends that are recorded and not taken over; any thread adds to it. */
+  private final Queue<ProposedTransaction> ended;
+
+  private final List<ProposedTransaction> proposed = new ArrayList<>();
+
+  /** Whether the SQLite transaction is open. */
+  private boolean open;
+
+  /** As many of the proposed ones, from the first, are in it. */
+  private int built;
+
+  /**
+   * Savepoints that are open: one before each proposed one that is in the transaction, and one
+   * behind them if somebody's steps are or were there.
+   */
+  private int savepoints;
+
+  /** Whose steps are on top of all proposed ones; null if nobody's. */
+  private ProvisionalTransaction top;
+
+  /** Whether some of its steps, or of the proposed ones, are left out. */
+  private boolean partial;
+
+  /** Replaced whenever rows may have changed that an open transaction has. */
+  private Object era = new Object();
+
+  private boolean definitions;
+
+  /** Whether the SQLite transaction is open without foreign keys. */
+  private boolean withoutForeignKeys;
+
+  Speculation(
+      StateConnection connection,
+      ScriptRunner runner,
+      Function<SessionId, SessionValues> sessions,
+      TransactionCounters counters,
+      WriterLock lock,
+      Queue<ProposedTransaction> ended) {
+    this.connection = connection;
+    this.runner = runner;
+    this.sessions = sessions;
+    this.counters = counters;
+    this.lock = lock;
+    this.ended = ended;
+  }
+
+  /** Whether the transaction's steps are in place, on everything that is proposed at present. */
+  boolean isOn(ProvisionalTransaction transaction) throws SQLException {
+    takeEnded();
+    return open && top == transaction && !partial && built == proposed.size();
+  }
+
+  /** Whether nothing but the committed state is under the transaction on top. */
+  boolean isOnCommittedState() {
+    return open && proposed.isEmpty();
+  }
+
+  /**
+   * Makes room on top of all proposed ones for a transaction's steps.
+   *
+   * @return the surroundings of its script
+   * @throws Interrupted if somebody needs the connection; {@link #rollback} must follow
+   */
+  Script enter(ProvisionalTransaction transaction, TransactionStart start)
+      throws SQLException, Interrupted {
+    if (start.foreignKeys()) {
+      build();
+    } else {
+      beginWithoutForeignKeys();
+    }
+    partial = false;
+    return putOnTop(transaction, start);
+  }
+
+  /**
+   * As {@link #enter}, for some of a transaction's steps: they are never committed in place. Of the
+   * proposed ones only those are run that it needs.
+   */
+  Script enterBeside(ProvisionalTransaction transaction, TransactionStart start)
+      throws SQLException, Interrupted {
+    takeEnded();
+    partial = true;
+    List<ProposedTransaction> needed = neededFor(transaction.footprint());
+    // What finds its rows by keys ends soon, and needs no budget.
+    if (!withoutForeignKeys && needed.stream().noneMatch(each -> each.footprint().isWide())) {
+      if (!open) {
+        begin(true);
+      }
+      Script script = putOnTop(transaction, start);
+      if (showSame(needed)) {
+        return script;
+      }
+      rollback();
+    }
+    build();
+    return putOnTop(transaction, start);
+  }
+
+  /** Those that are not in place and touch these rows, or the rows of another one of them. */
+  private List<ProposedTransaction> neededFor(Footprint rows) {
+    List<ProposedTransaction> needed = new ArrayList<>(0);
+    for (int i = proposed.size() - 1; i >= built; i--) {
+      Footprint touched = proposed.get(i).footprint();
+      boolean needs = touched.conflicts(rows);
+      for (int later = 0; !needs && later < needed.size(); later++) {
+        needs = touched.conflicts(needed.get(later).footprint());
+      }
+      if (needs) {
+        needed.add(0, proposed.get(i));
+      }
+    }
+    return needed;
+  }
+
+  private boolean showSame(List<ProposedTransaction> transactions) throws Interrupted {
+    try {
+      for (ProposedTransaction each : transactions) {
+        TransactionCommand command = each.command();
+        Script script = new Script(command.clockMillis(), command.seed(), SessionValues.NONE);
+        if (runner.firstDifference(command.steps(), script, null) >= 0) {
+          return false;
+        }
+      }
+      return true;
+    } catch (Dissolved e) {
+      return false;
+    }
+  }
+
+  /** Whether one of the proposed ones touches these rows. */
+  boolean touches(Footprint rows) {
+    return proposed.stream().anyMatch(each -> each.footprint().conflicts(rows));
+  }
+
+  /** Whether no proposed one is under the transaction on top, although there may be some. */
+  boolean isNothingBuilt() {
+    return built == 0;
+  }
+
+  /** The same object as long as only transactions have written that waited for their rows. */
+  Object era() {
+    return era;
+  }
+
+  private void beginEra() {
+    era = new Object();
+  }
+
+  private Script putOnTop(ProvisionalTransaction transaction, TransactionStart start)
+      throws SQLException {
+    savepoint(built);
+    connection.savepoint();
+    top = transaction;
+    check();
+    return new Script(start.clockMillis(), start.seed(), valuesOf(start.session(), built));
+  }
+
+  /**
+   * SQLite switches foreign keys between transactions only, and what is proposed runs with them. So
+   * the steps stand on the committed state, and the log is the judge if something comes between.
+   */
+  private void beginWithoutForeignKeys() throws SQLException {
+    takeEnded();
+    rollback();
+    begin(false);
+    withoutForeignKeys = true;
+  }
+
+  /**
+   * From before it begins it counts as open, and is rolled back whatever happens: SQLite may say
+   * that a BEGIN was interrupted, and have carried it out.
+   */
+  private void begin(boolean foreignKeys) throws SQLException {
+    open = true;
+    connection.begin(foreignKeys);
+  }
+
+  private void build() throws SQLException, Interrupted {
+    takeEnded();
+    if (withoutForeignKeys) {
+      rollback();
+    }
+    boolean whole = false;
+    while (!whole) {
+      if (!open) {
+        begin(true);
+      }
+      top = null;
+      whole = true;
+      while (whole && built < proposed.size()) {
+        savepoint(built);
+        whole = run(proposed.get(built));
+        built++;
+      }
+      if (!whole) {
+        rollback();
+      }
+    }
+  }
+
+  /**
+   * @return false if the SQLite transaction is gone with it
+   */
+  private boolean run(ProposedTransaction transaction) throws SQLException, Interrupted {
+    TransactionCommand command = transaction.command();
+    if (command == null) {
+      transaction.leaveOut();
+      return true;
+    }
+    definitions |= Script.containsDefinition(command);
+    if (transaction.isDissolving()) {
+      return true;
+    }
+    if (!command.foreignKeys()) {
+      transaction.leaveOut();
+      return true;
+    }
+    connection.savepoint();
+    Script script =
+        new Script(command.clockMillis(), command.seed(), valuesOf(command.session(), built));
+    counters.replayed();
+    SqliteWriter writer = connection.writer();
+    if (connection.hasAgreedOn(OperationBudget.FORMAT)) {
+      // Nobody else would end it here, and only what is in place by far within its budget is so on
+      // all replicas.
+      writer.limitOperations(OperationBudget.unchecked(command));
+    }
+    try {
+      if (runner.firstDifference(command.steps(), script, null) < 0) {
+        connection.releaseSavepoint();
+        transaction.ran(script);
+        return true;
+      }
+    } catch (Dissolved e) {
+      transaction.dissolves();
+      return false;
+    } catch (Interrupted e) {
+      if (!writer.isOverLimit()) {
+        throw e;
+      }
+      transaction.dissolves();
+      return false;
+    } finally {
+      writer.limitOperations(Long.MAX_VALUE);
+    }
+    transaction.leaveOut();
+    if (!connection.rollbackToSavepoint()) {
+      transaction.dissolves();
+      return false;
+    }
+    return true;
+  }
+
+  /** What the functions of the session answer after the first so many proposed transactions. */
+  private SessionValues valuesOf(SessionId session, int count) {
+    for (int i = count - 1; i >= 0; i--) {
+      ProposedTransaction transaction = proposed.get(i);
+      if (!transaction.isLeftOut() && transaction.session().equals(session)) {
+        return transaction.after();
+      }
+    }
+    return sessions.apply(session);
+  }
+
+  /** Goes to where the first so many are in place and nothing else is, with a savepoint there. */
+  private void savepoint(int position) throws SQLException {
+    if (savepoints > position) {
+      keep(position);
+    } else {
+      connection.savepoint(position);
+      savepoints = position + 1;
+    }
+  }
+
+  private void keep(int position) throws SQLException {
+    if (definitions) {
+      runner.schemaMayHaveChanged();
+    }
+    connection.rollbackToSavepoint(position);
+    savepoints = position + 1;
+    built = Math.min(built, position);
+    top = null;
+  }
+
+  /**
+   * A transaction is about to be given to the log. If its steps are in place they stay, and the
+   * next one's come on top of them.
+   *
+   * @param script as the steps have left it; null if they are not in place
+   */
+  void propose(ProvisionalTransaction transaction, ProposedTransaction proposal, Script script)
+      throws SQLException {
+    boolean inPlace = isOn(transaction);
+    if (proposal.isEnded()) {
+      // Ended before it was given away. Whoever uses the writer next undoes its steps.
+      return;
+    }
+    if (withoutForeignKeys) {
+      // It is applied as on any replica: others cannot stand on it.
+      rollback();
+    } else if (inPlace) {
+      // The application's own savepoints end here.
+      connection.releaseSavepoint();
+      proposal.ran(script);
+      definitions |= proposal.command() == null || Script.containsDefinition(proposal.command());
+      built++;
+      top = null;
+    }
+    proposal.setFootprint(transaction.footprint());
+    if (proposal.footprint().isEverything()) {
+      beginEra();
+    }
+    proposed.add(proposal);
+    check();
+  }
+
+  /** Forgets those whose proposals have ended, and undoes them if they are in place. */
+  private void takeEnded() throws SQLException {
+    check();
+    for (ProposedTransaction next = ended.poll(); next != null; next = ended.poll()) {
+      next.end();
+    }
+    int first = 0;
+    while (first < proposed.size() && !proposed.get(first).isEnded()) {
+      first++;
+    }
+    if (first == proposed.size()) {
+      return;
+    }
+    if (built > first) {
+      keep(first);
+    }
+    proposed.removeIf(ProposedTransaction::isEnded);
+    beginEra();
+    check();
+  }
+
+  /** What must hold whenever somebody begins or ends to use this. */
+  private void check() {
+    boolean right =
+        open
+            ? built <= proposed.size()
+                && built <= savepoints
+                && savepoints <= built + 1
+                && (top == null || savepoints == built + 1)
+            : built == 0 && savepoints == 0 && top == null;
+    if (!right || !lock.isHeldByCurrentThread()) {
+      throw new IllegalStateException(
+          "the writer's transaction is not as it should be: open "
+              + open
+              + ", "
+              + proposed.size()
+              + " transactions proposed, "
+              + built
+              + " of them in place, "
+              + savepoints
+              + " savepoints, another one on top "
+              + (top != null)
+              + ", the lock is held "
+              + lock.isHeldByCurrentThread());
+    }
+  }
+
+  /**
+   * Undoes what does not stand at the same place in the log as here.
+   *
+   * @param entries the next entries of the log
+   * @return those of them, from the first, that are in place now and need only be recorded; then
+   *     the SQLite transaction is open
+   */
+  public List<ProposedTransaction> keepCommon(List<CommittedEntry> entries) throws SQLException {
+    takeEnded();
+    int common = built > 0 && isWriteInPlace(proposed.get(0), entries.get(0)) ? 1 : 0;
+    // What definitions leave loaded when they are undone is not what other nodes have loaded.
+    while (open
+        && !definitions
+        && common < Math.min(built, entries.size())
+        && canStay(proposed.get(common), entries.get(common))) {
+      common++;
+    }
+    if (common == 0) {
+      rollback();
+      return List.of();
+    }
+    List<ProposedTransaction> kept = List.copyOf(proposed.subList(0, common));
+    if (savepoints > common) {
+      keep(common);
+    }
+    return kept;
+  }
+
+  /**
+   * An autocommit write stands alone on the committed state, and is alone in its commit, after
+   * which everything is loaded anew: so it may be a definition.
+   */
+  private static boolean isWriteInPlace(ProposedTransaction transaction, CommittedEntry entry) {
+    return transaction.command() == null
+        && !transaction.isLeftOut()
+        && transaction.isEntry(entry.command());
+  }
+
+  private static boolean canStay(ProposedTransaction transaction, CommittedEntry entry) {
+    return transaction.command() != null
+        && !transaction.isLeftOut()
+        && transaction.isEntry(entry.command())
+        && !Script.containsDefinition(transaction.command());
+  }
+
+  /** The entries are stored: the SQLite transaction is over, and so are those among them. */
+  public void applied(List<CommittedEntry> entries) throws SQLException {
+    closed();
+    takeEnded();
+    for (CommittedEntry entry : entries) {
+      if (!proposed.removeIf(transaction -> transaction.isEntry(entry.command()))) {
+        beginEra();
+      }
+    }
+  }
+
+  /** The SQLite transaction was ended by somebody else. */
+  public void closed() {
+    open = false;
+    built = 0;
+    savepoints = 0;
+    top = null;
+    definitions = false;
+    withoutForeignKeys = false;
+  }
+
+  /** Undoes the steps of this transaction, if they are in place. */
+  void abandon(ProvisionalTransaction transaction) throws SQLException {
+    takeEnded();
+    if (open && top == transaction) {
+      if (built == 0) {
+        rollback();
+      } else {
+        keep(built);
+      }
+    }
+  }
+
+  /** Undoes everything. */
+  void rollback() throws SQLException {
+    if (open) {
+      if (definitions) {
+        runner.schemaMayHaveChanged();
+      }
+      connection.rollback();
+      closed();
+    }
+  }
+
+  /** A step on top may have changed the schema. */
+  void noteDefinition() {
+    definitions = true;
+  }
+}

@@ -1,0 +1,72 @@
+package dev.lockstep.server.transaction;
+
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** What has happened to transactions on this node since it started. For any thread. */
+public final class TransactionCounters {
+  private final AtomicLong begun = new AtomicLong();
+  private final AtomicLong lent = new AtomicLong();
+  private final AtomicLong deadlocks = new AtomicLong();
+  private final AtomicLong replayed = new AtomicLong();
+  private final AtomicLong interrupted = new AtomicLong();
+  private final AtomicLong conflicts = new AtomicLong();
+  private final AtomicLong inPlace = new AtomicLong();
+  private final AtomicLong certified = new AtomicLong();
+  private final AtomicLong refused = new AtomicLong();
+  private final AtomicLong skipped = new AtomicLong();
+
+  void begun() {
+    begun.incrementAndGet();
+  }
+
+  void lent() {
+    lent.incrementAndGet();
+  }
+
+  void deadlock() {
+    deadlocks.incrementAndGet();
+  }
+
+  void replayed() {
+    replayed.incrementAndGet();
+  }
+
+  void interrupted() {
+    interrupted.incrementAndGet();
+  }
+
+  void conflict() {
+    conflicts.incrementAndGet();
+  }
+
+  public void committedInPlace() {
+    inPlace.incrementAndGet();
+  }
+
+  public void certified(boolean same) {
+    (same ? certified : refused).incrementAndGet();
+  }
+
+  public void skipped() {
+    skipped.incrementAndGet();
+  }
+
+  /** All of them, by the name under which a node's status shows them. */
+  void describe(Map<String, String> values) {
+    put(values, "transactions.begun", begun);
+    put(values, "transactions.turnsLent", lent);
+    put(values, "transactions.deadlocks", deadlocks);
+    put(values, "transactions.replays", replayed);
+    put(values, "transactions.stepsInterrupted", interrupted);
+    put(values, "transactions.lostBeforeCommit", conflicts);
+    put(values, "transactions.committedInPlace", inPlace);
+    put(values, "transactions.certified", certified);
+    put(values, "transactions.lostAtCommit", refused);
+    put(values, "transactions.readsSkipped", skipped);
+  }
+
+  private static void put(Map<String, String> values, String name, AtomicLong counter) {
+    values.put(name, String.valueOf(counter.get()));
+  }
+}

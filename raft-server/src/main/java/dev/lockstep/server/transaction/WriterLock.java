@@ -1,0 +1,169 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.log.Blocking;
+import dev.lockstep.server.state.ReplicaFault;
+import java.lang.management.ManagementFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Who may use the writing connection: the applying thread or a step of a transaction. Fair, so that
+ * steps get their time between two batches; but a step that keeps the applying thread waiting for
+ * longer than its patience is interrupted. Safe for use by several threads.
+ */
+public final class WriterLock {
+  private static final long TICK_MILLIS = 10;
+
+  /**
+   * Processor time that work may take after it was told to end: many times what a call takes that
+   * has one long value. A slow disk does not count, nor a process that stood still.
+   */
+  private static final long HANGS_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private static final long NOT_TOLD = -1;
+
+  static final String HANGS =
+      "SQLite does not end a call of a function on two long values; start this node again";
+
+  private final ReentrantLock lock = new ReentrantLock(true);
+  private final Object monitor = new Object();
+
+  /** What the holder is running and others may interrupt; guarded by {@link #monitor}. */
+  private Interruptible running;
+
+  /** Who runs it, and the thread's processor time when it was first told to end; guarded alike. */
+  private long thread;
+
+  private long toldNanos = NOT_TOLD;
+
+  /** Work on the writing connection that can be asked to end early. */
+  interface Interruptible {
+    /**
+     * The applying thread waits for it.
+     *
+     * @param allNanos since it began to
+     * @param nanos since it said so last
+     * @return whether it is to be interrupted
+     */
+    boolean isOver(long allNanos, long nanos);
+
+    /** Makes it end soon; must not block. Called only while it runs. */
+    void interrupt();
+
+    /**
+     * Whether SQLite may compute for hours before it looks whether the work is to end: it does so
+     * between two operations of its machine, and a call of a function is one.
+     */
+    default boolean mayHang() {
+      return false;
+    }
+  }
+
+  /**
+   * For the applying thread; interrupts of the thread are kept for later.
+   *
+   * @throws ReplicaFault if what the holder runs cannot be ended
+   */
+  public void lockForApply() {
+    boolean interrupted = false;
+    try {
+      long start = System.nanoTime();
+      long last = start;
+      while (true) {
+        try {
+          if (lock.tryLock(TICK_MILLIS, TimeUnit.MILLISECONDS)) {
+            return;
+          }
+          long now = System.nanoTime();
+          lookAfterHolder(now - start, now - last);
+          last = now;
+        } catch (InterruptedException e) {
+          interrupted = true;
+        }
+      }
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private void lookAfterHolder(long allNanos, long nanos) {
+    synchronized (monitor) {
+      if (hangs()) {
+        throw new ReplicaFault(HANGS);
+      }
+      if (running != null && running.isOver(allNanos, nanos)) {
+        interruptRunning();
+      }
+    }
+  }
+
+  /** For everybody else. A worker that has to wait for long has another one run in its place. */
+  public void lock() {
+    try {
+      if (!lock.tryLock(TICK_MILLIS, TimeUnit.MILLISECONDS)) {
+        Blocking.run(lock::lock);
+      }
+    } catch (InterruptedException e) {
+      lock.lock();
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  boolean tryLock() {
+    return lock.tryLock();
+  }
+
+  public void unlock() {
+    lock.unlock();
+  }
+
+  boolean isHeldByCurrentThread() {
+    return lock.isHeldByCurrentThread();
+  }
+
+  /** Says what the holder is running from now on; null for nothing that may be interrupted. */
+  void setRunning(Interruptible work) {
+    synchronized (monitor) {
+      running = work;
+      thread = Thread.currentThread().getId();
+      toldNanos = NOT_TOLD;
+    }
+  }
+
+  /** Interrupts this work if it runs now. */
+  void interrupt(Interruptible work) {
+    synchronized (monitor) {
+      if (running == work) {
+        interruptRunning();
+      }
+    }
+  }
+
+  private void interruptRunning() {
+    if (toldNanos == NOT_TOLD && running.mayHang()) {
+      toldNanos = processorNanos();
+    }
+    running.interrupt();
+  }
+
+  /**
+   * Whether the holder goes on computing although it was told to end. Only the end of the process
+   * ends that.
+   */
+  boolean isHanging() {
+    synchronized (monitor) {
+      return hangs();
+    }
+  }
+
+  private boolean hangs() {
+    return toldNanos != NOT_TOLD && processorNanos() - toldNanos > HANGS_NANOS;
+  }
+
+  /** Of the thread that runs something; {@link #NOT_TOLD} where that is not known. */
+  private long processorNanos() {
+    return ManagementFactory.getThreadMXBean().getThreadCpuTime(thread);
+  }
+}

@@ -1,0 +1,385 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.server.execute.Dissolved;
+import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.OperationBudget;
+import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.ScriptRunner;
+import dev.lockstep.server.log.Blocking;
+import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.SqlFailure;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Runs a transaction's work on the writer, on top of its steps so far, and again when the applying
+ * thread has come between. For the thread that works on the transaction.
+ */
+final class WriterRun implements WriterLock.Interruptible {
+  /** Steps that take less are run again rather than keep others waiting. */
+  private static final long LONG_NANOS =
+      TimeUnit.MILLISECONDS.toNanos(StepPatience.PATIENCE_MILLIS);
+
+  private final TransactionRegistry registry;
+  private final WriterAccess access;
+  private final ProvisionalTransaction transaction;
+  private final StepPatience patience;
+  private final HeldLog log;
+
+  /** What the present request runs, for those who wait for it. */
+  private String sql = "";
+
+  private volatile boolean mayHang;
+
+  /** Time that the steps take if they must be run again. */
+  private long stepsNanos;
+
+  /** The surroundings of the steps, as they have left them; null if they are not in place. */
+  private Script script;
+
+  /** The committed state that the steps were last run on; 0 if it was none, or they never were. */
+  private long seenIndex;
+
+  private final StepTrail trail = new StepTrail();
+
+  /** Whether the last work ran without all that comes before it in the log. */
+  private boolean partial;
+
+  // When the steps were last known to show what they did.
+  private Object era;
+  private int overtakings;
+
+  WriterRun(TransactionRegistry registry, ProvisionalTransaction transaction) {
+    this.registry = registry;
+    this.access = registry.access();
+    this.transaction = transaction;
+    this.patience = new StepPatience(registry.options().stepMillisMax());
+    this.log = new HeldLog(registry, transaction, patience);
+  }
+
+  /** What the steps took when they last ran one after the other. */
+  private long operations;
+
+  /** What the commit must say for that; known while the writer's lock is held. */
+  private long operationsMax;
+
+  /** Work on the writer. */
+  interface Work<T> {
+    /**
+     * @param script the surroundings for another step
+     */
+    T run(ScriptRunner runner, Script script) throws SQLException, Dissolved, Interrupted;
+  }
+
+  /** The work was interrupted, and shall not be begun again here. */
+  static final class GivenUp extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    GivenUp() {
+      super("given up", null, false, false);
+    }
+  }
+
+  /** What the client wants of the work. */
+  interface Wish {
+    /** Whether it shall end, and not be begun again. */
+    boolean cancelled();
+
+    /** Whether work that was interrupted by others shall be begun again here. */
+    boolean again();
+  }
+
+  /** Statements of the transaction may hang, see {@link WriterLock.Interruptible#mayHang}. */
+  void noteMayHang() {
+    mayHang = true;
+  }
+
+  @Override
+  public boolean mayHang() {
+    return mayHang;
+  }
+
+  /** The next request runs these statements. */
+  void expect(List<StatementCommand> statements) {
+    sql = statements.get(0).call().sql();
+    if (Script.containsDefinition(statements)) {
+      allow(StepPatience.LONGEST_MILLIS);
+    }
+  }
+
+  /** Others may have to wait so long for the transaction. */
+  void allow(long millis) {
+    patience.allow(millis);
+  }
+
+  /**
+   * Runs the work.
+   *
+   * @throws GivenUp if it was interrupted, and is not to be run again; nothing of it is left
+   * @throws TransactionLostException if the transaction is over
+   */
+  <T> T run(Work<T> work, Wish wish) throws TransactionLostException, GivenUp {
+    log.works();
+    try {
+      return runAgain(work, wish);
+    } finally {
+      log.rests(stepsNanos);
+    }
+  }
+
+  private <T> T runAgain(Work<T> work, Wish wish) throws TransactionLostException, GivenUp {
+    boolean held = false;
+    while (true) {
+      boolean hold;
+      access.lock().lock();
+      try {
+        checkOpen();
+        hold = !held && patience.isHeldUp() && stepsNanos > LONG_NANOS && !isInPlace();
+        if (!hold) {
+          return attempt(work, wish);
+        }
+      } catch (Interrupted e) {
+        registry.check(transaction);
+        if (wish.cancelled() || !wish.again()) {
+          throw new GivenUp();
+        }
+        interrupted();
+        hold = patience.isHeldUp();
+      } finally {
+        if (registry.isOver(transaction)) {
+          // It ended while nobody else could roll it back.
+          access.abandonHeld(transaction);
+        }
+        access.lock().unlock();
+      }
+      if (hold) {
+        Blocking.run(() -> log.hold(sql, () -> !wish.cancelled()));
+        held = true;
+      }
+    }
+  }
+
+  private boolean isInPlace() throws TransactionLostException {
+    try {
+      return access.speculation().isOn(transaction);
+    } catch (SQLException e) {
+      throw failed(ReplicaFault.of(e));
+    }
+  }
+
+  /** If it ends in an exception, nothing is left in the SQLite transaction. */
+  private <T> T attempt(Work<T> work, Wish wish) throws TransactionLostException, Interrupted {
+    try {
+      try {
+        return started(work, wish);
+      } catch (Interrupted e) {
+        undo();
+        throw e;
+      } catch (Dissolved e) {
+        undo();
+        throw transaction.lose(
+            new TransactionLostException(
+                "40002",
+                e.result().message() + "; this statement has rolled back the transaction"));
+      }
+    } catch (SQLException e) {
+      throw failed(ReplicaFault.of(e));
+    } catch (ReplicaFault e) {
+      throw failed(e);
+    } catch (OutOfMemoryError e) {
+      throw failed(new ReplicaFault("this node is short of memory", e));
+    } catch (RuntimeException e) {
+      rollback(e);
+      throw e;
+    }
+  }
+
+  /** To be called with the writer's lock held. */
+  void checkOpen() throws TransactionLostException {
+    registry.check(transaction);
+    if (access.connection() == null) {
+      throw transaction.lose(new TransactionLostException("57P01", "this node stops"));
+    }
+  }
+
+  private <T> T started(Work<T> work, Wish wish)
+      throws SQLException, Dissolved, Interrupted, TransactionLostException {
+    long start = System.nanoTime();
+    access.start(this);
+    try {
+      if (wish.cancelled()) {
+        // That came before there was anything to interrupt.
+        throw new Interrupted();
+      }
+      replay();
+      era = access.speculation().era();
+      overtakings = transaction.claims.overtakings;
+      return work.run(access.runner(), script);
+    } catch (SQLException e) {
+      if (SqlErrors.classify(e).kind() == SqlFailure.Kind.INTERRUPTED) {
+        throw new Interrupted();
+      }
+      throw e;
+    } finally {
+      access.finish();
+      stepsNanos += System.nanoTime() - start;
+    }
+  }
+
+  /** Puts the steps so far on everything that is proposed, if they are not there any more. */
+  private void replay() throws SQLException, Interrupted, TransactionLostException {
+    Speculation speculation = access.speculation();
+    if (speculation.isOn(transaction)) {
+      return;
+    }
+    stepsNanos = 0;
+    List<Step> steps = transaction.steps();
+    Claims claims = transaction.claims;
+    TransactionStart start = transaction.start();
+    partial = claims.besideOthers && !transaction.footprint().isEverything() && trail.covers(steps);
+    script =
+        partial
+            ? speculation.enterBeside(transaction, start)
+            : speculation.enter(transaction, start);
+    boolean unchanged = partial && era == speculation.era() && overtakings == claims.overtakings;
+    long index = !partial && speculation.isOnCommittedState() ? access.appliedIndex() : 0;
+    if (steps.isEmpty()) {
+      stepsTook(0);
+      seenIndex = index;
+      return;
+    }
+    registry.counters().replayed();
+    if (transaction.definesSchema()) {
+      speculation.noteDefinition();
+    }
+    long before = access.connection().writer().operations();
+    boolean same;
+    try {
+      same =
+          unchanged
+              ? trail.replay(steps, claims.wanted, access.runner(), script)
+              : access.runner().firstDifference(steps, script, null) < 0;
+    } catch (Dissolved e) {
+      speculation.rollback();
+      same = false;
+    }
+    if (!same) {
+      throw transaction.conflict();
+    }
+    if (!unchanged) {
+      stepsTook(access.connection().writer().operations() - before);
+    }
+    seenIndex = index;
+  }
+
+  private void undo() throws SQLException {
+    script = null;
+    access.rollback();
+  }
+
+  private void interrupted() throws TransactionLostException {
+    registry.counters().interrupted();
+    patience.interrupted();
+    if (patience.isHeldUp() && access.hasNamedLock(transaction.start().session())) {
+      // As a migration has, whose statements its author does not run one by one.
+      allow(StepPatience.LONGEST_MILLIS);
+    }
+    if (patience.isHeldUp() && patience.isUsedUp()) {
+      throw transaction.lose(patience.exceeded());
+    }
+  }
+
+  /** There is another step, which ran on the others and took so many operations. */
+  void stepTook(long stepOperations) {
+    stepsTook(operations + stepOperations);
+    if (!transaction.footprint().isEverything()) {
+      trail.add(transaction.claims.wanted, script);
+    }
+  }
+
+  /** Whether the present work runs without all that comes before it in the log. */
+  boolean isPartial() {
+    return partial;
+  }
+
+  private void stepsTook(long newOperations) {
+    operations = newOperations;
+    operationsMax =
+        access.connection().hasAgreedOn(OperationBudget.FORMAT)
+            ? OperationBudget.afterSteps(operations)
+            : 0;
+  }
+
+  /** See {@link TransactionCommand#operationsMax}. */
+  long operationsMax() {
+    return operationsMax;
+  }
+
+  /** See {@link TransactionCommand#seenIndex}. */
+  long seenIndex() {
+    return seenIndex;
+  }
+
+  /** The script's surroundings if its steps are in place; with the writer's lock held. */
+  Script scriptInPlace() {
+    return script;
+  }
+
+  /** With the writer's lock held. */
+  TransactionLostException failed(ReplicaFault fault) {
+    boolean undone = rollback(fault);
+    if (fault.isNoMemory() && !undone) {
+      // Half a step may be left, which must not stand there as a whole one.
+      registry.nodeFailed(fault);
+    }
+    if (fault.isDiskFull() || fault.isNoMemory()) {
+      return transaction.lose(TransactionLostException.of(fault));
+    }
+    registry.nodeFailed(fault);
+    return transaction.lose(new TransactionLostException("58030", fault.getMessage()));
+  }
+
+  /**
+   * Hands the commit to the log: before what others write, if that is kept back, unless the steps
+   * stand on some of it.
+   */
+  boolean propose(BooleanSupplier proposal) {
+    return seenIndex == 0 ? proposal.getAsBoolean() : log.pass(proposal);
+  }
+
+  /** Whether what others write is kept back for the transaction. For any thread; never blocks. */
+  boolean hasLog() {
+    return log.isHeld();
+  }
+
+  /** Others need not wait for the transaction any more. For any thread. */
+  void letGo() {
+    log.letGo();
+  }
+
+  private boolean rollback(RuntimeException fault) {
+    try {
+      access.rollback();
+      return true;
+    } catch (SQLException | OutOfMemoryError e) {
+      fault.addSuppressed(e);
+      return false;
+    }
+  }
+
+  @Override
+  public boolean isOver(long allNanos, long nanos) {
+    return patience.isOver(allNanos, nanos);
+  }
+
+  @Override
+  public void interrupt() {
+    access.interruptRunning();
+  }
+}

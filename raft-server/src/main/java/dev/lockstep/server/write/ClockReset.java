@@ -1,0 +1,81 @@
+package dev.lockstep.server.write;
+
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.server.command.CommandProposal;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.SetClock;
+import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.request.DatabaseClock;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import java.util.concurrent.TimeUnit;
+
+/** Sets the time of the database back when an operator says so. */
+public final class ClockReset {
+  /** Writes that have the wrong time already are in the log then. */
+  private static final long DRAIN_MILLIS = 1_000;
+
+  private ClockReset() {}
+
+  /** Does not block. */
+  public static void begin(ServedDatabase database, Request request) {
+    Failure refusal = refusal(database);
+    if (refusal != null) {
+      request.answer(refusal);
+      return;
+    }
+    long term = database.log().status().term();
+    database.clock().reset();
+    database
+        .timer()
+        .schedule(() -> propose(database, request, term), DRAIN_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private static Failure refusal(ServedDatabase database) {
+    LogStatus status = database.log().status();
+    if (!status.leads()) {
+      return Failures.notLeader(database.topology());
+    }
+    if (database.replica().format() < SetClock.FORMAT) {
+      return Failures.statement(
+          "55000", "the clock can be reset when all nodes run a version that can do it");
+    }
+    long ahead = database.replica().lastClockMillis() - database.clock().now();
+    return ahead > DatabaseClock.WAIT_MILLIS_MAX
+        ? null
+        : Failures.statement(
+            "55000",
+            ahead > 0
+                ? "the time of the database is only %d s ahead: that passes by itself"
+                    .formatted(TimeUnit.MILLISECONDS.toSeconds(ahead) + 1)
+                : "the time of the database is not ahead of the leader's");
+  }
+
+  private static void propose(ServedDatabase database, Request request, long term) {
+    byte[] entry = new SetClock(database.name(), database.clock().now()).encode();
+    database
+        .log()
+        .propose(
+            term,
+            new CommandProposal() {
+              @Override
+              public byte[] command() {
+                return entry;
+              }
+
+              @Override
+              public void applied(long index, CommandResult result) {
+                request.answer(new ServerMessage.Done(index));
+              }
+
+              @Override
+              public void failed(LogFailure failure) {
+                database.clock().resetFailed();
+                request.answer(Failures.of(failure, database.topology()));
+              }
+            });
+  }
+}

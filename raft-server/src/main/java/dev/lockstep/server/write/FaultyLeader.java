@@ -1,0 +1,50 @@
+package dev.lockstep.server.write;
+
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.log.ReplicatedLog;
+import dev.lockstep.server.request.Membership;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Hands the leadership over when this node's replica has a fault: its log may be sound, so that the
+ * others see no reason to elect another leader, but nobody could write any more.
+ */
+final class FaultyLeader {
+  private static final Logger LOG = LoggerFactory.getLogger(FaultyLeader.class);
+  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final Membership membership;
+  private final ReplicatedLog log;
+  private final Replica replica;
+
+  // Used by the sweeping thread only.
+  private boolean tried;
+  private long triedNanos;
+
+  FaultyLeader(Membership membership, ReplicatedLog log, Replica replica) {
+    this.membership = membership;
+    this.log = log;
+    this.replica = replica;
+  }
+
+  /** Called now and then, by one thread. */
+  void sweep(long nanoTime) {
+    if (replica.fault().isEmpty() || !log.status().leads() || membership.members().size() == 1) {
+      return;
+    }
+    if (tried && nanoTime - triedNanos < RETRY_NANOS) {
+      return;
+    }
+    tried = true;
+    triedNanos = nanoTime;
+    log.transferLeadership(
+        "",
+        failure -> {
+          if (failure != null) {
+            LOG.warn("nobody took the leadership over: {}", failure.message());
+          }
+        });
+  }
+}

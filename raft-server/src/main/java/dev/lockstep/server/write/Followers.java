@@ -1,0 +1,42 @@
+package dev.lockstep.server.write;
+
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.server.request.NodeStatuses;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** How far the other nodes have applied the log. */
+final class Followers {
+  private final Supplier<List<ClusterMember>> members;
+  private final NodeStatuses others;
+
+  /**
+   * @param members who belongs to the cluster at present
+   */
+  Followers(Supplier<List<ClusterMember>> members, NodeStatuses others) {
+    this.members = members;
+    this.others = others;
+  }
+
+  /**
+   * Whether a majority of those who vote has applied an entry, as this node has, which votes too.
+   * Blocks for 1 s at most.
+   */
+  boolean haveApplied(long index) {
+    Map<String, Map<String, String>> statuses = others.ask();
+    int voters = 0;
+    int applied = 1;
+    for (ClusterMember member : members.get()) {
+      if (member.role() != ClusterMember.Role.VOTER) {
+        continue;
+      }
+      voters++;
+      Map<String, String> status = statuses.get(member.id());
+      if (status != null && Long.parseLong(status.getOrDefault("applied.index", "0")) >= index) {
+        applied++;
+      }
+    }
+    return 2 * applied > voters;
+  }
+}

@@ -1,0 +1,284 @@
+package dev.lockstep.server.write;
+
+import dev.lockstep.protocol.ClientMessage.Commit;
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ClientMessage.Outcome;
+import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.command.Digest;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.query.Freshness;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.state.SessionState;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Finds out what became of writes whose clients did not get their answers, whether they ask for it
+ * or send the write again. Safe for use by several threads.
+ */
+public final class Outcomes implements PendingWrite.Proposer {
+  /** How often it is looked whether a write that is on its way has ended. */
+  private static final long LOOK_MILLIS = 20;
+
+  private final ServedDatabase database;
+  private final Freshness freshness;
+  private final Proposals proposals;
+  private final RoomKeeper room;
+  private final LongWrites longWrites;
+
+  Outcomes(
+      ServedDatabase database,
+      Freshness freshness,
+      Proposals proposals,
+      RoomKeeper room,
+      LongWrites longWrites) {
+    this.database = database;
+    this.freshness = freshness;
+    this.proposals = proposals;
+    this.room = room;
+    this.longWrites = longWrites;
+  }
+
+  /** As {@link #answerAgain(Request, SessionId, long)}, of statements in autocommit mode. */
+  public boolean answerAgain(Request request, Execute execute) {
+    return mayWrite(execute) && answerAgain(request, execute.session(), execute.sequence());
+  }
+
+  /**
+   * Whether a request may be a write that was sent before. One that passes over rows goes on with a
+   * query, and drivers send it with the number of the session's last write.
+   */
+  private static boolean mayWrite(Execute execute) {
+    return !execute.readOnly() && execute.seen().count() == 0;
+  }
+
+  /**
+   * Answers a write that its session has done already. To be asked before anything else is: whether
+   * its text still makes sense, is allowed and has room says nothing of what was done.
+   *
+   * @return false if it has not, as far as this node has applied the log
+   */
+  public boolean answerAgain(Request request, SessionId session, long sequence) {
+    if (session.isNone() || sequence < 1 || database.replica().lastSequence(session) != sequence) {
+      return false;
+    }
+    answer(request, session, sequence);
+    return true;
+  }
+
+  /** The session's last write is this one, or was a moment ago. */
+  private void answer(Request request, SessionId session, long sequence) {
+    ServerMessage kept = kept(session, sequence);
+    if (kept != null) {
+      request.answer(kept);
+    } else if (takeOver(request)) {
+      // Too large for memory; whatever comes under this number now is answered from the file.
+      settle(request, session, sequence, null);
+    }
+  }
+
+  /**
+   * The result of the session's last write, if it has this number and its result is at hand; else
+   * null.
+   */
+  private ServerMessage kept(SessionId session, long sequence) {
+    SessionState state = database.replica().session(session).orElse(null);
+    return state != null && state.lastSequence() == sequence && state.lastResult() != null
+        ? Failures.answer(state.lastIndex(), state.lastResult())
+        : null;
+  }
+
+  /**
+   * Somebody wants a request to end. If it is a write that was sent before, so is the attempt that
+   * is on its way, whose client may be long gone: its outcome is that of all of them.
+   */
+  public void end(Request request, Failure why) {
+    request.outcome().end(why);
+    if (request.message() instanceof Execute execute
+        && !execute.session().isNone()
+        && execute.sequence() > 0
+        && execute.transaction() == 0
+        && mayWrite(execute)) {
+      // In this order, as in decide.
+      room.end(execute.session(), execute.sequence(), why);
+      longWrites.end(execute.session(), execute.sequence(), why);
+      room.end(execute.session(), execute.sequence(), why);
+    }
+  }
+
+  /** Answers with a refusal, unless the request is a write that was sent before and is done. */
+  public void refuse(Request request, Failure why) {
+    if (takeOver(request)) {
+      notDone(request, why);
+    }
+  }
+
+  /** Claims a request even if it was ended: that says nothing of what became of its write. */
+  private static boolean takeOver(Request request) {
+    request.outcome().stop();
+    return request.outcome().claim();
+  }
+
+  /**
+   * The refusal of an autocommit write, whatever its cause, says something of this attempt only. An
+   * earlier one may be applied, here or by an earlier leader: a read index shows that. Or it may be
+   * on its way through this leader's log: then the order of the log decides.
+   */
+  @Override
+  public void notDone(Request request, Failure why) {
+    if (why.kind() != FailureKind.STATEMENT
+        || !(request.message() instanceof Execute execute)
+        || execute.session().isNone()
+        || execute.sequence() < 1
+        || !mayWrite(execute)) {
+      request.outcome().decide(why);
+      return;
+    }
+    database
+        .log()
+        .readIndex(
+            (index, failure) -> {
+              if (failure != null) {
+                request.outcome().decide(database.failureOfRead(failure));
+              } else {
+                decide(request, execute.session(), execute.sequence(), why);
+              }
+            });
+  }
+
+  private void decide(Request request, SessionId session, long sequence, Failure refusal) {
+    // In this order: a write leaves one when it is in the next, and a long one is logged twice.
+    boolean onItsWay =
+        room.holds(session, sequence)
+            || longWrites.holds(session, sequence)
+            || room.holds(session, sequence);
+    long last = database.replica().lastSequence(session);
+    boolean done = last == sequence;
+    ServerMessage kept = done ? kept(session, sequence) : null;
+    if (kept != null) {
+      request.outcome().decide(kept);
+    } else if (last < 0) {
+      // With the session went what it knew.
+      request.outcome().decide(Failures.sessionUnknown(session));
+    } else if (onItsWay) {
+      lookAgain(request, refusal);
+    } else if (done) {
+      settle(request, session, sequence, refusal);
+    } else {
+      request.outcome().decide(refusal);
+    }
+  }
+
+  /** Answers a commit that was ended before it began, unless an earlier attempt is applied. */
+  public void notCommitted(Request request, Commit commit, Failure why) {
+    if (commit.sequence() > 0
+        && database.replica().lastSequence(commit.session()) == commit.sequence()) {
+      decide(request, commit.session(), commit.sequence(), why);
+    } else {
+      request.outcome().decide(why);
+    }
+  }
+
+  /** What ends this attempt does not end the one that is on its way: that one's outcome counts. */
+  private void lookAgain(Request request, Failure refusal) {
+    try {
+      database
+          .timer()
+          .schedule(() -> notDone(request, refusal), LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (RejectedExecutionException stopped) {
+      request.outcome().decide(Failures.unavailable("this node is stopping"));
+    }
+  }
+
+  /**
+   * Answers what became of a write: after a read index, so that whatever an earlier leader has
+   * committed is applied here. Blocks, unless the log is to decide.
+   */
+  public void find(Request request, Outcome outcome) throws RefusedException {
+    if (outcome.session().isNone()) {
+      throw new RefusedException(Failures.protocol("an outcome without a session"));
+    }
+    requireSequence(outcome.sequence());
+    database.requireLeader();
+    if (answerAgain(request, outcome.session(), outcome.sequence())) {
+      return;
+    }
+    if (!outcome.decide()) {
+      freshness.awaitCommitted(request);
+      answer(request, outcome);
+    } else if (takeOver(request)) {
+      settle(request, outcome.session(), outcome.sequence(), null);
+    }
+  }
+
+  /** The writes of a session are numbered from 1. */
+  public static void requireSequence(long sequence) throws RefusedException {
+    if (sequence < 1) {
+      throw new RefusedException(Failures.protocol("a write with sequence " + sequence));
+    }
+  }
+
+  private void answer(Request request, Outcome outcome) {
+    SessionState state = database.replica().session(outcome.session()).orElse(null);
+    if (state == null) {
+      request.answer(Failures.sessionUnknown(outcome.session()));
+    } else if (state.lastSequence() < outcome.sequence()) {
+      request.answer(Failures.notApplied(outcome.sequence()));
+    } else if (state.lastSequence() > outcome.sequence()) {
+      request.answer(
+          Failures.protocol(
+              "write " + outcome.sequence() + " is older than " + state.lastSequence()));
+    } else {
+      answer(request, outcome.session(), outcome.sequence());
+    }
+  }
+
+  /**
+   * Proposes a command of the same session and sequence that cannot succeed. If the write was
+   * applied before it, the session answers with the write's result; if not, it never will be, since
+   * its number is used up then.
+   *
+   * @param refusal the answer in the second case, or null for one of kind TRANSACTION_LOST
+   */
+  private void settle(Request request, SessionId session, long sequence, Failure refusal) {
+    TransactionCommand fence =
+        new TransactionCommand(
+            database.name(),
+            session,
+            sequence,
+            database.clockMillis(),
+            0,
+            0,
+            List.of(
+                new TransactionCommand.Step(
+                    List.of(
+                        new StatementCommand(
+                            new StatementCall("SELECT 1"),
+                            StatementCommand.Kind.QUERY,
+                            StatementCommand.Rows.RESULT,
+                            0)),
+                    Digest.ZERO)));
+    proposals.proposeDecision(
+        request,
+        fence,
+        new PendingWrite.Proposer() {
+          @Override
+          public ServerMessage ended(ServerMessage answer) {
+            return refusal != null
+                    && answer instanceof Failure failure
+                    && failure.kind() == FailureKind.TRANSACTION_LOST
+                ? refusal
+                : answer;
+          }
+        });
+  }
+}

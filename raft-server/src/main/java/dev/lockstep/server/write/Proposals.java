@@ -1,0 +1,102 @@
+package dev.lockstep.server.write;
+
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.metrics.Measurements;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+
+/** Gives the writes of clients to the log, if there is room. Safe for use by several threads. */
+public final class Proposals {
+  private final ServedDatabase database;
+  private final Admission admission;
+  private final RoomKeeper room;
+  private final Measurements measurements;
+
+  Proposals(
+      ServedDatabase database, Admission admission, RoomKeeper room, Measurements measurements) {
+    this.database = database;
+    this.admission = admission;
+    this.room = room;
+    this.measurements = measurements;
+  }
+
+  /** Writes that are on their way through the log. */
+  int count() {
+    return admission.count();
+  }
+
+  /**
+   * Proposes a write for the term that this node leads.
+   *
+   * @param request is claimed: the log decides about it from here on, or the proposer, which is
+   *     told if nothing was done
+   * @return whether the log has taken the write over
+   */
+  public boolean propose(Request request, Command command, PendingWrite.Proposer proposer) {
+    byte[] entry;
+    try {
+      entry = command.encode();
+    } catch (ProtocolException e) {
+      proposer.notDone(request, Failures.entryTooLarge(e.getMessage()));
+      return false;
+    } catch (OutOfMemoryError e) {
+      proposer.notDone(request, Failures.NO_MEMORY);
+      return false;
+    }
+    return propose(request, entry, proposer);
+  }
+
+  /** As above, of a command that is encoded. */
+  public boolean propose(Request request, byte[] entry, PendingWrite.Proposer proposer) {
+    Failure full = room.refusal();
+    return propose(request, entry, proposer, full);
+  }
+
+  /**
+   * Proposes a command that settles what became of a write. It is let through where writes are
+   * refused for want of room: it adds next to nothing, and without it the client would never know.
+   */
+  boolean proposeDecision(Request request, Command command, PendingWrite.Proposer proposer) {
+    return propose(request, command.encode(), proposer, null);
+  }
+
+  private boolean propose(
+      Request request, byte[] entry, PendingWrite.Proposer proposer, Failure full) {
+    LogStatus status = database.log().status();
+    int bytesMax = database.limits().writeBytesMax();
+    Failure refusal = null;
+    if (entry.length > bytesMax) {
+      refusal =
+          Failures.entryTooLarge(
+              "its entry in the log has "
+                  + entry.length
+                  + " bytes, and "
+                  + bytesMax
+                  + " are allowed; write less in one batch or transaction");
+    } else if (!status.leads()) {
+      refusal = Failures.notLeader(database.topology());
+    } else if (entry.length > Command.FORMAT_1_BYTES_MAX && database.replica().format() == 1) {
+      refusal =
+          Failures.entryTooLarge(
+              "more than 16 MiB can be written when all nodes run a version that can do it");
+    } else if (full != null) {
+      refusal = full;
+    } else if (!admission.tryAcquire(entry.length)) {
+      refusal = Failures.busy("too many writes wait at the moment");
+    }
+    if (refusal != null) {
+      proposer.notDone(request, refusal);
+      return false;
+    }
+    PendingWrite write =
+        new PendingWrite(
+            request, entry, admission, database::topology, room, proposer, measurements);
+    room.add(write);
+    database.log().propose(status.term(), write);
+    return true;
+  }
+}

@@ -1,0 +1,86 @@
+package dev.lockstep.server.write;
+
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.server.query.ReaderPool;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.Workers;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Whether the database's content is as large as it may be. Pages that are free for new rows do not
+ * count, so that deleting helps without VACUUM. Asks SQLite twice a second, on a worker, so that
+ * the content may grow beyond the limit by what is written meanwhile. Safe for use by several
+ * threads.
+ */
+public final class SizeLimit {
+  private static final Logger LOG = LoggerFactory.getLogger(SizeLimit.class);
+  private static final String USED_BYTES =
+      "SELECT (page_count - freelist_count) * page_size"
+          + " FROM pragma_page_count, pragma_freelist_count, pragma_page_size";
+  private static final long MIB = 1 << 20;
+
+  private final long bytesMax;
+  private final ReaderPool readers;
+  private final Workers workers;
+  private final AtomicBoolean looking = new AtomicBoolean();
+  private volatile long usedBytes;
+
+  /**
+   * @param bytesMax 0 for no limit
+   */
+  public SizeLimit(long bytesMax, ReaderPool readers, Workers workers) {
+    this.bytesMax = bytesMax;
+    this.readers = readers;
+    this.workers = workers;
+  }
+
+  /** Why nothing can be added, or null. */
+  public Failure refusal() {
+    long used = usedBytes;
+    if (bytesMax == 0 || used < bytesMax) {
+      return null;
+    }
+    return Failures.statement(
+        "53100",
+        "the database is full: it holds "
+            + used / MIB
+            + " MiB, and "
+            + bytesMax / MIB
+            + " MiB are allowed; delete something, or raise the limit");
+  }
+
+  /** Has the size looked at again. Called now and then; does not block. */
+  public void sweep() {
+    if (bytesMax == 0 || !looking.compareAndSet(false, true)) {
+      return;
+    }
+    if (!workers.execute(this::look)) {
+      looking.set(false);
+    }
+  }
+
+  private void look() {
+    ReaderPool.Lease lease = readers.take();
+    if (lease == null) {
+      looking.set(false);
+      return;
+    }
+    try (Statement statement = lease.reader().connection().createStatement();
+        ResultSet size = statement.executeQuery(USED_BYTES)) {
+      if (size.next()) {
+        usedBytes = size.getLong(1);
+      }
+    } catch (SQLException e) {
+      LOG.warn("the size of the database is not known", e);
+      lease.spoil();
+    } finally {
+      looking.set(false);
+      lease.release();
+    }
+  }
+}

@@ -1,0 +1,274 @@
+package dev.lockstep.server.write;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.apply.ReplicaListener;
+import dev.lockstep.server.command.CloseSession;
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.CommandProposal;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.command.OpenSession;
+import dev.lockstep.server.command.RenewSession;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.metrics.Measurements;
+import dev.lockstep.server.query.ClientZone;
+import dev.lockstep.server.query.Freshness;
+import dev.lockstep.server.query.Plan;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.NodeStatuses;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.transaction.DrawnKeys;
+import dev.lockstep.sql.rows.KeyedInsert;
+import dev.lockstep.sql.rows.RowAccess;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The way from a request into the log. No method blocks: the thread that applies a write answers
+ * it, so that the answers of many are flushed together. Safe for use by several threads.
+ */
+public final class Writes implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Writes.class);
+
+  private final ServedDatabase database;
+  private final SizeLimit size;
+  private final Admission admission;
+  private final RoomKeeper room;
+  private final Proposals proposals;
+  private final LockWaits lockWaits;
+  private final LongWrites longWrites;
+  private final Outcomes outcomes;
+  private final FaultyLeader faultyLeader;
+  private final DrawnKeys keys;
+
+  /** Held from drawing keys until the log has them, so that it has them in their order. */
+  private final Object drawing = new Object();
+
+  public Writes(
+      ServedDatabase database,
+      Freshness freshness,
+      SizeLimit size,
+      NodeStatuses others,
+      Measurements measurements) {
+    Replica replica = database.replica();
+    LogHolds holds =
+        new LogHolds(
+            database.log(),
+            database.timer(),
+            replica::lockHolders,
+            session -> new RenewSession(database.name(), session, database.clockMillis()).encode());
+    this.database = database;
+    this.size = size;
+    this.keys = replica.transactions().keys();
+    this.admission =
+        new Admission(database.limits().proposalsMax(), database.limits().proposalBytesMax());
+    this.room = new RoomKeeper(database);
+    this.proposals = new Proposals(database, admission, room, measurements);
+    this.lockWaits = new LockWaits(database.timer());
+    this.longWrites =
+        new LongWrites(
+            database, proposals, holds, new Followers(() -> replica.members().members(), others));
+    this.outcomes = new Outcomes(database, freshness, proposals, room, longWrites);
+    this.faultyLeader = new FaultyLeader(database.membership(), database.log(), replica);
+    replica.transactions().useHolds(holds);
+    replica.addListener(lockWaits);
+    replica.addListener(
+        new ReplicaListener() {
+          @Override
+          public void schemaChanged(long version) {
+            keys.schemaChanged();
+          }
+        });
+  }
+
+  public Proposals proposals() {
+    return proposals;
+  }
+
+  public Outcomes outcomes() {
+    return outcomes;
+  }
+
+  /**
+   * Proposes statements in autocommit mode.
+   *
+   * @param foreignKeys whether foreign keys are enforced
+   */
+  public void execute(
+      Request request, Execute execute, Plan plan, ClientZone zone, boolean foreignKeys)
+      throws RefusedException {
+    if (execute.session().isNone()) {
+      database.requireLeader();
+      throw new RefusedException(Failures.sessionRequired());
+    }
+    Outcomes.requireSequence(execute.sequence());
+    check(plan, zone);
+    List<StatementCommand> statements = plan.commands(execute.maxRows(), zone.offsets());
+    if (plan.usesNamedLocks()) {
+      request.park(why -> outcomes.notDone(request, why));
+      new LockRequest(
+              database,
+              proposals,
+              lockWaits,
+              request,
+              outcomes,
+              waits -> command(execute, plan, statements, foreignKeys, waits).encode())
+          .tryAgain();
+      return;
+    }
+    KeyedInsert insert = keyedInsert(plan);
+    if (insert == null) {
+      propose(request, plan, command(execute, plan, statements, foreignKeys, false));
+      return;
+    }
+    StatementCommand only = statements.get(0);
+    List<Object[]> rows = only.call().parameterRows();
+    synchronized (drawing) {
+      long first = keys.draw(insert.table(), rows.size());
+      StatementCommand keyed =
+          first == 0
+              ? only
+              : only.withCall(new StatementCall(insert.atLeast(), insert.withKeys(rows, first)));
+      propose(request, plan, command(execute, plan, List.of(keyed), foreignKeys, false));
+    }
+  }
+
+  /**
+   * The plan as an INSERT that avoids the keys of open transactions; null if it need not, or
+   * cannot.
+   */
+  private KeyedInsert keyedInsert(Plan plan) {
+    Plan.Statement only = keys.isEmpty() ? null : plan.soleInsert();
+    RowAccess access = only == null ? null : database.analyzer().rowAccessIfKnown(only.analyzed());
+    KeyedInsert insert = access == null ? null : access.keyedInsert();
+    return insert != null && keys.has(insert.table()) ? insert : null;
+  }
+
+  private void propose(Request request, Plan plan, ExecuteCommand command) throws RefusedException {
+    request.claim();
+    if (longWrites.comesFirst(plan, command)) {
+      longWrites.tryFirst(request, command, plan.mayHang(), outcomes);
+    } else {
+      proposals.propose(request, command, longWrites.proposerOf(command, outcomes));
+    }
+  }
+
+  /** Refuses statements for which the database has no room, or the log no format yet. */
+  public void check(Plan plan, ClientZone zone) throws RefusedException {
+    Failure full = size.refusal();
+    RefusedException.throwIfAny(full != null && plan.mayGrow() ? full : zone.refusal(plan));
+  }
+
+  /**
+   * @param waits whether the request waits if a named lock is held by another session
+   */
+  private ExecuteCommand command(
+      Execute execute,
+      Plan plan,
+      List<StatementCommand> statements,
+      boolean foreignKeys,
+      boolean waits) {
+    return new ExecuteCommand(
+        database.name(),
+        execute.session(),
+        execute.sequence(),
+        database.clockMillis(),
+        database.nextSeed(),
+        plan.usesSession(),
+        waits,
+        0,
+        foreignKeys,
+        statements);
+  }
+
+  /** Opens, renews or closes a session. */
+  public void session(Request request) throws RefusedException {
+    String name = database.name();
+    long now = database.clockMillis();
+    ClientMessage message = request.message();
+    if (message instanceof ClientMessage.OpenSession open) {
+      propose(request, new OpenSession(name, given(open.session()), now));
+    } else if (message instanceof ClientMessage.RenewSession renew) {
+      propose(request, new RenewSession(name, given(renew.session()), now));
+    } else {
+      propose(
+          request,
+          new CloseSession(name, given(((ClientMessage.CloseSession) message).session()), now));
+    }
+  }
+
+  private static SessionId given(SessionId session) throws RefusedException {
+    if (session.isNone()) {
+      throw new RefusedException(Failures.protocol("the session has no id"));
+    }
+    return session;
+  }
+
+  /** Proposes a command that is no statement. */
+  public void propose(Request request, Command command) throws RefusedException {
+    request.claim();
+    proposals.propose(request, command, outcomes);
+  }
+
+  /**
+   * Closes a session that an operator has ended, if this node leads: with it go its named locks.
+   * Elsewhere their lease ends.
+   */
+  public void closeSession(SessionId session) {
+    LogStatus status = database.log().status();
+    if (session.isNone() || !status.leads()) {
+      return;
+    }
+    byte[] entry = new CloseSession(database.name(), session, database.clockMillis()).encode();
+    database
+        .log()
+        .propose(
+            status.term(),
+            new CommandProposal() {
+              @Override
+              public byte[] command() {
+                return entry;
+              }
+
+              @Override
+              public void applied(long index, CommandResult result) {
+                // Nobody waits for it.
+              }
+
+              @Override
+              public void failed(LogFailure failure) {
+                LOG.info("session {} was not closed: {}", session, failure);
+              }
+            });
+  }
+
+  /** Called now and then, by one thread. */
+  public void sweep(long nanoTime) {
+    room.sweep(nanoTime);
+    size.sweep();
+    faultyLeader.sweep(nanoTime);
+  }
+
+  /** Adds what is on its way, for a node's status. */
+  public void describe(Map<String, String> values) {
+    values.put("writes.inFlight", String.valueOf(admission.count()));
+    values.put("writes.inFlightBytes", String.valueOf(admission.bytes()));
+    values.put("locks.waiting", String.valueOf(lockWaits.count()));
+  }
+
+  @Override
+  public void close() {
+    longWrites.close();
+  }
+}

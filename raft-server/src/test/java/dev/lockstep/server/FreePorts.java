@@ -1,0 +1,78 @@
+package dev.lockstep.server;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
+
+/**
+ * Ports on the loopback address for the nodes of tests. Each JVM has a range of its own, so that
+ * tests that run side by side never meet: not even at the port of a node that is down for a moment.
+ * None of them is among those that systems give to outgoing connections: while a node is down, the
+ * others' attempts to reach it could take its own port.
+ */
+public final class FreePorts {
+  private static final int FIRST = 10_000;
+  private static final int BEYOND_LAST = 32_000;
+  private static final int RANGE = 200;
+
+  /** Held as long as this JVM runs: who listens at the first port of a range has the range. */
+  private static ServerSocket claim;
+
+  private static int next;
+
+  private FreePorts() {}
+
+  /**
+   * Ports that follow one another, and that nobody listens on; none of them is given soon again.
+   */
+  public static synchronized List<Integer> find(int count) throws IOException {
+    if (claim == null) {
+      claim = claimRange();
+      next = claim.getLocalPort() + 1;
+    }
+    int end = claim.getLocalPort() + RANGE;
+    for (int attempt = 0; attempt < 2 * RANGE; attempt++) {
+      if (next + count > end) {
+        next = claim.getLocalPort() + 1;
+      }
+      List<Integer> ports = IntStream.range(next, next + count).boxed().toList();
+      if (areFree(ports)) {
+        next += count;
+        return ports;
+      }
+      next++;
+    }
+    throw new BindException("no " + count + " free ports from " + claim.getLocalPort() + " on");
+  }
+
+  private static ServerSocket claimRange() throws IOException {
+    int ranges = (BEYOND_LAST - FIRST) / RANGE;
+    int start = ThreadLocalRandom.current().nextInt(ranges);
+    for (int i = 0; i < ranges; i++) {
+      int port = FIRST + (start + i) % ranges * RANGE;
+      try {
+        return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+      } catch (BindException taken) {
+        // Another JVM has it.
+      }
+    }
+    throw new BindException("other tests have all ports from " + FIRST + " to " + BEYOND_LAST);
+  }
+
+  private static boolean areFree(List<Integer> ports) throws IOException {
+    for (int port : ports) {
+      try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+        if (!socket.isBound()) {
+          return false;
+        }
+      } catch (BindException taken) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,33 @@
+package dev.lockstep.server.apply;
+
+import dev.lockstep.server.state.Disk;
+import dev.lockstep.server.state.SessionLimits;
+import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.server.transaction.ManualAlarm;
+import dev.lockstep.server.transaction.TransactionOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** A disk that is full when it is told so, and a replica on it. */
+public final class FillingDisk extends Disk {
+  private volatile boolean full;
+
+  public void fill() {
+    full = true;
+  }
+
+  public Replica openReplica(StateOptions options) {
+    return Replica.open(
+        options,
+        TransactionOptions.DEFAULT,
+        this,
+        System::nanoTime,
+        new ManualAlarm(),
+        SessionLimits.DEFAULT);
+  }
+
+  @Override
+  public long usableBytes(Path directory) throws IOException {
+    return full ? 0 : super.usableBytes(directory);
+  }
+}

@@ -1,0 +1,19 @@
+package dev.lockstep.server.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+final class FreedMemoryTest {
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void hotSpotKnowsTheCommand() {
+    assumeTrue(System.getProperty("java.vm.name").contains("Server VM"));
+    assumeTrue(Runtime.version().compareTo(Runtime.Version.parse("17.0.9")) >= 0);
+
+    assertThat(FreedMemory.giveBack()).isTrue();
+  }
+}

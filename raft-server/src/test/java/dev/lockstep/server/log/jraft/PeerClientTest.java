@@ -1,0 +1,73 @@
+package dev.lockstep.server.log.jraft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.alipay.sofa.jraft.rpc.InvokeCallback;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.util.Endpoint;
+import com.google.protobuf.ByteString;
+import dev.lockstep.server.FreePorts;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+final class PeerClientTest {
+  @BeforeAll
+  static void settings() {
+    EngineSettings.apply();
+  }
+
+  /** The engine holds a lock while it sends, and has not noted the request yet. */
+  @Test
+  void aRequestThatCannotBeMadeFailsOnAnotherThread() throws Exception {
+    Endpoint address = new Endpoint("127.0.0.1", FreePorts.find(1).get(0));
+    PeerServer server = PeerServer.acquire(address, "home", "shop", PeerAccess.OPEN);
+    PeerClient client = new PeerClient();
+    try {
+      client.init(
+          new MemberOptions(
+              "shop", server, new PeerGreeting("home", "shop", "127.0.0.1", 9), () -> true));
+      CompletableFuture<Thread> end = new CompletableFuture<>();
+
+      client.invokeAsync(address, tooLarge(), null, new FullQueue(end), 60_000);
+
+      assertThat(end.get(30, TimeUnit.SECONDS)).isNotSameAs(Thread.currentThread());
+    } finally {
+      client.shutdown();
+      server.release("shop");
+    }
+  }
+
+  private static AppendEntriesRequest tooLarge() {
+    return AppendEntriesRequest.newBuilder()
+        .setGroupId("shop")
+        .setServerId("a")
+        .setPeerId("b")
+        .setTerm(1)
+        .setPrevLogTerm(1)
+        .setPrevLogIndex(1)
+        .setCommittedIndex(1)
+        .setData(ByteString.copyFrom(new byte[PeerMessage.FRAME_BYTES_MAX]))
+        .build();
+  }
+
+  /** Whose executor takes nothing any more. */
+  private record FullQueue(CompletableFuture<Thread> end) implements InvokeCallback {
+    @Override
+    public void complete(Object result, Throwable cause) {
+      if (cause != null) {
+        end.complete(Thread.currentThread());
+      }
+    }
+
+    @Override
+    public Executor executor() {
+      return task -> {
+        throw new RejectedExecutionException();
+      };
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package dev.lockstep.server.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ReaderPoolTest {
+  private final ReaderPool readers = new ReaderPool(() -> Path.of("none"), 1, 1);
+
+  @AfterEach
+  void close() {
+    readers.close();
+  }
+
+  private CompletableFuture<ReaderPool.Lease> waiting() {
+    CompletableFuture<ReaderPool.Lease> lease = CompletableFuture.supplyAsync(readers::take);
+    await().until(() -> readers.waiting() == 1);
+    return lease;
+  }
+
+  @Test
+  void whoeverFindsNoReaderFreeGetsTheNextOne() {
+    ReaderPool.Lease first = readers.take();
+    CompletableFuture<ReaderPool.Lease> second = waiting();
+    assertThat(readers.take()).isNull();
+
+    first.release();
+    second.join().release();
+    assertThat(readers.leased()).isZero();
+  }
+
+  @Test
+  void nobodyWaitsForAPoolThatIsClosed() {
+    ReaderPool.Lease first = readers.take();
+    CompletableFuture<ReaderPool.Lease> second = waiting();
+
+    readers.close();
+    assertThat(second.join()).isNull();
+    assertThat(readers.take()).isNull();
+    first.release();
+  }
+}

@@ -1,0 +1,168 @@
+package dev.lockstep.server.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.apply.LeaderAndFollower;
+import dev.lockstep.server.apply.LeaderAndFollower.TestTransaction;
+import dev.lockstep.server.command.CommandResult.Done;
+import dev.lockstep.server.command.CommandResult.Executed;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.StatementCommand.Kind;
+import java.nio.file.Path;
+import java.util.AbstractList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.sqlite.SQLiteCommitListener;
+import org.sqlite.SQLiteConnection;
+
+/** The memory of open transactions: limited together, and given back by every end. */
+final class StepMemoryTest {
+  private static final String INSERT = "INSERT INTO t(v) VALUES (?)";
+  private static final int LARGE = 600_000;
+
+  @TempDir Path directory;
+  private LeaderAndFollower cluster;
+  private SessionId alice;
+  private SessionId bob;
+
+  @BeforeEach
+  void open() {
+    cluster = new LeaderAndFollower(directory);
+    cluster.registry().limitSteps(1_000_000);
+    alice = cluster.openSession(1);
+    bob = cluster.openSession(2);
+    cluster.execute(alice, "CREATE TABLE t(id INTEGER PRIMARY KEY, v)");
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    assertThat(cluster.registry().count()).isZero();
+    assertThat(cluster.counter("heldBytes")).isZero();
+    cluster.assertEqual();
+    cluster.close();
+  }
+
+  private TestTransaction begin(SessionId session) {
+    return cluster.begin(session, TransactionMode.OPTIMISTIC);
+  }
+
+  @Test
+  void aStepThatDoesNotFitBesideOthersIsRefusedAndItsTransactionGoesOn() throws Exception {
+    TestTransaction first = begin(alice);
+    TestTransaction second = begin(bob);
+    assertThat(first.step(INSERT, new byte[LARGE])).isInstanceOf(Executed.class);
+
+    assertThat(second.step(INSERT, new byte[LARGE])).isSameAs(ProvisionalTransaction.NO_ROOM);
+    assertThat(second.step(INSERT, "small")).isInstanceOf(Executed.class);
+
+    first.provisional.rollback();
+    assertThat(second.step(INSERT, new byte[LARGE])).isInstanceOf(Executed.class);
+    assertThat(second.commit()).isTrue();
+    cluster.deliverAll();
+    assertThat(second.committed()).isSameAs(Done.INSTANCE);
+    assertThat(cluster.leader.query("SELECT length(v) FROM t"))
+        .containsExactly("5", String.valueOf(LARGE));
+  }
+
+  @Test
+  void oneThatIsAloneGetsWhatItWantsAndItsTimeGivesItBack() throws Exception {
+    TestTransaction alone = begin(alice);
+    for (int i = 0; i < 4; i++) {
+      assertThat(alone.step(INSERT, new byte[LARGE])).isInstanceOf(Executed.class);
+    }
+    assertThat(cluster.counter("heldBytes")).isGreaterThan(4 * LARGE);
+
+    cluster.registry().expire(TimeUnit.HOURS.toNanos(1));
+
+    assertThat(alone.provisional.steps()).isEmpty();
+  }
+
+  @Test
+  void manySmallStepsCountAsOneLargeOne() throws Exception {
+    TestTransaction first = begin(alice);
+    TestTransaction second = begin(bob);
+    assertThat(second.step(INSERT, new byte[LARGE])).isInstanceOf(Executed.class);
+
+    int steps = 0;
+    while (first.step(INSERT, new byte[10_000]) instanceof Executed) {
+      steps++;
+    }
+
+    assertThat(steps).isBetween(20, 40);
+    first.provisional.rollback();
+    second.provisional.rollback();
+  }
+
+  @Test
+  void aStepWithoutMemoryEndsItsTransactionAndLeavesNothing() throws Exception {
+    TestTransaction transaction = begin(alice);
+    transaction.step(INSERT, "before");
+
+    assertStepWithoutMemoryLeavesNothing(transaction);
+  }
+
+  @Test
+  void norDoesOneThatFindsNoMemoryToBeUndone() throws Exception {
+    TestTransaction transaction = begin(alice);
+    transaction.step(INSERT, "before");
+    WriterAccess access = cluster.registry().access();
+    access.lock().lock();
+    try {
+      ((SQLiteConnection) access.connection().writer().connection())
+          .addCommitListener(
+              new SQLiteCommitListener() {
+                @Override
+                public void onCommit() {}
+
+                @Override
+                public void onRollback() {
+                  throw new OutOfMemoryError("for a test");
+                }
+              });
+    } finally {
+      access.lock().unlock();
+    }
+
+    assertStepWithoutMemoryLeavesNothing(transaction);
+  }
+
+  private void assertStepWithoutMemoryLeavesNothing(TestTransaction transaction) throws Exception {
+    StatementCall call = new StatementCall(INSERT, new RowsWithoutMemory());
+    transaction.request();
+    assertThatThrownBy(
+            () -> transaction.provisional.step(List.of(new StatementCommand(call, Kind.CHANGE))))
+        .isInstanceOfSatisfying(
+            TransactionLostException.class, lost -> assertThat(lost.sqlState()).isEqualTo("53200"));
+    transaction.provisional.requestEnded();
+
+    assertThat(cluster.leader.replica.fault()).isEmpty();
+    cluster.execute(bob, "INSERT INTO t(v) VALUES ('after')");
+    assertThat(cluster.leader.query("SELECT v FROM t")).containsExactly("after");
+  }
+
+  /** Two rows, of which the second finds no room in the heap when it is to be executed. */
+  private static final class RowsWithoutMemory extends AbstractList<Object[]> {
+    private int secondAskedFor;
+
+    @Override
+    public Object[] get(int row) {
+      // Before that their lengths are compared, and their size is found out.
+      if (row == 1 && ++secondAskedFor == 3) {
+        throw new OutOfMemoryError("for a test");
+      }
+      return new Object[] {"row " + row};
+    }
+
+    @Override
+    public int size() {
+      return 2;
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package dev.lockstep.sql;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * What {@code SELECT … FOR UPDATE} asks for beside its rows: that no other transaction that asks
+ * for the same has one of them. The query stands here in pieces, between which its rows are told
+ * apart.
+ *
+ * @param whenTaken what to do about rows that others have
+ * @param keys of the tables whose rows are meant
+ * @param items from the beginning to the end of the select list
+ * @param source FROM with all that belongs to it
+ * @param condition what stands behind WHERE; empty if there is none
+ * @param rest ORDER BY and LIMIT, or nothing
+ */
+public record RowLock(
+    WhenTaken whenTaken,
+    List<Key> keys,
+    String items,
+    String source,
+    String condition,
+    String rest) {
+
+  /** What to do about rows that others have. */
+  public enum WhenTaken {
+    WAIT,
+    FAIL,
+    SKIP
+  }
+
+  /**
+   * Tells the rows of a table apart.
+   *
+   * @param table in lower case
+   * @param expression a number or text that each row has for itself
+   */
+  public record Key(String table, String expression) {}
+
+  public RowLock {
+    keys = List.copyOf(keys);
+  }
+
+  /**
+   * The query without the rows that others have.
+   *
+   * @param taken keys by table
+   */
+  public String query(Map<String, ? extends Collection<?>> taken) {
+    return items + " " + source + where(taken) + (rest.isEmpty() ? "" : " " + rest);
+  }
+
+  /** The same with the keys as further columns at the end. */
+  public String withKeys(Map<String, ? extends Collection<?>> taken) {
+    return items
+        + keys.stream().map(key -> ", " + key.expression()).collect(Collectors.joining())
+        + " "
+        + source
+        + where(taken)
+        + (rest.isEmpty() ? "" : " " + rest);
+  }
+
+  private String where(Map<String, ? extends Collection<?>> taken) {
+    StringBuilder where = new StringBuilder();
+    for (Key key : keys) {
+      Collection<?> rows = taken.get(key.table());
+      if (rows != null && !rows.isEmpty()) {
+        // An outer join has rows without one.
+        where
+            .append(where.isEmpty() ? "" : " AND ")
+            .append("(%s IS NULL OR %s NOT IN (".formatted(key.expression(), key.expression()))
+            .append(rows.stream().map(RowLock::literal).collect(Collectors.joining(", ")))
+            .append("))");
+      }
+    }
+    if (condition.isEmpty()) {
+      return where.isEmpty() ? "" : " WHERE " + where;
+    }
+    return where.isEmpty() ? " WHERE " + condition : " WHERE (" + condition + ") AND " + where;
+  }
+
+  private static String literal(Object key) {
+    return key instanceof Long number
+        ? number.toString()
+        : "'" + key.toString().replace("'", "''") + "'";
+  }
+}

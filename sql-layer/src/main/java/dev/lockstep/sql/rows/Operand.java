@@ -1,0 +1,49 @@
+package dev.lockstep.sql.rows;
+
+import dev.lockstep.sql.SqlNames;
+import java.util.Arrays;
+
+/**
+ * A parameter or a literal.
+ *
+ * @param parameter its number from 0; -1 for a literal
+ * @param literal null for NULL
+ * @param token its place in the text
+ */
+record Operand(int parameter, String literal, int token) {
+  private static final int CHARACTERS_MAX = 100;
+
+  boolean isNull() {
+    return parameter < 0 && literal == null;
+  }
+
+  /**
+   * Its value, the same for all that some affinity or collation makes equal: 1, 1.0 and '1'; 'a'
+   * and 'A '. A false match only makes somebody wait.
+   */
+  Object value(Object[] parameters) {
+    Object value = parameter < 0 ? literal : parameters[parameter];
+    if (value instanceof Double real) {
+      return Math.round(real);
+    }
+    if (value instanceof byte[] blob) {
+      return Arrays.hashCode(blob);
+    }
+    return value instanceof String text ? ofText(SqlNames.lower(text.trim())) : value;
+  }
+
+  private static Object ofText(String text) {
+    if (text.length() > CHARACTERS_MAX) {
+      return text.hashCode();
+    }
+    if (text.isEmpty() || !text.chars().allMatch(c -> "0123456789+-.e".indexOf(c) >= 0)) {
+      return text;
+    }
+    try {
+      boolean integer = text.indexOf('.') < 0 && text.indexOf('e') < 0;
+      return integer ? Long.parseLong(text) : Math.round(Double.parseDouble(text));
+    } catch (NumberFormatException noNumber) {
+      return text;
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package dev.lockstep.sql.rows;
+
+import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.SqlTokens;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What tells the rows of a table apart, and what they refer to. Names are in lower case.
+ *
+ * @param columns in the order in which an INSERT without names fills them
+ * @param keys the columns of each unique key, the primary one first
+ * @param rowid the column that is the INTEGER PRIMARY KEY, or null
+ * @param plain whether a change of a row does only what its statement says: there is no trigger, no
+ *     generated column, no ON CONFLICT, and no unique index that is missing in {@code keys}
+ */
+record TableKeys(
+    String name,
+    List<String> columns,
+    List<List<String>> keys,
+    String rowid,
+    boolean autoincrement,
+    List<ForeignKey> foreignKeys,
+    boolean plain) {
+  /** The number of the key that {@link #rowid} is. */
+  static final int ROWID_KEY = 1;
+
+  /**
+   * @param to the parent's columns; nulls for its primary key
+   */
+  record ForeignKey(String parent, List<String> from, List<String> to) {}
+
+  /** Null if there is no such table. */
+  static TableKeys read(Connection connection, String name) throws SQLException {
+    List<String> definition =
+        column(
+            connection,
+            "SELECT sql FROM sqlite_schema WHERE type = 'table' AND lower(name) = ?",
+            name);
+    if (definition.isEmpty()) {
+      return null;
+    }
+    List<List<String>> keys = new ArrayList<>();
+    List<String> rowid =
+        column(
+            connection,
+            "SELECT name FROM pragma_table_info(?1) WHERE pk"
+                + " AND NOT EXISTS (SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk')",
+            name);
+    if (!rowid.isEmpty()) {
+      keys.add(rowid);
+    }
+    boolean plain = !hasWord(definition.get(0), "conflict") && !hasHiddenEffects(connection, name);
+    for (String index :
+        column(
+            connection,
+            "SELECT name FROM pragma_index_list(?) WHERE \"unique\" AND NOT partial"
+                + " ORDER BY origin <> 'pk', name",
+            name)) {
+      List<String> key = column(connection, "SELECT name FROM pragma_index_info(?)", index);
+      if (key.contains(null) || keys.size() == Footprint.KEYS_MAX) {
+        plain = false;
+      } else {
+        keys.add(key);
+      }
+    }
+    return new TableKeys(
+        name,
+        column(connection, "SELECT name FROM pragma_table_info(?)", name),
+        keys,
+        rowid.isEmpty() ? null : rowid.get(0),
+        hasWord(definition.get(0), "autoincrement"),
+        foreignKeys(connection, name),
+        plain);
+  }
+
+  private static boolean hasWord(String sql, String word) {
+    return SqlTokens.of(sql).stream().anyMatch(token -> token.isWord(sql, word));
+  }
+
+  private static boolean hasHiddenEffects(Connection connection, String name) throws SQLException {
+    String query =
+        "SELECT name FROM sqlite_schema WHERE type = 'trigger' AND lower(tbl_name) = ?1"
+            + " UNION SELECT name FROM pragma_table_xinfo(?1) WHERE hidden"
+            + " UNION SELECT name FROM pragma_index_list(?1) WHERE \"unique\" AND partial";
+    return !column(connection, query, name).isEmpty();
+  }
+
+  private static List<ForeignKey> foreignKeys(Connection connection, String name)
+      throws SQLException {
+    List<ForeignKey> found = new ArrayList<>();
+    for (String id :
+        column(connection, "SELECT DISTINCT id FROM pragma_foreign_key_list(?)", name)) {
+      String rest = " FROM pragma_foreign_key_list(?) WHERE id = " + id + " ORDER BY seq";
+      found.add(
+          new ForeignKey(
+              column(connection, "SELECT \"table\"" + rest, name).get(0),
+              column(connection, "SELECT \"from\"" + rest, name),
+              column(connection, "SELECT \"to\"" + rest, name)));
+    }
+    return found;
+  }
+
+  private static List<String> column(Connection connection, String query, String parameter)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(query)) {
+      statement.setString(1, parameter);
+      try (ResultSet rows = statement.executeQuery()) {
+        List<String> values = new ArrayList<>();
+        while (rows.next()) {
+          String value = rows.getString(1);
+          values.add(value == null ? null : SqlNames.lower(value));
+        }
+        return values;
+      }
+    }
+  }
+
+  boolean isInKey(String column) {
+    return keys.stream().anyMatch(key -> key.contains(column));
+  }
+
+  boolean refersToItself() {
+    return foreignKeys.stream().anyMatch(key -> key.parent().equals(name));
+  }
+}

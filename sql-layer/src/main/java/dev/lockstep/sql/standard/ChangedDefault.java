@@ -1,0 +1,106 @@
+package dev.lockstep.sql.standard;
+
+import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.SqlToken;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * {@code ALTER TABLE … ALTER COLUMN … SET DEFAULT} and {@code DROP DEFAULT}. The default stands in
+ * the table's definition alone, once all rows have the column: a row that is older than its column
+ * has the default for a value, which must not change with it.
+ */
+final class ChangedDefault {
+  private final Words table;
+  private final Words.Range column;
+
+  private ChangedDefault(Words table, Words.Range column) {
+    this.table = table;
+    this.column = column;
+  }
+
+  /** SQLite's statements, or null if it is another one. */
+  static List<String> translate(Words words, SchemaReader schema)
+      throws InvalidStatementException, SQLException {
+    int alter = words.afterName(2);
+    int name = words.are(alter + 1, "COLUMN") ? alter + 2 : alter + 1;
+    boolean sets = words.are(name + 1, "SET", "DEFAULT") && words.size() > name + 3;
+    boolean drops = words.are(name + 1, "DROP", "DEFAULT") && words.size() == name + 3;
+    if (!words.are(1, "TABLE") || !words.are(alter, "ALTER") || !sets && !drops) {
+      return null;
+    }
+    TableDefinition present = schema.definition(words.unquoted(alter - 1));
+    if (present == null) {
+      throw new InvalidStatementException("42P01", "no such table: " + words.unquoted(alter - 1));
+    }
+    Words table = Words.of(present.sql());
+    int open = TableDefinition.open(table);
+    for (Words.Range item : table.items(open + 1, table.close(open))) {
+      if (SqlNames.same(table.unquoted(item.begin()), words.unquoted(name))) {
+        String value = sets ? value(words, name + 3) : "";
+        return new ChangedDefault(table, item).statements(value, present, schema);
+      }
+    }
+    throw new InvalidStatementException("42703", "no such column: " + words.unquoted(name));
+  }
+
+  /** SQLite has expressions in parentheses there. */
+  private static String value(Words words, int begin) {
+    String value = words.text(begin, words.size());
+    boolean plain = literalEnd(words, begin) == words.size();
+    return " DEFAULT " + (plain ? value : "(" + value + ")");
+  }
+
+  /** The index behind a literal or an expression in parentheses. */
+  private static int literalEnd(Words words, int begin) {
+    if (words.isSymbol(begin, '(')) {
+      return words.close(begin) + 1;
+    }
+    boolean signed = words.isSymbol(begin, '-') || words.isSymbol(begin, '+');
+    boolean literal =
+        !words.is(begin, SqlToken.Type.WORD)
+            || words.isOneOf(begin, "NULL", "TRUE", "FALSE")
+            || words.isOneOf(begin, "CURRENT_TIMESTAMP", "CURRENT_DATE", "CURRENT_TIME");
+    return signed ? begin + 2 : literal ? begin + 1 : begin;
+  }
+
+  private List<String> statements(String value, TableDefinition present, SchemaReader schema)
+      throws InvalidStatementException, SQLException {
+    String changed = changed(value);
+    String check = Words.name(schema.unusedName(present.name() + "_default"));
+    schema.check("CREATE TABLE " + check + " " + changed.substring(present.beginning().length()));
+    List<String> statements = new ArrayList<>();
+    statements.add("CREATE TABLE " + check + " (found)");
+    statements.add(present.requireUnchanged(check, schema.indexesAndTriggers(present.name())));
+    statements.add("DROP TABLE " + check);
+    if (changed.equals(present.sql())) {
+      return statements;
+    }
+    List<SchemaReader.Trigger> triggers = schema.triggers(present.name());
+    triggers.forEach(trigger -> statements.add("DROP TRIGGER " + Words.name(trigger.name())));
+    String name = Words.name(table.unquoted(column.begin()));
+    statements.add("UPDATE " + Words.name(present.name()) + " SET " + name + " = " + name);
+    triggers.forEach(trigger -> statements.add(trigger.sql()));
+    statements.addAll(present.replacedBy(changed));
+    return statements;
+  }
+
+  /** The table's definition with this default instead of the one that it has. */
+  private String changed(String value) {
+    int begin = column.begin() + 1;
+    // What a foreign key does may be SET DEFAULT.
+    while (begin < column.end() && (!table.are(begin, "DEFAULT") || table.are(begin - 1, "SET"))) {
+      begin = table.isSymbol(begin, '(') ? table.close(begin) + 1 : begin + 1;
+    }
+    boolean has = begin < column.end();
+    int before = table.tokens().get(begin - 1).end();
+    int after = has ? table.tokens().get(defaultEnd(begin + 1) - 1).end() : before;
+    return table.sql().substring(0, before) + value + table.sql().substring(after);
+  }
+
+  /** SQLite also takes a word there. */
+  private int defaultEnd(int begin) {
+    return Math.max(literalEnd(table, begin), begin + 1);
+  }
+}

@@ -1,0 +1,131 @@
+package dev.lockstep.sql.standard;
+
+import dev.lockstep.sql.SqlToken;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Definitions in the words of the standard, H2, HSQLDB and PostgreSQL. A definition may need
+ * several statements of SQLite.
+ */
+final class Definitions {
+  private Definitions() {}
+
+  /** SQLite's statements, of which the first can be compiled now; null if it is nothing of that. */
+  static List<String> translate(Words words, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    if (words.are(0, "DROP")) {
+      return words.are(1, "SEQUENCE") ? Sequences.drop(words, schema) : drop(words);
+    }
+    if (words.are(0, "ALTER")) {
+      if (words.are(1, "SEQUENCE")) {
+        return Sequences.alter(words, schema);
+      }
+      List<String> added = AddedConstraint.translate(words, schema);
+      return added != null ? added : ChangedDefault.translate(words, schema);
+    }
+    if (!words.are(0, "CREATE")) {
+      return null;
+    }
+    if (words.are(1, "SEQUENCE")) {
+      return Sequences.create(words, schema);
+    }
+    return words.are(1, "TABLE") ? table(words, schema) : index(words, schema);
+  }
+
+  private static List<String> table(Words words, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    String plain = withoutPrecision(words);
+    List<String> identity =
+        IdentityColumn.translate(plain == null ? words : Words.of(plain), schema);
+    return identity == null && plain != null ? List.of(plain) : identity;
+  }
+
+  /**
+   * {@code TIMESTAMP(9) WITH TIME ZONE} without its number, behind which SQLite reads no more words
+   * of a type; null if there is none.
+   */
+  private static String withoutPrecision(Words words) {
+    StringBuilder out = new StringBuilder();
+    int written = 0;
+    for (int i = 2; i < words.size(); i++) {
+      boolean zoned =
+          words.isOneOf(i + 1, "WITH", "WITHOUT")
+              && (words.are(i + 2, "TIME", "ZONE") || words.are(i + 2, "LOCAL", "TIME", "ZONE"));
+      if (zoned && words.isSymbol(i, ')') && words.isSymbol(i - 2, '(')) {
+        out.append(words.sql(), written, words.tokens().get(i - 2).start());
+        written = words.tokens().get(i).end();
+      }
+    }
+    return written == 0 ? null : out.append(words.sql().substring(written)).toString();
+  }
+
+  /** {@code DROP TABLE name IF EXISTS}, and the same of other objects. */
+  private static List<String> drop(Words words) {
+    int end = words.afterName(2);
+    boolean known = words.isOneOf(1, "TABLE", "VIEW", "INDEX", "TRIGGER");
+    if (!known || end == 2 || !words.are(end, "IF", "EXISTS") || end + 2 < words.size()) {
+      return null;
+    }
+    return List.of("DROP " + words.text(1, 2) + " IF EXISTS " + words.text(2, end));
+  }
+
+  /** An index without a name, and {@code USING}, since all indexes of SQLite are of one kind. */
+  private static List<String> index(Words words, SchemaReader schema) throws SQLException {
+    int index = words.are(1, "UNIQUE") ? 2 : 1;
+    if (!words.are(index, "INDEX")) {
+      return null;
+    }
+    int on = index + 1;
+    while (on < words.size() && !words.are(on, "ON") && !words.isSymbol(on, '(')) {
+      on++;
+    }
+    int afterTable = words.afterName(on + 1);
+    boolean usual =
+        words.are(afterTable, "USING") && words.isOneOf(afterTable + 1, "BTREE", "HASH");
+    int open = usual ? afterTable + 2 : afterTable;
+    if (!words.are(on, "ON") || afterTable == on + 1 || !words.isSymbol(open, '(')) {
+      return null;
+    }
+    String name =
+        on > index + 1
+            ? words.text(index + 1, on)
+            : Words.name(unusedName(words, afterTable - 1, open, "idx", schema));
+    // SQLite has the schema before the index's name.
+    String inSchema = on == index + 1 && afterTable == on + 4 ? words.text(on + 1, on + 3) : "";
+    return List.of(
+        words.text(0, index + 1)
+            + " "
+            + inSchema
+            + name
+            + " ON "
+            + words.text(afterTable - 1, afterTable)
+            + " "
+            + words.text(open, words.size()));
+  }
+
+  /**
+   * A name as PostgreSQL makes them, {@code table_column_idx}, that nothing has.
+   *
+   * @param table where the table's name stands
+   * @param open where the list of columns begins
+   */
+  static String unusedName(Words words, int table, int open, String ending, SchemaReader schema)
+      throws SQLException {
+    String columns =
+        words.items(open + 1, words.close(open)).stream()
+            .map(item -> column(words, item))
+            .collect(Collectors.joining("_"));
+    return schema.unusedName(words.unquoted(table) + "_" + columns + "_" + ending);
+  }
+
+  private static String column(Words words, Words.Range item) {
+    boolean plain =
+        item.size() > 0
+            && !words.is(item.begin(), SqlToken.Type.STRING)
+            && words.afterName(item.begin()) == item.begin() + 1
+            && (item.size() == 1 || words.isOneOf(item.begin() + 1, "ASC", "DESC", "COLLATE"));
+    return plain ? words.unquoted(item.begin()) : "expr";
+  }
+}

@@ -1,0 +1,128 @@
+package dev.lockstep.sql.standard;
+
+import dev.lockstep.sql.SqlToken;
+import java.math.BigInteger;
+
+/**
+ * How a sequence or an identity column counts.
+ *
+ * @param start the first number
+ * @param increment what is added for the next one
+ */
+record SequenceOptions(long start, long increment) {
+  private static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
+
+  /**
+   * Reads them in any order, with commas or without.
+   *
+   * @param begin the first token
+   * @param end behind the last one
+   * @return null if something else stands there
+   */
+  static SequenceOptions parse(Words words, int begin, int end) throws UntranslatableException {
+    return new Parser(words, begin, end).parse();
+  }
+
+  /** Used once. */
+  private static final class Parser {
+    private final Words words;
+    private final int end;
+    private int at;
+    private BigInteger start;
+    private BigInteger increment = BigInteger.ONE;
+    private BigInteger minimum;
+    private BigInteger maximum;
+
+    Parser(Words words, int begin, int end) {
+      this.words = words;
+      this.at = begin;
+      this.end = end;
+    }
+
+    SequenceOptions parse() throws UntranslatableException {
+      while (at < end) {
+        if (!readOption()) {
+          return null;
+        }
+      }
+      boolean up = increment.signum() >= 0;
+      BigInteger bound = up ? minimum : maximum;
+      if (start == null) {
+        start = bound == null ? BigInteger.valueOf(up ? 1 : -1) : bound;
+      }
+      if (increment.signum() == 0 || !isLong(start) || !isLong(increment)) {
+        throw new InvalidStatementException("22023", "a sequence cannot count like that");
+      }
+      if (up && maximum != null && maximum.compareTo(GREATEST) < 0) {
+        throw new UntranslatableException("a sequence that ends before " + GREATEST);
+      }
+      return new SequenceOptions(start.longValue(), increment.longValue());
+    }
+
+    private static boolean isLong(BigInteger number) {
+      return number.bitLength() < Long.SIZE;
+    }
+
+    private boolean readOption() throws UntranslatableException {
+      if (words.isSymbol(at, ',') || words.isOneOf(at, "NOCYCLE", "NOCACHE", "ORDER", "NOORDER")) {
+        at++;
+        return true;
+      }
+      if (words.isOneOf(at, "NOMINVALUE", "NOMAXVALUE")) {
+        at++;
+        return true;
+      }
+      if (words.are(at, "NO")) {
+        boolean known = words.isOneOf(at + 1, "CYCLE", "CACHE", "ORDER", "MINVALUE", "MAXVALUE");
+        at += 2;
+        return known;
+      }
+      if (words.are(at, "CYCLE")) {
+        throw new UntranslatableException("a sequence that begins again at its end");
+      }
+      if (words.are(at, "AS")) {
+        at = words.isSymbol(at + 2, '(') ? words.close(at + 2) + 1 : at + 2;
+        return at <= end;
+      }
+      return readNumbers();
+    }
+
+    private boolean readNumbers() {
+      if (words.are(at, "START")) {
+        at += words.are(at + 1, "WITH") ? 2 : 1;
+        start = number();
+        return start != null;
+      }
+      if (words.are(at, "INCREMENT")) {
+        at += words.are(at + 1, "BY") ? 2 : 1;
+        increment = number();
+        return increment != null;
+      }
+      int option = at++;
+      BigInteger value = number();
+      if (words.are(option, "MINVALUE")) {
+        minimum = value;
+      } else if (words.are(option, "MAXVALUE")) {
+        maximum = value;
+      } else if (!words.are(option, "CACHE")) {
+        return false;
+      }
+      return value != null;
+    }
+
+    /** Null if there is none. */
+    private BigInteger number() {
+      boolean negative = words.isSymbol(at, '-');
+      int number = negative || words.isSymbol(at, '+') ? at + 1 : at;
+      if (number >= end || !words.is(number, SqlToken.Type.NUMBER)) {
+        return null;
+      }
+      String digits = words.text(number, number + 1);
+      if (!digits.chars().allMatch(Character::isDigit)) {
+        return null;
+      }
+      at = number + 1;
+      return new BigInteger(negative ? "-" + digits : digits);
+    }
+  }
+}

@@ -1,0 +1,203 @@
+package dev.lockstep.sql.standard;
+
+import dev.lockstep.sql.NextValueFunction;
+import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.SqlToken;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * Sequences are tables with one row: what the next number is, and what is added to it for the one
+ * after. So they are replicated, copied and shown like other tables, and are what Hibernate takes
+ * for a sequence where a database has none.
+ */
+final class Sequences {
+  private static final String NEXT = "next_val";
+  private static final String INCREMENT = "increment_by";
+
+  private Sequences() {}
+
+  /** {@code CREATE SEQUENCE [IF NOT EXISTS] name …}. */
+  static List<String> create(Words words, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    int name = words.are(2, "IF", "NOT", "EXISTS") ? 5 : 2;
+    int end = words.afterName(name);
+    SequenceOptions options = SequenceOptions.parse(words, end, words.size());
+    if (end == name || options == null) {
+      return null;
+    }
+    String sequence = words.text(name, end);
+    String definition =
+        "CREATE TABLE "
+            + words.text(2, name)
+            + (name > 2 ? " " : "")
+            + sequence
+            + " ("
+            + NEXT
+            + " BIGINT NOT NULL, "
+            + INCREMENT
+            + " BIGINT NOT NULL)";
+    if (name > 2 && schema.isUsed(words.unquoted(end - 1))) {
+      return List.of(definition);
+    }
+    return List.of(
+        definition,
+        "INSERT INTO %s (%s, %s) SELECT %d, %d WHERE NOT EXISTS (SELECT 1 FROM %s)"
+            .formatted(sequence, NEXT, INCREMENT, options.start(), options.increment(), sequence));
+  }
+
+  /** {@code DROP SEQUENCE [IF EXISTS] name [IF EXISTS] [RESTRICT]}. */
+  static List<String> drop(Words words, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    int name = words.are(2, "IF", "EXISTS") ? 4 : 2;
+    int end = words.afterName(name);
+    int afterExists = words.are(end, "IF", "EXISTS") ? end + 2 : end;
+    int last = words.are(afterExists, "RESTRICT") ? afterExists + 1 : afterExists;
+    if (end == name || last < words.size()) {
+      return null;
+    }
+    boolean ifExists = name > 2 || afterExists > end;
+    if (!ifExists || schema.isUsed(words.unquoted(end - 1))) {
+      check(words.unquoted(end - 1), schema);
+    }
+    return List.of("DROP TABLE " + (ifExists ? "IF EXISTS " : "") + words.text(name, end));
+  }
+
+  /** {@code ALTER SEQUENCE name {RESTART WITH n | INCREMENT BY n} …}. */
+  static List<String> alter(Words words, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    int end = words.afterName(2);
+    boolean restarts = words.are(end, "RESTART");
+    int number = end + (words.isOneOf(end + 1, "WITH", "BY") ? 2 : 1);
+    boolean negative = words.isSymbol(number, '-');
+    int last = negative ? number + 1 : number;
+    if (end == 2
+        || !restarts && !words.are(end, "INCREMENT")
+        || !words.is(last, SqlToken.Type.NUMBER)
+        || last + 1 < words.size()) {
+      return null;
+    }
+    check(words.unquoted(end - 1), schema);
+    return List.of(
+        "UPDATE "
+            + words.text(2, end)
+            + " SET "
+            + (restarts ? NEXT : INCREMENT)
+            + " = "
+            + words.text(number, last + 1));
+  }
+
+  /**
+   * The next number as a statement of its own, in the words of the standard, PostgreSQL, Oracle and
+   * DB2: {@code SELECT NEXT VALUE FOR s}, {@code VALUES NEXT VALUE FOR s}, {@code CALL NEXT VALUE
+   * FOR s}, {@code SELECT nextval('s')}, {@code SELECT s.nextval FROM dual}.
+   *
+   * @return null if it is something else
+   */
+  static String next(Words words, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    if (!words.isOneOf(0, "SELECT", "VALUES", "CALL")) {
+      return null;
+    }
+    int begin = words.isSymbol(1, '(') && words.are(0, "VALUES") ? 2 : 1;
+    Call call = Call.at(words, begin);
+    if (call == null) {
+      call = Call.ofOracle(words, begin);
+    }
+    if (call == null) {
+      return null;
+    }
+    int end = call.end() + (begin == 2 && words.isSymbol(call.end(), ')') ? 1 : 0);
+    String label = words.text(begin, call.end());
+    int alias = words.are(end, "AS") ? end + 1 : end;
+    if (words.are(0, "SELECT")
+        && words.afterName(alias) == alias + 1
+        && !words.are(alias, "FROM")) {
+      label = words.unquoted(alias);
+      end = alias + 1;
+    }
+    if (words.are(end, "FROM") && words.isOneOf(end + 1, "DUAL", "SYSIBM")) {
+      end = words.are(end + 1, "DUAL") ? end + 2 : words.afterName(end + 1);
+    }
+    if (end < words.size()) {
+      return null;
+    }
+    check(call.sequence(), schema);
+    return "UPDATE %s SET %s = %s + %s RETURNING %s - %s AS %s"
+        .formatted(
+            Words.name(call.sequence()), NEXT, NEXT, INCREMENT, NEXT, INCREMENT, Words.name(label));
+  }
+
+  /**
+   * A statement with all calls for next numbers in the form that SQLite reads.
+   *
+   * @return null if there are none, or they have it
+   */
+  static String withCalls(Words words) {
+    StringBuilder out = new StringBuilder();
+    int written = 0;
+    for (int i = 1; i < words.size(); i++) {
+      Call call = Call.at(words, i);
+      boolean isDefault = words.are(i - 1, "DEFAULT");
+      boolean plain = words.are(i, "NEXTVAL") && words.close(i + 1) == i + 3;
+      if (call == null || plain && !isDefault) {
+        continue;
+      }
+      String function = "nextval(" + Words.string(call.sequence()) + ")";
+      out.append(words.sql(), written, words.tokens().get(i).start())
+          .append(isDefault ? "(" + function + ")" : function);
+      written = words.tokens().get(call.end() - 1).end();
+      i = call.end() - 1;
+    }
+    return written == 0 ? null : out.append(words.sql().substring(written)).toString();
+  }
+
+  private static void check(String name, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    List<SchemaReader.TableColumn> columns = schema.columns(name);
+    if (columns.isEmpty()) {
+      throw new InvalidStatementException("42P01", "no such sequence: " + name);
+    }
+    if (columns.size() != 2
+        || !SqlNames.same(NEXT, columns.get(0).name())
+        || !SqlNames.same(INCREMENT, columns.get(1).name())) {
+      throw new InvalidStatementException("42809", name + " is not a sequence");
+    }
+  }
+
+  /**
+   * A call for the next number.
+   *
+   * @param end behind its last token
+   */
+  record Call(String sequence, int end) {
+    /** The one that begins at an index, or null. */
+    static Call at(Words words, int index) {
+      if (words.are(index, "NEXT", "VALUE", "FOR") || words.are(index, "NEXTVAL", "FOR")) {
+        int name = words.are(index, "NEXT") ? index + 3 : index + 2;
+        int end = words.afterName(name);
+        return end == name ? null : new Call(words.unquoted(end - 1), end);
+      }
+      if (words.are(index, "NEXTVAL") && words.isSymbol(index + 1, '(')) {
+        int close = words.close(index + 1);
+        boolean plain =
+            words.is(index + 2, SqlToken.Type.STRING)
+                && (close == index + 3
+                    // As PostgreSQL writes it: 's'::regclass.
+                    || close == index + 5 && words.isSymbol(index + 3, ':'));
+        return plain
+            ? new Call(NextValueFunction.sequence(words.unquoted(index + 2)), close + 1)
+            : null;
+      }
+      return null;
+    }
+
+    /** {@code name.nextval}, which elsewhere is a column of a table. */
+    static Call ofOracle(Words words, int index) {
+      int end = words.afterName(index);
+      return end > index + 1 && words.are(end - 1, "NEXTVAL")
+          ? new Call(words.unquoted(index), end)
+          : null;
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package dev.lockstep.sql.standard;
+
+import dev.lockstep.sql.SqlToken;
+import dev.lockstep.sql.SqlTokens;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A statement as its tokens, for translations that go by words and leave the rest as it is written.
+ * An index beyond the end is none of the words, symbols and names that are asked for.
+ */
+record Words(String sql, List<SqlToken> tokens) {
+  static Words of(String sql) {
+    return new Words(sql, SqlTokens.of(sql));
+  }
+
+  int size() {
+    return tokens.size();
+  }
+
+  /** Whether these words stand one after the other from an index on. */
+  boolean are(int index, String... words) {
+    for (int i = 0; i < words.length; i++) {
+      if (index + i >= tokens.size() || !tokens.get(index + i).isWord(sql, words[i])) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Whether one of these words stands at an index. */
+  boolean isOneOf(int index, String... words) {
+    for (String word : words) {
+      if (are(index, word)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  boolean isSymbol(int index, char symbol) {
+    return index < tokens.size() && tokens.get(index).isSymbol(sql, symbol);
+  }
+
+  boolean is(int index, SqlToken.Type type) {
+    return index < tokens.size() && tokens.get(index).type() == type;
+  }
+
+  /** The name or string at an index, without its quotes. */
+  String unquoted(int index) {
+    return tokens.get(index).unquoted(sql);
+  }
+
+  /** The index behind a name, with its schema if there is one; the same if there is no name. */
+  int afterName(int index) {
+    if (index >= tokens.size() || !tokens.get(index).isName()) {
+      return index;
+    }
+    boolean qualified =
+        isSymbol(index + 1, '.') && index + 2 < tokens.size() && tokens.get(index + 2).isName();
+    return qualified ? index + 3 : index + 1;
+  }
+
+  /** The index of the parenthesis that closes the one at an index; the size if none does. */
+  int close(int open) {
+    int depth = 0;
+    for (int i = open; i < tokens.size(); i++) {
+      if (isSymbol(i, '(')) {
+        depth++;
+      } else if (isSymbol(i, ')') && --depth == 0) {
+        return i;
+      }
+    }
+    return tokens.size();
+  }
+
+  /** What stands between the commas from one index up to another. */
+  List<Range> items(int begin, int end) {
+    List<Range> items = new ArrayList<>();
+    int first = begin;
+    for (int i = begin; i < end; i++) {
+      if (isSymbol(i, '(')) {
+        i = Math.min(close(i), end - 1);
+      } else if (isSymbol(i, ',')) {
+        items.add(new Range(first, i));
+        first = i + 1;
+      }
+    }
+    items.add(new Range(first, end));
+    return items;
+  }
+
+  /**
+   * Some of the tokens.
+   *
+   * @param begin index of the first
+   * @param end index behind the last
+   */
+  record Range(int begin, int end) {
+    int size() {
+      return end - begin;
+    }
+
+    boolean contains(int index) {
+      return begin <= index && index < end;
+    }
+  }
+
+  String text(Range range) {
+    return text(range.begin(), range.end());
+  }
+
+  /** The text as it is written from one token up to another. */
+  String text(int begin, int end) {
+    return begin >= end ? "" : sql.substring(tokens.get(begin).start(), tokens.get(end - 1).end());
+  }
+
+  /** A name in the quotes that SQLite never takes for those of a string. */
+  static String name(String name) {
+    return "`" + name.replace("`", "``") + "`";
+  }
+
+  static String string(String value) {
+    return "'" + value.replace("'", "''") + "'";
+  }
+}

@@ -1,0 +1,30 @@
+package dev.lockstep.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.sql.standard.StandardSql;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** This module's tests run as a node does whose application has excluded Calcite. */
+final class WithoutCalciteTest {
+  @TempDir Path directory;
+
+  @Test
+  void onlyQueriesInStandardSqlAreMissing() throws Exception {
+    Path file = directory.resolve("data.db");
+    try (SqliteWriter writer = SqliteWriter.open(file)) {
+      writer.execute("CREATE TABLE t (n INTEGER)");
+      try (StatementAnalyzer analyzer = StatementAnalyzer.open(file)) {
+        assertThat(StandardSql.hasQueries()).isFalse();
+        assertThat(analyzer.analyze("CREATE SEQUENCE s").statements()).isNotEmpty();
+        assertThat(analyzer.describe("SELECT n, n + ? FROM t", 0).types().columns()).hasSize(2);
+        assertThatThrownBy(() -> analyzer.analyze("SELECT n FROM t FETCH FIRST 1 ROW ONLY"))
+            .isInstanceOf(StatementException.class)
+            .hasMessageContaining("syntax error");
+      }
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package dev.lockstep.sql.rows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class FootprintTest {
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '#',
+      textBlock =
+          """
+          UPDATE product SET stock = 0 WHERE id = 1 | UPDATE product SET stock = 0 WHERE id = 2 |
+          UPDATE product SET stock = 0 WHERE id = 1 | SELECT p.stock FROM product p WHERE p.id='1' | product [1]
+          UPDATE product SET stock = 0 WHERE id = 1 | INSERT INTO line VALUES (2, 1, 1) |
+          UPDATE product SET stock = 0 WHERE id = 1 | SELECT sum(stock) FROM product | product
+          UPDATE product SET stock = 0 | SELECT count(*) FROM sale |
+          INSERT INTO line VALUES (2, 2, 1) | INSERT INTO line VALUES (2, 1, 1) |
+          INSERT INTO journal VALUES (1) | INSERT INTO journal VALUES (1) |
+          INSERT INTO tag (name) VALUES ('x') | INSERT INTO tag (name) VALUES ('y') |
+          SELECT last_insert_rowid() | SELECT count(*) FROM sale | the database
+          """)
+  void statementsMeetOnlyWhereTheyMust(String one, String other, String where) throws Exception {
+    try (Shop shop = new Shop(directory)) {
+      assertThat(shop.footprint(one).describeConflict(shop.footprint(other))).isEqualTo(where);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "INSERT OR REPLACE INTO sale (note) VALUES (1)",
+        "INSERT OR IGNORE INTO sale (note) VALUES (1)",
+        "INSERT INTO sale (note) VALUES (1) ON CONFLICT DO UPDATE SET note = 2",
+        "INSERT INTO sale (note) VALUES (1), (2)",
+        "INSERT INTO sale (id) VALUES (7)",
+        "INSERT INTO refund (product) VALUES (1)",
+        "INSERT INTO product (stock) VALUES (1)"
+      })
+  void keyIsLeftToSqlite(String sql) throws Exception {
+    try (Shop shop = new Shop(directory)) {
+      assertThat(shop.access(sql).keyedInsert()).isNull();
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package dev.lockstep.sql.rows;
+
+import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.StatementAnalyzer;
+import java.nio.file.Path;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.StringJoiner;
+
+/** A small database with many kinds of keys, and what statements touch in it. */
+final class Shop implements AutoCloseable {
+  private static final String SCHEMA =
+      """
+      CREATE TABLE product (id BIGINT PRIMARY KEY, stock INT CHECK (stock >= 0))
+      CREATE TABLE person (id INTEGER PRIMARY KEY, mail TEXT UNIQUE COLLATE NOCASE, n, boss REFERENCES person)
+      CREATE TABLE sale (id INTEGER PRIMARY KEY AUTOINCREMENT, note, buyer REFERENCES person (mail))
+      CREATE TABLE line (sale INT REFERENCES sale ON DELETE CASCADE, n INT, product REFERENCES product, PRIMARY KEY (sale, n))
+      CREATE TABLE tag (id INTEGER PRIMARY KEY, name UNIQUE)
+      CREATE TABLE journal (note)
+      CREATE TABLE refund (id INTEGER PRIMARY KEY, product)
+      CREATE TRIGGER back AFTER INSERT ON refund BEGIN UPDATE product SET stock = stock + 1 WHERE id = new.product; END
+      CREATE VIEW stocked AS SELECT 1 AS id, sum(stock) FROM product
+      INSERT INTO product VALUES (1, 1), (2, 5)
+      INSERT INTO person VALUES (1, 'a', 0, NULL), (2, '1', 0, 1)
+      INSERT INTO sale VALUES (1, 'x', NULL), (2, 'y', NULL)
+      INSERT INTO tag VALUES (1, 2), (2, 'a')
+      INSERT INTO line VALUES (1, 1, 1)
+      """;
+
+  private final SqliteWriter writer;
+  private final StatementAnalyzer analyzer;
+
+  Shop(Path directory) throws SQLException {
+    writer = SqliteWriter.open(directory.resolve("shop.db"));
+    for (String sql : SCHEMA.lines().toList()) {
+      writer.execute(sql);
+    }
+    analyzer = StatementAnalyzer.open(directory.resolve("shop.db"));
+  }
+
+  RowAccess access(String sql) throws Exception {
+    return analyzer.rowAccess(analyzer.analyze(sql).statements().get(0));
+  }
+
+  Footprint footprint(String sql, Object... parameters) throws Exception {
+    return access(sql).footprint(List.<Object[]>of(parameters), false, table -> false);
+  }
+
+  /** What a client sees of the statement. */
+  String run(String sql, Object... parameters) throws SQLException {
+    PreparedStatement statement = writer.prepare(sql);
+    for (int i = 0; i < parameters.length; i++) {
+      statement.setObject(i + 1, parameters[i]);
+    }
+    try {
+      if (!statement.execute()) {
+        return writer.changes() + " changed";
+      }
+      StringJoiner values = new StringJoiner(" ");
+      try (ResultSet rows = statement.getResultSet()) {
+        while (rows.next()) {
+          for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
+            values.add(rows.getString(i));
+          }
+        }
+      }
+      return values.toString();
+    } catch (SQLException e) {
+      return e.getMessage();
+    }
+  }
+
+  @Override
+  public void close() throws SQLException {
+    try (writer) {
+      analyzer.close();
+    }
+  }
+}

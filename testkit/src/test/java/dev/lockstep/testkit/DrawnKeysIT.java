@@ -1,0 +1,75 @@
+package dev.lockstep.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Open transactions with generated keys, as one thread of an application can have them. */
+@Timeout(600)
+final class DrawnKeysIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+  @TempDir Path directory;
+
+  @Test
+  void keysDifferAndAreKeptInAnyOrderOfCommitsAndAtTheNextLeader() throws Exception {
+    try (LocalCluster cluster = LocalCluster.start(directory, 3)) {
+      cluster.awaitLeader(PATIENCE);
+      try (Connection first = DriverManager.getConnection(cluster.jdbcUrl());
+          Connection second = DriverManager.getConnection(cluster.jdbcUrl());
+          Connection single = DriverManager.getConnection(cluster.jdbcUrl());
+          Statement statement = single.createStatement()) {
+        statement.execute("CREATE TABLE sale (id INTEGER PRIMARY KEY AUTOINCREMENT, buyer TEXT)");
+        statement.execute("CREATE TABLE line (sale INTEGER REFERENCES sale, buyer TEXT)");
+        first.setAutoCommit(false);
+        second.setAutoCommit(false);
+        assertThat(order(first, "nobody")).isEqualTo(1);
+        first.rollback();
+
+        assertThat(order(first, "a")).as("alone, it gets what SQLite gives").isEqualTo(1);
+        assertThat(order(second, "b")).isEqualTo(2);
+        assertThat(order(single, "c")).isEqualTo(3);
+        second.commit();
+        assertThat(order(second, "d")).isEqualTo(4);
+        cluster.kill(cluster.awaitLeader(PATIENCE));
+        second.commit();
+        first.commit();
+
+        try (ResultSet rows =
+            statement.executeQuery(
+                "SELECT group_concat(id || buyer, ' ' ORDER BY id)"
+                    + " FROM sale JOIN line USING (buyer) WHERE line.sale = id")) {
+          rows.next();
+          assertThat(rows.getString(1)).isEqualTo("1a 2b 3c 4d");
+        }
+      }
+    }
+  }
+
+  private static long order(Connection connection, String buyer) throws SQLException {
+    try (PreparedStatement sale =
+            connection.prepareStatement(
+                "INSERT INTO sale (buyer) VALUES (?)", Statement.RETURN_GENERATED_KEYS);
+        PreparedStatement line = connection.prepareStatement("INSERT INTO line VALUES (?, ?)")) {
+      sale.setString(1, buyer);
+      sale.executeUpdate();
+      try (ResultSet key = sale.getGeneratedKeys()) {
+        key.next();
+        line.setLong(1, key.getLong(1));
+        line.setString(2, buyer);
+        line.executeUpdate();
+        return key.getLong(1);
+      }
+    }
+  }
+}

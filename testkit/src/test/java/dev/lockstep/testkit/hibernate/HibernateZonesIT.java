@@ -1,0 +1,122 @@
+package dev.lockstep.testkit.hibernate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.hibernate.LockstepDialect;
+import dev.lockstep.testkit.hibernate.HibernateEntities.Appointment;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.TimeZone;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** A date and time without a zone is the same for Hibernate and JDBC, wherever the JVM stands. */
+final class HibernateZonesIT extends HibernateOnNodes {
+  private static final TimeZone HOME = TimeZone.getDefault();
+
+  /** In summer, in winter, and in the hour that this zone has left out. */
+  private static final List<LocalDateTime> MOMENTS =
+      List.of(
+          LocalDateTime.parse("2024-07-01T12:00"),
+          LocalDateTime.parse("2024-01-02T00:30:00.123456"),
+          LocalDateTime.parse("2024-03-31T02:30"));
+
+  @BeforeAll
+  static void standInBerlin() {
+    TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
+  }
+
+  @AfterAll
+  static void goHome() {
+    TimeZone.setDefault(HOME);
+  }
+
+  @Test
+  void whatHibernateStoresIsReadByJdbcAndFoundByBoth() throws SQLException {
+    for (int i = 0; i < MOMENTS.size(); i++) {
+      LocalDateTime moment = MOMENTS.get(i);
+      Appointment given = new Appointment(i, moment);
+      inTransaction(session -> session.persist(given));
+      assertThat(stored(i, LocalDateTime.class)).isEqualTo(moment);
+      int id = i;
+      inTransaction(
+          session -> {
+            assertThat(session.find(Appointment.class, (long) id))
+                .usingRecursiveComparison()
+                .isEqualTo(given);
+            assertThat(
+                    session
+                        .createSelectionQuery(
+                            "select id from Appointment where at = :at", Long.class)
+                        .setParameter("at", moment)
+                        .getResultList())
+                .containsExactly((long) id);
+            assertThat(
+                    session
+                        .createNativeQuery("SELECT id FROM Appointment WHERE at = :at", Long.class)
+                        .setParameter("at", moment)
+                        .getResultList())
+                .containsExactly((long) id);
+          });
+    }
+  }
+
+  @Test
+  void whatJdbcStoresIsReadByHibernate() throws SQLException {
+    try (Connection connection = pool.getConnection();
+        PreparedStatement insert =
+            connection.prepareStatement("INSERT INTO Appointment(id, at) VALUES (1, ?)")) {
+      insert.setObject(1, MOMENTS.get(2));
+      insert.executeUpdate();
+    }
+    inTransaction(
+        session -> assertThat(session.find(Appointment.class, 1L).at).isEqualTo(MOMENTS.get(2)));
+  }
+
+  /** What 0.1.0 has stored are instants, which this setting of Hibernate's goes on with. */
+  @Test
+  void theZoneOfJdbcKeepsTheFormerForm() throws SQLException {
+    sessions.close();
+    sessions = sessions("create", pool, Map.of("hibernate.jdbc.time_zone", "UTC"));
+    inTransaction(session -> session.persist(new Appointment(1, MOMENTS.get(0))));
+    assertThat(stored(1, String.class)).isEqualTo("2024-07-01 10:00:00");
+    inTransaction(
+        session -> assertThat(session.find(Appointment.class, 1L).at).isEqualTo(MOMENTS.get(0)));
+  }
+
+  /** Times of day had no zone before either, and get one from the zone of JDBC. */
+  @Test
+  void formerRowsWithTimesOfDayAreGoneOnWith() throws SQLException {
+    sessions.close();
+    sessions = sessions("create", pool, Map.of(LockstepDialect.LOCAL_DATE_TIME, "instant"));
+    update(
+        "INSERT INTO Appointment(id, at, day, time)"
+            + " VALUES (1, '2024-07-01 10:00:00', '2024-07-01', '12:00:00')");
+    inTransaction(
+        session -> {
+          assertThat(session.find(Appointment.class, 1L))
+              .usingRecursiveComparison()
+              .isEqualTo(new Appointment(1, MOMENTS.get(0)));
+          session.persist(new Appointment(2, MOMENTS.get(0)));
+        });
+    assertThat(stored(2, String.class)).isEqualTo("2024-07-01 10:00:00");
+  }
+
+  private <T> T stored(int id, Class<T> type) throws SQLException {
+    try (Connection connection = pool.getConnection();
+        PreparedStatement select =
+            connection.prepareStatement("SELECT at FROM Appointment WHERE id = ?")) {
+      select.setInt(1, id);
+      try (ResultSet row = select.executeQuery()) {
+        row.next();
+        return row.getObject(1, type);
+      }
+    }
+  }
+}

@@ -1,0 +1,186 @@
+package dev.lockstep.testkit.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.lockstep.testkit.LocalCluster;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** SELECT … FOR UPDATE as queues, schedulers and JPA use it. */
+final class ForUpdateIT {
+  private static final int JOBS = 60;
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  @TempDir static Path directory;
+  private static LocalCluster nodes;
+  private static ExecutorService threads;
+
+  @BeforeAll
+  static void startNodes() throws Exception {
+    nodes = LocalCluster.start(directory, 3);
+    threads = Executors.newCachedThreadPool();
+  }
+
+  @AfterAll
+  static void stopNodes() {
+    threads.shutdownNow();
+    nodes.close();
+  }
+
+  @BeforeEach
+  void makeJobs() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(nodes.jdbcUrl());
+        Statement statement = connection.createStatement()) {
+      statement.execute("DROP TABLE IF EXISTS job");
+      statement.execute("CREATE TABLE job (id INTEGER PRIMARY KEY, state TEXT DEFAULT 'new')");
+      try (PreparedStatement insert =
+          connection.prepareStatement("INSERT INTO job (id) VALUES (?)")) {
+        for (int i = 1; i <= JOBS; i++) {
+          insert.setInt(1, i);
+          insert.addBatch();
+        }
+        insert.executeBatch();
+      }
+    }
+  }
+
+  private static Connection transaction() throws SQLException {
+    Connection connection = DriverManager.getConnection(nodes.jdbcUrl());
+    connection.setAutoCommit(false);
+    return connection;
+  }
+
+  private static String state(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(sql)) {
+      return row.next() ? row.getString(1) : null;
+    }
+  }
+
+  @Test
+  void whoWaitsForARowSeesWhatItsHolderHasMadeOfIt() throws Exception {
+    String query = "SELECT state FROM job WHERE id = 1 FOR UPDATE";
+    try (Connection holder = transaction();
+        Connection other = transaction();
+        Statement update = holder.createStatement()) {
+      assertThat(state(holder, query)).isEqualTo("new");
+      Future<String> waiting = threads.submit(() -> state(other, query));
+      assertThat(state(holder, "SELECT state FROM job WHERE id = 2 FOR UPDATE")).isEqualTo("new");
+      SQLException refused =
+          catchThrowableOfType(
+              SQLException.class,
+              () -> {
+                try (Connection third = transaction()) {
+                  state(third, query + " NOWAIT");
+                }
+              });
+      assertThat(refused.getSQLState()).isEqualTo("55P03");
+      assertThat(waiting.isDone()).isFalse();
+      update.execute("UPDATE job SET state = 'done' WHERE id = 1");
+      holder.commit();
+      assertThat(waiting.get(20, TimeUnit.SECONDS)).isEqualTo("done");
+      other.commit();
+    }
+  }
+
+  @Test
+  void consumersGetEachRowOnce() throws Exception {
+    assertThat(consumeBy(3, 1, new CountDownLatch(0))).hasSize(JOBS).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void consumersShareAThousandRowsWhileTheLeaderDies() throws Exception {
+    try (Connection connection = DriverManager.getConnection(nodes.jdbcUrl());
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          "WITH RECURSIVE n (id) AS (VALUES (61) UNION ALL SELECT id + 1 FROM n WHERE id < 1000)"
+              + " INSERT INTO job (id) SELECT id FROM n");
+    }
+    CountDownLatch commits = new CountDownLatch(30);
+    Future<List<Integer>> done = threads.submit(() -> consumeBy(2, 10, commits));
+    assertThat(commits.await(60, TimeUnit.SECONDS)).isTrue();
+    String leader = nodes.awaitLeader(PATIENCE);
+    nodes.kill(leader);
+    try {
+      assertThat(done.get(60, TimeUnit.SECONDS)).hasSize(1000).doesNotHaveDuplicates();
+    } finally {
+      nodes.start(leader);
+    }
+  }
+
+  /** The jobs of all consumers, whose work was committed. */
+  private static List<Integer> consumeBy(int consumers, int atOnce, CountDownLatch commits)
+      throws Exception {
+    List<Future<List<Integer>>> all = new ArrayList<>();
+    for (int i = 0; i < consumers; i++) {
+      all.add(threads.submit(() -> consume(atOnce, commits)));
+    }
+    List<Integer> done = new ArrayList<>();
+    for (Future<List<Integer>> consumer : all) {
+      List<Integer> own = consumer.get(60, TimeUnit.SECONDS);
+      assertThat(own).isNotEmpty();
+      done.addAll(own);
+    }
+    return done;
+  }
+
+  private static List<Integer> consume(int atOnce, CountDownLatch commits) throws SQLException {
+    List<Integer> done = new ArrayList<>();
+    try (Connection connection = transaction();
+        Statement statement = connection.createStatement()) {
+      while (true) {
+        List<Integer> taken = take(statement, atOnce);
+        for (int id : taken) {
+          statement.addBatch("UPDATE job SET state = 'done' WHERE id = " + id);
+        }
+        try {
+          statement.executeBatch();
+          connection.commit();
+        } catch (SQLException e) {
+          // The locks were lost with the leader, and another one was quicker.
+          assertThat(e.getSQLState()).isEqualTo("40001");
+          connection.rollback();
+          continue;
+        }
+        if (taken.isEmpty()) {
+          return done;
+        }
+        done.addAll(taken);
+        commits.countDown();
+      }
+    }
+  }
+
+  private static List<Integer> take(Statement statement, int atMost) throws SQLException {
+    List<Integer> taken = new ArrayList<>();
+    try (ResultSet rows =
+        statement.executeQuery(
+            "SELECT id FROM job WHERE state = 'new' ORDER BY id LIMIT "
+                + atMost
+                + " FOR UPDATE SKIP LOCKED")) {
+      while (rows.next()) {
+        taken.add(rows.getInt(1));
+      }
+    }
+    return taken;
+  }
+}

@@ -1,0 +1,82 @@
+package dev.lockstep.protocol;
+
+import java.util.AbstractList;
+import java.util.RandomAccess;
+
+/**
+ * Rows of parameters as they came off the wire: each is decoded where it is asked for, anew each
+ * time. A row of small numbers takes 10 to 17 times as much memory as objects. Holds on to the
+ * array that was read from. Does not change; safe for use by several threads.
+ */
+final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
+  /** Of so many rows one is found at once, and the others by passing over those before them. */
+  private static final int ROWS_APART = 8;
+
+  private final byte[] buffer;
+  private final int columns;
+  private final int rowCount;
+
+  /** Where every {@link #ROWS_APART}th row begins, and behind them where the last one ends. */
+  private final int[] positions;
+
+  private EncodedRows(byte[] buffer, int columns, int rowCount, int[] positions) {
+    this.buffer = buffer;
+    this.columns = columns;
+    this.rowCount = rowCount;
+    this.positions = positions;
+  }
+
+  /**
+   * Passes over rows, and checks them.
+   *
+   * @param columns at least 1, so that the bytes that are left limit the number of rows
+   */
+  static EncodedRows read(WireReader in, int columns, int rowCount) {
+    int[] positions = new int[(rowCount + ROWS_APART - 1) / ROWS_APART + 1];
+    for (int row = 0; row < rowCount; row++) {
+      if (row % ROWS_APART == 0) {
+        positions[row / ROWS_APART] = in.position();
+      }
+      skipRow(in, columns);
+    }
+    positions[positions.length - 1] = in.position();
+    return new EncodedRows(in.buffer(), columns, rowCount, positions);
+  }
+
+  private static void skipRow(WireReader in, int columns) {
+    for (int i = 0; i < columns; i++) {
+      Values.skip(in);
+    }
+  }
+
+  int columns() {
+    return columns;
+  }
+
+  @Override
+  public Object[] get(int row) {
+    if (row < 0 || row >= rowCount) {
+      throw new IndexOutOfBoundsException("row " + row + " of " + rowCount);
+    }
+    int position = positions[row / ROWS_APART];
+    WireReader in = new WireReader(buffer, position, end() - position);
+    for (int before = row % ROWS_APART; before > 0; before--) {
+      skipRow(in, columns);
+    }
+    return Values.readRow(in, columns);
+  }
+
+  @Override
+  public int size() {
+    return rowCount;
+  }
+
+  /** Writes the rows as they are. */
+  void encode(WireWriter out) {
+    out.writeRaw(buffer, positions[0], end() - positions[0]);
+  }
+
+  private int end() {
+    return positions[positions.length - 1];
+  }
+}
