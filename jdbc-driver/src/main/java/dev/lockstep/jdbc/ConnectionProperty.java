@@ -143,6 +143,14 @@ final class ConnectionProperty<T> {
           "queued: transactions wait for the rows of others. optimistic: they never wait,"
               + " and fail with 40001 if they touch the same rows.");
 
+  static final ConnectionProperty<Boolean> REQUIRE_ROLLBACK =
+      new ConnectionProperty<>(
+          "requireRollback",
+          "false",
+          flag(),
+          "Whether everything fails with 25P02 after a 40001 until rollback(), as in PostgreSQL."
+              + " Otherwise the next statement begins a new transaction.");
+
   static final ConnectionProperty<Integer> TRANSACTION_TIMEOUT =
       new ConnectionProperty<>(
           "transactionTimeout",
@@ -319,6 +327,7 @@ final class ConnectionProperty<T> {
           TARGET_SERVER_TYPE,
           LOAD_BALANCE_HOSTS,
           TRANSACTION_MODE,
+          REQUIRE_ROLLBACK,
           TRANSACTION_TIMEOUT,
           TRANSACTION_IDLE_TIMEOUT,
           TRANSACTION_TURN_TIMEOUT,

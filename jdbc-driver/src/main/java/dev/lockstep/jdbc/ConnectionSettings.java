@@ -193,6 +193,7 @@ final class ConnectionSettings {
             get(ConnectionProperty.TRANSACTION_STEPS_MAX),
             get(ConnectionProperty.TRANSACTION_SCRIPT_SIZE_MAX),
             get(ConnectionProperty.TRANSACTION_RESULT_SIZE_MAX)),
+        get(ConnectionProperty.REQUIRE_ROLLBACK),
         get(ConnectionProperty.FAILOVER_SCRIPT_SIZE_MAX));
   }
 

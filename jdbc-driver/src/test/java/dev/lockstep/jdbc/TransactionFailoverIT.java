@@ -31,6 +31,8 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transactions and results that are carried over to another node when theirs is lost. */
 final class TransactionFailoverIT {
@@ -165,6 +167,24 @@ final class TransactionFailoverIT {
       assertThatThrownBy(() -> write(connection, "INSERT 2"))
           .isInstanceOf(SQLTransactionRollbackException.class);
       assertThat(read(connection, "SELECT 1")).hasSize(3);
+      write(connection, "INSERT 3");
+      connection.commit();
+    }
+    assertThat(cluster.applied()).containsExactly("INSERT 0", "INSERT 3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "&failoverScriptSizeMax=0"})
+  void withRequireRollbackNoSecondHalfIsCommittedAfter40001(String properties) throws SQLException {
+    cluster.lay("SELECT 1", rows(2));
+    try (Connection connection = inTransaction("?requireRollback=true" + properties)) {
+      read(connection, "SELECT 1");
+      cluster.lay("SELECT 1", rows(3));
+      killLeader(0, 1);
+      assertState(() -> write(connection, "INSERT 1"), "40001");
+      assertState(() -> write(connection, "INSERT 2"), "25P02");
+      assertState(connection::commit, "25P02");
+      connection.rollback();
       write(connection, "INSERT 3");
       connection.commit();
     }

@@ -19,6 +19,8 @@ import java.util.Map;
  * @param spread whether a follower is chosen at random, not in the cluster's order
  * @param maxStalenessMillis how old a read of {@link ReadConsistency#BOUNDED} may be
  * @param transaction what transactions begin with
+ * @param requireRollback whether no transaction begins after a conflict before the application has
+ *     rolled back
  * @param failoverScriptBytesMax bytes of a transaction's statements that are kept for the case that
  *     its node is lost
  */
@@ -38,6 +40,7 @@ public record ClientOptions(
     ReadConsistency consistency,
     int maxStalenessMillis,
     TransactionOptions transaction,
+    boolean requireRollback,
     int failoverScriptBytesMax) {
   public ClientOptions {
     seeds = List.copyOf(seeds);

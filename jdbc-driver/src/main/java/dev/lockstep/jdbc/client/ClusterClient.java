@@ -144,9 +144,10 @@ public final class ClusterClient implements AutoCloseable {
               follower && transaction.isReadOnly());
     } catch (SQLException e) {
       if (becameReadOnly && SqlState.READ_ONLY.code().equals(e.getSQLState())) {
+        Link link = transaction.link();
         SQLException reason = transaction.cannotWrite(e);
-        if (state.transaction == null) {
-          giveUp(transaction);
+        if (transaction.isEnded()) {
+          rollback(transaction, link);
         }
         throw reason;
       }

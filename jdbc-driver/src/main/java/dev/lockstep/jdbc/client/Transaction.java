@@ -110,9 +110,12 @@ final class Transaction {
           refusal);
     }
     state.forgetLargeResults();
-    state.end(this);
-    return SqlState.TRANSACTION_LOST.exception(
-        "the transaction was begun for a large result, and cannot write: run it again", refusal);
+    SQLException conflict =
+        SqlState.TRANSACTION_LOST.exception(
+            "the transaction was begun for a large result, and cannot write: run it again",
+            refusal);
+    lostTo(conflict);
+    return conflict;
   }
 
   /** Whether it has shown or changed nothing so far, so that losing it loses nothing. */
@@ -158,6 +161,17 @@ final class Transaction {
   void endedBy(SQLException reason) {
     leave();
     end = reason;
+  }
+
+  /**
+   * It is rolled back, and may succeed if it is run again. Libraries such as Quartz catch the error
+   * and go on writing: they count on a transaction that stays failed.
+   */
+  void lostTo(SQLException conflict) {
+    endedBy(conflict);
+    if (!options.requireRollback()) {
+      state.end(this);
+    }
   }
 
   boolean isEnded() {

@@ -47,7 +47,7 @@ final class TransactionStep extends Operation {
     try {
       return transaction.resume(timeoutMillis);
     } catch (SQLException e) {
-      state.end(transaction);
+      transaction.lostTo(e);
       throw e;
     }
   }
@@ -82,7 +82,9 @@ final class TransactionStep extends Operation {
   void failed(Link link, NodeFailure reason) throws SQLException {
     SQLException error = reason.toSqlException();
     if (reason.isTransactionLost()) {
-      if (reason.isConflict() || transaction.isEmpty()) {
+      if (reason.isConflict()) {
+        transaction.lostTo(error);
+      } else if (transaction.isEmpty()) {
         state.end(transaction);
       } else {
         transaction.endedBy(error);

@@ -33,6 +33,9 @@ public final class LockstepEnvironmentPostProcessor implements EnvironmentPostPr
   private static final String MODULITH =
       "org.springframework.modulith.events.jdbc.JdbcEventPublicationAutoConfiguration";
 
+  /** Quartz catches a 40001, and would go on to mark its trigger as broken. */
+  private static final String QUARTZ_STORE = "spring.quartz.job-store-type";
+
   /** After the application's own settings were read. */
   @Override
   public int getOrder() {
@@ -56,6 +59,9 @@ public final class LockstepEnvironmentPostProcessor implements EnvironmentPostPr
     Map<String, String> driverProperties = new LinkedHashMap<>(DRIVER_PROPERTIES);
     if (ClassUtils.isPresent(MODULITH, application.getClassLoader())) {
       driverProperties.put("databaseProductName", "H2");
+    }
+    if ("jdbc".equalsIgnoreCase(environment.getProperty(QUARTZ_STORE))) {
+      driverProperties.put("requireRollback", "true");
     }
     driverProperties.forEach(
         (name, value) -> {

@@ -46,6 +46,17 @@ class LockstepEnvironmentPostProcessorTest {
   }
 
   @Test
+  void transactionsStayFailedWhereQuartzKeepsItsJobs() {
+    String property = "spring.datasource.hikari.data-source-properties.requireRollback";
+    String url = "jdbc:lockstep://a/shop";
+    assertThat(
+            of(Map.of("spring.datasource.url", url, "spring.quartz.job-store-type", "jdbc"))
+                .getProperty(property))
+        .isEqualTo("true");
+    assertThat(of(Map.of("spring.datasource.url", url)).containsProperty(property)).isFalse();
+  }
+
+  @Test
   void urlStandsBeforeDefaults() {
     StandardEnvironment environment =
         of(

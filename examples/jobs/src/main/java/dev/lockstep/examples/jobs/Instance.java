@@ -37,7 +37,7 @@ public final class Instance {
   public static void main(String[] args) throws Exception {
     try (HikariDataSource pool = Libraries.pool(args[0])) {
       Instance instance = new Instance(args[1], new JdbcTemplate(pool));
-      org.quartz.Scheduler quartz = Libraries.quartz(args[0]);
+      org.quartz.Scheduler quartz = Libraries.quartz(args[0], args[1]);
       quartz.getContext().put("instance", instance);
       quartz.start();
       Scheduler dbScheduler =

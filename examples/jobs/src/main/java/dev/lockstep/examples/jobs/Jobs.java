@@ -8,6 +8,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.lockstep.testkit.ProcessCluster;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,7 +46,7 @@ public final class Jobs {
   /** Only for notes of what is to be done: this process runs no jobs. */
   private Jobs(String url, DataSource pool) throws IOException, SchedulerException {
     this.jdbc = new JdbcTemplate(pool);
-    this.quartz = Libraries.quartz(url);
+    this.quartz = Libraries.quartz(url, "planner");
     this.dbScheduler =
         SchedulerClient.Builder.create(pool, mail)
             .jdbcCustomization(new AutodetectJdbcCustomization(pool, true))
@@ -86,13 +87,19 @@ public final class Jobs {
         out.println("Spring Session: " + Instance.ROUNDS + " visits to each instance, all counted");
         jobs.quartz.shutdown();
       }
+    } catch (TimeoutException e) {
+      for (String name : INSTANCES) {
+        String log = Files.readString(logOf(name, directory));
+        e.addSuppressed(new Exception("the " + name + " instance has logged:\n" + log));
+      }
+      throw e;
     } finally {
       instances.forEach(Process::destroyForcibly);
     }
   }
 
   /** Quartz and Spring Session have scripts in their jars. */
-  private static void createTables(DataSource pool) {
+  static void createTables(DataSource pool) {
     new ResourceDatabasePopulator(
             new ClassPathResource("org/quartz/impl/jdbcjobstore/tables_hsqldb.sql"),
             new ClassPathResource("org/springframework/session/jdbc/schema-sqlite.sql"),
@@ -111,8 +118,12 @@ public final class Jobs {
             url,
             name)
         .redirectErrorStream(true)
-        .redirectOutput(directory.resolve(name + ".log").toFile())
+        .redirectOutput(logOf(name, directory).toFile())
         .start();
+  }
+
+  private static Path logOf(String instance, Path directory) {
+    return directory.resolve(instance + ".log");
   }
 
   private void schedule(int first, int last) throws SchedulerException {

@@ -31,13 +31,21 @@ final class Libraries {
     return new HikariDataSource(config);
   }
 
-  static org.quartz.Scheduler quartz(String url) throws IOException, SchedulerException {
+  static org.quartz.Scheduler quartz(String url, String instance)
+      throws IOException, SchedulerException {
+    return new StdSchedulerFactory(quartzSettings(url, instance)).getScheduler();
+  }
+
+  /** Quartz goes on after a failed statement, so its transaction must stay failed. */
+  static Properties quartzSettings(String url, String instance) throws IOException {
     Properties settings = new Properties();
     try (InputStream file = Libraries.class.getResourceAsStream("/quartz.properties")) {
       settings.load(file);
     }
-    settings.setProperty("org.quartz.dataSource.lockstep.URL", url);
-    return new StdSchedulerFactory(settings).getScheduler();
+    settings.setProperty("org.quartz.dataSource.lockstep.URL", url + "?requireRollback=true");
+    // AUTO would give the same id to processes that start on one host in the same millisecond.
+    settings.setProperty("org.quartz.scheduler.instanceId", instance);
+    return settings;
   }
 
   static Scheduler dbScheduler(DataSource dataSource, OneTimeTask<Void> task) {
