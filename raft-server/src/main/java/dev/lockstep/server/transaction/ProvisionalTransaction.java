@@ -2,8 +2,6 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.SessionId;
-import dev.lockstep.protocol.WireWriter;
-import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Cause;
 import dev.lockstep.server.command.CommandResult.Failed;
@@ -29,7 +27,6 @@ import dev.lockstep.sql.StatementAnalyzer;
 import dev.lockstep.sql.StatementException;
 import dev.lockstep.sql.rows.Footprint;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -69,14 +66,8 @@ public final class ProvisionalTransaction {
           "53200",
           "open transactions keep too many large statements in memory at the moment");
 
-  /** A script up to this size is not counted with those of others. */
-  private static final int SMALL_BYTES = 16 << 10;
-
   /** Of a command beside its steps, at most. */
   private static final int BESIDE_STEPS_BYTES = 1 << 10;
-
-  /** Memory is taken for so much more than a step needs, not for each of them. */
-  private static final int ROOM_BYTES = 64 << 10;
 
   /** Different texts that a transaction is compared by; hashes, because texts may be long. */
   private static final int TEXTS_MAX = 256;
@@ -93,6 +84,8 @@ public final class ProvisionalTransaction {
   private final TransactionStart start;
   private final TransactionLimits limits;
   private final WriterRun writer;
+  private final TakenSteps steps;
+  private final CertifiedReads reads;
 
   // Guarded by the registry.
   final Claims claims = new Claims();
@@ -110,36 +103,6 @@ public final class ProvisionalTransaction {
   long heldBytes;
   private final Set<Integer> textHashes = new HashSet<>();
 
-  private volatile List<Step> steps = new ArrayList<>();
-  private int scriptBytes;
-
-  /** What the script may come to before more memory is taken for it. */
-  private long roomBytes = SMALL_BYTES;
-
-  /** How many steps there are, for those who look on. */
-  private volatile int stepCount;
-
-  /** Where its reads run, if they took too long for the writer; else null. */
-  private volatile SnapshotReads snapshot;
-
-  /** What {@link #certainIndex} is when all steps have shown the same there. */
-  private long snapshotIndex;
-
-  /** Whether all steps show in the committed state at {@link #certainIndex} what they did. */
-  private volatile boolean certain = true;
-
-  /** The applied index of that state; -1 if they were not seen together in any. */
-  private volatile long certainIndex;
-
-  /**
-   * What was committed when the transaction began, up to this index; not known as long as it is the
-   * greatest. A state that has it can be the one in which the transaction has taken place.
-   */
-  private volatile long beganIndex = Long.MAX_VALUE;
-
-  private volatile boolean wrote;
-  private volatile boolean onlyPlainReads = true;
-  private volatile boolean definesSchema;
   private volatile boolean cancelled;
 
   /** Whether it may ask again for a row that another one has; of the thread that works. */
@@ -164,10 +127,9 @@ public final class ProvisionalTransaction {
     this.start = start;
     this.limits = limits;
     this.writer = new WriterRun(registry, this);
-    for (Step step : start.script()) {
-      add(step, bytesOf(step));
-      certain = false;
-    }
+    this.steps = new TakenSteps(limits, bytes -> registry.takeRoom(this, bytes));
+    start.script().forEach(step -> steps.add(step, TakenSteps.bytesOf(step)));
+    this.reads = new CertifiedReads(registry, this, steps);
   }
 
   TransactionStart start() {
@@ -186,7 +148,7 @@ public final class ProvisionalTransaction {
 
   /** Whether it runs alone from now on, whatever its rows are. Between two of its requests. */
   public boolean isLong() {
-    return stepCount >= SHORT_STEPS_MAX
+    return steps.count() >= SHORT_STEPS_MAX
         || operations > SHORT_OPERATIONS_MAX
         || !start.foreignKeys()
         || footprint().isEverything()
@@ -202,7 +164,7 @@ public final class ProvisionalTransaction {
   }
 
   List<Step> steps() {
-    return steps;
+    return steps.list();
   }
 
   /** Whether what others write is kept back for it. */
@@ -217,12 +179,12 @@ public final class ProvisionalTransaction {
 
   /** It is over, and nobody works on it: its connection may know it for a long time yet. */
   void dropSteps() {
-    steps = new ArrayList<>();
+    steps.drop();
   }
 
   /** Whether one of its statements was DDL. */
   public boolean definesSchema() {
-    return definesSchema;
+    return steps.definesSchema();
   }
 
   /** Bytes of the rows that a statement may return. */
@@ -231,7 +193,7 @@ public final class ProvisionalTransaction {
   }
 
   int stepCount() {
-    return stepCount;
+    return steps.count();
   }
 
   /**
@@ -280,7 +242,7 @@ public final class ProvisionalTransaction {
     registry.checkActive(this);
     onWriter(
         (runner, script) -> {
-          noteCertainty();
+          reads.ranOnWriter(writer.isPartial());
           return true;
         });
   }
@@ -314,8 +276,7 @@ public final class ProvisionalTransaction {
     cancelled = false;
     writer.expect(List.of(query));
     leaveSnapshot();
-    // It must be run where the others are.
-    onlyPlainReads = false;
+    steps.noteLocking();
     RowTakenException[] taken = new RowTakenException[1];
     TransactionLostException[] over = new TransactionLostException[1];
     StepResult result;
@@ -329,11 +290,8 @@ public final class ProvisionalTransaction {
                           runner,
                           script,
                           step -> {
-                            int bytes = bytesOf(new Step(step, Digest.ZERO));
-                            Failed refusal = refuse(bytes);
-                            if (refusal == null && !takeRoom(bytes)) {
-                              refusal = NO_ROOM;
-                            }
+                            int bytes = TakenSteps.bytesOf(new Step(step, Digest.ZERO));
+                            Failed refusal = steps.admit(bytes);
                             return refusal != null
                                 ? new StepResult(refusal, null)
                                 : runStep(runner, script, step, bytes, false);
@@ -394,28 +352,25 @@ public final class ProvisionalTransaction {
     int bytes;
     Failed refusal;
     try {
-      bytes = bytesOf(new Step(statements, Digest.ZERO));
-      refusal = refuse(bytes);
+      bytes = TakenSteps.bytesOf(new Step(statements, Digest.ZERO));
+      refusal = steps.admit(bytes);
     } catch (ProtocolException e) {
       bytes = 0;
-      refusal = tooLarge("the request is too large: " + e.getMessage());
-    }
-    if (refusal == null && !takeRoom(bytes)) {
-      refusal = NO_ROOM;
+      refusal = TakenSteps.tooLarge("the request is too large: " + e.getMessage());
     }
     if (refusal != null) {
       return new StepResult(refusal, null);
     }
     writer.expect(statements);
     int size = bytes;
-    boolean onlyReads = onlyPlainReads && PinnedSnapshot.canRun(statements);
+    boolean onlyReads = steps.onlyPlainReads() && PinnedSnapshot.canRun(statements);
     if (!onlyReads) {
       leaveSnapshot();
     }
-    if (onlyReads && steps.isEmpty()) {
-      registry.askReadIndex(index -> beganIndex = index);
+    if (onlyReads && steps.count() == 0) {
+      reads.begin();
     }
-    if (snapshot == null) {
+    if (!reads.areOnSnapshot()) {
       try {
         return writer.run(
             (runner, script) ->
@@ -432,7 +387,7 @@ public final class ProvisionalTransaction {
     }
     if (!cancelled && onlyReads) {
       try {
-        return stepOnSnapshot(statements, bytes);
+        return reads.stepOnSnapshot(statements, bytes);
       } catch (Interrupted e) {
         registry.check(this);
       } catch (ReplicaFault e) {
@@ -475,40 +430,6 @@ public final class ProvisionalTransaction {
     }
   }
 
-  private static int bytesOf(Step step) {
-    WireWriter out = new WireWriter(256, Command.BYTES_MAX);
-    step.encode(out);
-    return out.size();
-  }
-
-  private Failed refuse(int bytes) {
-    if (steps.size() >= limits.stepsMax()) {
-      return tooLarge(
-          "a transaction has at most " + limits.stepsMax() + " requests: commit, or use batches");
-    }
-    if (bytes > limits.scriptBytesMax() - scriptBytes) {
-      return tooLarge(
-          "the statements of a transaction take at most " + limits.scriptBytesMax() + " bytes");
-    }
-    return null;
-  }
-
-  private boolean takeRoom(int bytes) {
-    long needed = (long) scriptBytes + bytes;
-    if (needed <= roomBytes) {
-      return true;
-    }
-    if (!registry.takeRoom(this, needed + ROOM_BYTES)) {
-      return false;
-    }
-    roomBytes = needed + ROOM_BYTES;
-    return true;
-  }
-
-  private static Failed tooLarge(String message) {
-    return new Failed(Cause.STATEMENT, "54000", message);
-  }
-
   private StepResult runStep(
       ScriptRunner runner,
       Script script,
@@ -531,76 +452,15 @@ public final class ProvisionalTransaction {
     if (Script.containsDefinition(statements)) {
       registry.access().speculation().noteDefinition();
     }
-    add(step, bytes);
+    steps.add(step, bytes);
     writer.stepTook(runner.stepOperations());
-    noteCertainty();
+    reads.ranOnWriter(writer.isPartial());
     return new StepResult(result, step.seen());
-  }
-
-  private void noteCertainty() {
-    Speculation speculation = registry.access().speculation();
-    long index = registry.access().appliedIndex();
-    boolean partial = writer.isPartial();
-    // Footprints are no proof: reads that were not seen in one state run again at the commit.
-    boolean oneState =
-        !partial
-            || (speculation.isNothingBuilt()
-                && (steps.size() == 1 || (certain && certainIndex == index)));
-    certain =
-        !wrote
-            && onlyPlainReads
-            && (partial ? !speculation.touches(footprint()) : speculation.isOnCommittedState());
-    certainIndex = oneState ? index : -1;
-  }
-
-  /**
-   * Reads without holding up anybody, from the first read on that took too long until the first
-   * write. The turn is for others meanwhile.
-   */
-  private StepResult stepOnSnapshot(List<StatementCommand> statements, int bytes)
-      throws TransactionLostException, Interrupted {
-    registry.passTurn(this);
-    if (snapshot == null) {
-      snapshotIndex = registry.awaitReadIndex() ? Long.MAX_VALUE : registry.access().appliedIndex();
-      snapshot = new SnapshotReads(start, registry.access());
-      if (registry.isOver(this)) {
-        leaveSnapshot();
-      }
-    }
-    SnapshotReads reads = snapshot;
-    if (reads == null || !reads.showSame(steps)) {
-      registry.check(this);
-      throw conflict();
-    }
-    certainIndex = snapshotIndex;
-    StepResult result = reads.run(statements, limits);
-    if (result.seen() != null) {
-      add(new Step(statements, result.seen()), bytes);
-    }
-    certain = true;
-    return result;
   }
 
   /** For any thread. */
   void leaveSnapshot() {
-    SnapshotReads reads = snapshot;
-    snapshot = null;
-    if (reads != null) {
-      reads.close();
-    }
-  }
-
-  private void add(Step step, int bytes) {
-    steps.add(step);
-    stepCount = steps.size();
-    scriptBytes += bytes;
-    definesSchema |= Script.containsDefinition(step.statements());
-    onlyPlainReads &= PinnedSnapshot.canRun(step.statements());
-    for (StatementCommand statement : step.statements()) {
-      wrote |=
-          statement.kind() == StatementCommand.Kind.CHANGE
-              || statement.kind() == StatementCommand.Kind.DEFINITION;
-    }
+    reads.leaveSnapshot();
   }
 
   private <T> T onWriter(WriterRun.Work<T> work) throws TransactionLostException {
@@ -637,7 +497,7 @@ public final class ProvisionalTransaction {
   }
 
   private boolean seesOwnDefinitions() {
-    return definesSchema && registry.isActive(this);
+    return definesSchema() && registry.isActive(this);
   }
 
   /** What is asked of the schema that the transaction has made. */
@@ -673,10 +533,7 @@ public final class ProvisionalTransaction {
   void interrupt() {
     writer.letGo();
     registry.access().lock().interrupt(writer);
-    SnapshotReads reads = snapshot;
-    if (reads != null) {
-      reads.interrupt();
-    }
+    reads.interrupt();
   }
 
   /**
@@ -684,7 +541,7 @@ public final class ProvisionalTransaction {
    * change something, or the reads have shown what is not committed yet.
    */
   public boolean hasWritten() {
-    return wrote || !certain;
+    return steps.wrote() || !reads.areCommitted();
   }
 
   /**
@@ -694,7 +551,7 @@ public final class ProvisionalTransaction {
    * applied: the reads are certified on a state that is as fresh as that.
    */
   public boolean hasReadOneState() {
-    return !hasWritten() && (steps.isEmpty() || certainIndex >= beganIndex);
+    return !hasWritten() && reads.areOfOneState();
   }
 
   /** Hands the entry of a commit to the log. */
@@ -723,7 +580,7 @@ public final class ProvisionalTransaction {
     registry.checkActive(this);
     registry.learnFrom(this);
     if (!hasWritten()) {
-      certifyReads();
+      reads.certify();
       registry.end(this, null);
       return false;
     }
@@ -736,31 +593,6 @@ public final class ProvisionalTransaction {
     return true;
   }
 
-  /** What was read must be so in a committed state that nobody can have seen a newer one before. */
-  private void certifyReads() throws TransactionLostException {
-    if (hasReadOneState() || certainIndex == registry.access().appliedIndex()) {
-      return;
-    }
-    leaveSnapshot();
-    try {
-      SnapshotReads now = new SnapshotReads(start, registry.access());
-      snapshot = now;
-      if (registry.isOver(this)) {
-        registry.check(this);
-      }
-      if (!now.showSame(steps)) {
-        throw conflict();
-      }
-    } catch (Interrupted e) {
-      registry.check(this);
-      throw conflict();
-    } catch (ReplicaFault e) {
-      throw lose(TransactionLostException.of(e));
-    } finally {
-      leaveSnapshot();
-    }
-  }
-
   private void propose(SessionId committing, long sequence, Proposer proposer)
       throws TransactionLostException {
     TransactionCommand command =
@@ -770,10 +602,10 @@ public final class ProvisionalTransaction {
             sequence,
             start.clockMillis(),
             start.seed(),
-            UnchangedReads.areCountedAlike(steps) ? writer.seenIndex() : 0,
+            UnchangedReads.areCountedAlike(steps()) ? writer.seenIndex() : 0,
             writer.operationsMax(),
             start.foreignKeys(),
-            steps);
+            steps());
     propose(new ProposedTransaction(command, encode(command)), proposer);
   }
 
@@ -800,7 +632,7 @@ public final class ProvisionalTransaction {
       registry.beginCommit(this, made);
       access.speculation().propose(this, made, writer.scriptInPlace());
       given = writer.propose(() -> proposer.propose(made.entry()));
-      if (given && !definesSchema && start.foreignKeys()) {
+      if (given && !definesSchema() && start.foreignKeys()) {
         registry.proposed(this);
       }
     } catch (SQLException e) {
@@ -816,7 +648,7 @@ public final class ProvisionalTransaction {
 
   private byte[] encode(TransactionCommand command) throws TransactionLostException {
     try {
-      return command.encode(scriptBytes + BESIDE_STEPS_BYTES);
+      return command.encode(steps.bytes() + BESIDE_STEPS_BYTES);
     } catch (OutOfMemoryError e) {
       // Else it would wait for the end of a commit that nobody carries out.
       throw lose(
