@@ -69,11 +69,9 @@ record ManualPage(Path file, List<String> lines) {
     return text;
   }
 
-  /** The text without tables and headings. */
-  List<String> linesOfProse() {
-    return linesOfText().stream()
-        .map(line -> line.startsWith("|") || line.startsWith("#") ? "" : line)
-        .toList();
+  /** A row of a table cannot be wrapped. All other lines can, code too. */
+  List<String> linesOutsideTables() {
+    return lines.stream().filter(line -> !line.startsWith("|")).toList();
   }
 
   /** Sentences of the prose and of the cells of tables; lists of names are none. */

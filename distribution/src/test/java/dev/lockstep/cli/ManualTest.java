@@ -74,7 +74,7 @@ final class ManualTest {
   @ParameterizedTest
   @MethodSource("pages")
   void linesAreShort(ManualPage page) {
-    assertThat(page.linesOfProse()).filteredOn(line -> line.length() > LINE_MAX).isEmpty();
+    assertThat(page.linesOutsideTables()).filteredOn(line -> line.length() > LINE_MAX).isEmpty();
   }
 
   @ParameterizedTest

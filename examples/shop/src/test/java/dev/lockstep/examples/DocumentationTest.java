@@ -56,6 +56,7 @@ final class DocumentationTest {
       while (blocks.find()) {
         blocks
             .group(1)
+            .replace("\\\n", " ")
             .lines()
             .map(String::strip)
             .filter(line -> !line.isEmpty())
