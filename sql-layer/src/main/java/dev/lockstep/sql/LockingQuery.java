@@ -1,6 +1,8 @@
 package dev.lockstep.sql;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,11 +12,11 @@ import java.util.Set;
 /**
  * A query with {@code FOR UPDATE} or its kin at the end, which SQLite does not have.
  *
- * @param query the text before it
+ * @param query the text without it
  * @param shared whether others may ask for the same; then nobody has to wait, since no commit takes
  *     effect if what it has read has changed
  * @param whenTaken what it says about rows that others have
- * @param tables names or aliases after OF; empty for all tables
+ * @param tables tables, aliases or columns after OF; empty for all tables
  */
 record LockingQuery(
     String query, boolean shared, RowLock.WhenTaken whenTaken, List<String> tables) {
@@ -27,10 +29,25 @@ record LockingQuery(
           "INDEXED", "NOT", "WHERE", "GROUP", "HAVING", "WINDOW", "ORDER", "LIMIT");
 
   private static final Set<String> AGGREGATES =
-      Set.of("COUNT", "SUM", "AVG", "TOTAL", "GROUP_CONCAT", "STRING_AGG");
+      Set.of(
+          "COUNT",
+          "SUM",
+          "AVG",
+          "TOTAL",
+          "GROUP_CONCAT",
+          "STRING_AGG",
+          "JSON_GROUP_ARRAY",
+          "JSON_GROUP_OBJECT");
 
-  /** Reads a statement; null if it is another one. */
-  static LockingQuery of(StatementShape shape) {
+  /**
+   * Reads a statement; null if it is another one.
+   *
+   * @throws StatementException if a subquery asks for locks
+   */
+  static LockingQuery of(StatementShape shape) throws StatementException {
+    if (shape.kind() == StatementKind.QUERY || shape.kind() == StatementKind.DML) {
+      checkSubqueries(shape);
+    }
     if (shape.kind() != StatementKind.QUERY) {
       return null;
     }
@@ -66,13 +83,27 @@ record LockingQuery(
       whenTaken = RowLock.WhenTaken.SKIP;
       at += 2;
     }
-    return at < shape.tokens().size()
-        ? null
-        : new LockingQuery(
-            shape.sql().substring(0, shape.tokens().get(begin - 1).end()),
-            shared,
-            whenTaken,
-            tables);
+    int size = shape.tokens().size();
+    // PostgreSQL takes these on either side of the clause.
+    if (at < size && !Set.of("LIMIT", "OFFSET", "FETCH").contains(shape.word(at))) {
+      return null;
+    }
+    String before = shape.sql().substring(0, shape.tokens().get(begin - 1).end());
+    return new LockingQuery(
+        at < size ? before + " " + text(shape, at, size) : before, shared, whenTaken, tables);
+  }
+
+  /** Without their locks, two transactions that ask for the next job would get the same. */
+  private static void checkSubqueries(StatementShape shape) throws StatementException {
+    int depth = 0;
+    for (int i = 0; i < shape.tokens().size(); i++) {
+      depth += shape.isSymbol(i, '(') ? 1 : shape.isSymbol(i, ')') ? -1 : 0;
+      if (depth > 0 && shape.word(i).equals("FOR") && shape.word(i + 1).equals("UPDATE")) {
+        throw Refusal.unsupported(
+            "FOR UPDATE in a subquery; lock the rows with a SELECT of its own in the same"
+                + " transaction, or leave the clause out in autocommit mode");
+      }
+    }
   }
 
   /**
@@ -84,6 +115,10 @@ record LockingQuery(
   RowLock lock(StatementShape shape, Connection connection)
       throws StatementException, SQLException {
     int from = next(shape, shape.verb() + 1, Set.of("FROM"));
+    // IS DISTINCT FROM compares.
+    while (shape.word(from).equals("FROM") && shape.word(from - 1).equals("DISTINCT")) {
+      from = next(shape, from + 1, Set.of("FROM"));
+    }
     int sourceEnd = next(shape, from, ENDS_OF_SOURCE);
     boolean where = shape.word(sourceEnd).equals("WHERE");
     int conditionEnd = where ? next(shape, sourceEnd + 1, ENDS_OF_SOURCE) : sourceEnd;
@@ -131,11 +166,7 @@ record LockingQuery(
   private static void checkRows(StatementShape shape, int from, int rest)
       throws StatementException {
     int size = shape.tokens().size();
-    boolean aggregate = false;
-    for (int i = shape.verb(); i < from; i++) {
-      aggregate |= AGGREGATES.contains(shape.word(i)) && shape.isSymbol(i + 1, '(');
-    }
-    if (aggregate
+    if (hasAggregate(shape, from)
         || !shape.word(shape.verb()).equals("SELECT")
         || shape.word(shape.verb() + 1).equals("DISTINCT")
         || from == size
@@ -143,6 +174,30 @@ record LockingQuery(
         || next(shape, shape.verb(), Set.of("UNION", "EXCEPT", "INTERSECT")) < size) {
       throw Refusal.unsupported("FOR UPDATE of rows that are made of several");
     }
+  }
+
+  /** Whether the select list has one; those of its subqueries leave the rows as they are. */
+  private static boolean hasAggregate(StatementShape shape, int from) {
+    int[] ends = shape.endsOfParentheses();
+    for (int i = shape.verb(); i < from; i++) {
+      if (shape.isSymbol(i, '(') && Set.of("SELECT", "WITH").contains(shape.word(i + 1))) {
+        i = ends[i];
+      } else if (shape.isSymbol(i + 1, '(')) {
+        boolean extreme = Set.of("MIN", "MAX").contains(shape.word(i));
+        if (AGGREGATES.contains(shape.word(i)) || extreme && hasOneArgument(shape, i + 1, ends)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean hasOneArgument(StatementShape shape, int open, int[] ends) {
+    int i = open + 1;
+    while (i < ends[open] && !shape.isSymbol(i, ',')) {
+      i = shape.isSymbol(i, '(') ? ends[i] + 1 : i + 1;
+    }
+    return i >= ends[open];
   }
 
   /** The key of the table that is named at an index; null if its rows are not to be locked. */
@@ -156,12 +211,40 @@ record LockingQuery(
             && !NO_ALIAS.contains(shape.word(next));
     String alias = shape.text(hasAlias ? next : name);
     String table = shape.text(name);
-    boolean meant =
-        tables.isEmpty()
-            || tables.stream()
-                .anyMatch(wanted -> SqlNames.same(wanted, alias) || SqlNames.same(wanted, table));
+    boolean meant = tables.isEmpty();
+    for (String wanted : tables) {
+      meant |=
+          SqlNames.same(wanted, alias)
+              || SqlNames.same(wanted, table)
+              || !namesTable(shape, wanted) && hasColumn(table, wanted, connection);
+    }
     String key = meant ? key(table, "`" + alias.replace("`", "``") + "`.", connection) : null;
     return key == null ? null : new RowLock.Key(SqlNames.lower(table), key);
+  }
+
+  /** Whether a name after OF is used as that of a table, which goes before a column's. */
+  private static boolean namesTable(StatementShape shape, String name) {
+    for (int i = 1; i < shape.tokens().size(); i++) {
+      boolean asTable =
+          shape.isSymbol(i + 1, '.') || Set.of("FROM", "JOIN").contains(shape.word(i - 1));
+      if (asTable && SqlNames.same(shape.text(i), name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean hasColumn(String table, String column, Connection connection)
+      throws SQLException {
+    try (PreparedStatement statement =
+        connection.prepareStatement(
+            "SELECT 1 FROM pragma_table_xinfo(?) WHERE name = ? COLLATE NOCASE")) {
+      statement.setString(1, table);
+      statement.setString(2, column);
+      try (ResultSet row = statement.executeQuery()) {
+        return row.next();
+      }
+    }
   }
 
   /** Null for what is no table. */

@@ -61,6 +61,14 @@ final class LockingQueryTest {
         "SELECT a FROM main.pair, (SELECT 1) x FOR NO KEY UPDATE"
             + " # SELECT a, (quote(`pair`.`a`) || ',' || quote(`pair`.`b`)) FROM main.pair, (SELECT"
             + " 1) x",
+        "SELECT id FROM job ORDER BY id FOR UPDATE SKIP LOCKED LIMIT ?"
+            + " # SELECT id, `job`.`id` FROM job ORDER BY id LIMIT ?",
+        "SELECT (SELECT count(*) FROM pair), max(id, abs(owner)) FROM job FOR UPDATE"
+            + " # SELECT (SELECT count(*) FROM pair), max(id, abs(owner)), `job`.`id` FROM job",
+        "SELECT owner IS DISTINCT FROM 1 FROM job FOR UPDATE"
+            + " # SELECT owner IS DISTINCT FROM 1, `job`.`id` FROM job",
+        "SELECT state FROM job, lock FOR UPDATE OF state"
+            + " # SELECT state, `job`.`id` FROM job, lock",
         "SELECT id FROM job FETCH FIRST 2 ROWS ONLY FOR UPDATE"
             + " # SELECT `id`, `job`.`id` FROM `job` LIMIT 2",
       })
@@ -98,6 +106,9 @@ final class LockingQueryTest {
   @ValueSource(
       strings = {
         "SELECT count(*) FROM job FOR UPDATE",
+        "SELECT max(coalesce(id, 0)) + 1 FROM job FOR UPDATE",
+        "SELECT id FROM job FOR UPDATE OF nope",
+        "DELETE FROM job WHERE id = (SELECT id FROM job LIMIT 1 FOR UPDATE SKIP LOCKED)",
         "SELECT DISTINCT state FROM job FOR UPDATE",
         "SELECT state FROM job GROUP BY state FOR UPDATE",
         "SELECT id FROM job UNION SELECT 1 FOR UPDATE",
