@@ -254,6 +254,64 @@ final class DefinitionsTest {
   }
 
   @Test
+  void sequenceIsAlteredOnlyToWhatGivesEachNumberOnce() throws Exception {
+    execute("CREATE SEQUENCE seq");
+    assertThat(state("ALTER SEQUENCE seq INCREMENT BY 0")).isEqualTo("22023");
+    assertThat(state("ALTER SEQUENCE seq INCREMENT BY 1.5")).isEqualTo("22023");
+    assertThat(state("ALTER SEQUENCE seq RESTART WITH 9223372036854775808")).isEqualTo("22023");
+    assertThatThrownBy(() -> execute("CREATE SEQUENCE down INCREMENT BY -1 MINVALUE 1 MAXVALUE 9"))
+        .hasMessageContaining("a sequence that ends before");
+
+    execute("ALTER SEQUENCE IF EXISTS seq RESTART WITH 100 INCREMENT BY -2");
+    assertThat(query("SELECT next_val || ' ' || increment_by FROM seq")).containsExactly("100 -2");
+  }
+
+  @Test
+  void defaultsOfOtherDatabasesGiveThePresentAndTexts() throws Exception {
+    execute(
+        "CREATE TABLE n (id INT GENERATED ALWAYS AS IDENTITY, a TIMESTAMP(6) WITH TIME ZONE DEFAULT"
+            + " now() NOT NULL, b TIMESTAMP DEFAULT CURRENT_TIMESTAMP(6), c TIMESTAMP DEFAULT"
+            + " LOCALTIMESTAMP, d TEXT DEFAULT 'x::y'::character varying NOT NULL, e TIMESTAMP)");
+    execute("ALTER TABLE n ALTER e SET DEFAULT now()");
+    execute("INSERT INTO n DEFAULT VALUES");
+
+    assertThat(query("SELECT concat_ws(' ', length(a), length(b), length(c), d, length(e)) FROM n"))
+        .containsExactly("19 23 19 x::y 19");
+    assertThat(state("CREATE TABLE m (ok BOOLEAN DEFAULT 'f'::boolean)")).isEqualTo("42601");
+  }
+
+  @Test
+  void conditionsOfAlterAreDecidedByTheSchema() throws Exception {
+    execute("ALTER TABLE IF EXISTS nope ADD FOREIGN KEY (x) REFERENCES type");
+    execute("ALTER TABLE IF EXISTS pet ADD CONSTRAINT fk FOREIGN KEY (type_id) REFERENCES type");
+    for (int i = 0; i < 2; i++) {
+      execute("ALTER TABLE IF EXISTS type ADD COLUMN IF NOT EXISTS legs DECIMAL(3, 1)");
+      execute("ALTER TABLE type DROP COLUMN IF EXISTS name");
+    }
+
+    assertThat(query("SELECT name FROM pragma_table_info('type')")).containsExactly("id", "legs");
+    assertThat(state("INSERT INTO pet VALUES (13, 3, 'Jewel')")).isEqualTo("23503");
+    assertThat(state("ALTER TABLE nope DROP COLUMN IF EXISTS name")).isEqualTo("42P01");
+    assertThat(state("ALTER TABLE type ADD IF NOT EXISTS legs INT, ADD tail INT"))
+        .isEqualTo("42601");
+  }
+
+  @Test
+  void cascadeDropsATableThatNothingRefersToAndDeletesNoOtherRows() throws Exception {
+    execute("ALTER TABLE pet ADD FOREIGN KEY (type_id) REFERENCES type ON DELETE CASCADE");
+    execute("CREATE VIEW pets AS SELECT * FROM pet");
+    assertThatThrownBy(() -> execute("DROP TABLE type CASCADE"))
+        .hasMessageContaining("drop pet first");
+    assertThatThrownBy(() -> execute("DROP TABLE pet CASCADE"))
+        .hasMessageContaining("drop pets first");
+
+    execute(
+        "DROP VIEW pets; DROP TABLE IF EXISTS pet CASCADE; DROP TABLE type IF EXISTS CASCADE;"
+            + "DROP TABLE IF EXISTS nope CASCADE");
+    assertThat(query("SELECT name FROM sqlite_schema WHERE name IN ('pet', 'type')")).isEmpty();
+  }
+
+  @Test
   void numbersAreTakenInValuesDefaultsAndTriggers() throws Exception {
     execute(
         "CREATE SEQUENCE seq;CREATE TABLE message (id BIGINT NOT NULL DEFAULT nextval('SEQ'), x"

@@ -104,10 +104,7 @@ final class AddedConstraint {
     }
     TableDefinition present = definition();
     // SQLite knows no schema here: both are in the same.
-    String references =
-        " REFERENCES "
-            + words.text(afterParent - 1, afterParent)
-            + words.text(afterParent, deferral);
+    String references = " REFERENCES " + words.text(afterParent - 1, deferral);
     String key = "FOREIGN KEY " + words.text(kind + 2, columnsEnd) + references;
     String constraint =
         (isNamed() ? words.text(kind - 2, kind) + " " : "")

@@ -15,8 +15,13 @@ final class Definitions {
   /** SQLite's statements, of which the first can be compiled now; null if it is nothing of that. */
   static List<String> translate(Words words, SchemaReader schema)
       throws UntranslatableException, SQLException {
+    String plain = plain(words, schema);
+    if (plain != null) {
+      List<String> further = translate(Words.of(plain), schema);
+      return further != null ? further : List.of(plain);
+    }
     if (words.are(0, "DROP")) {
-      return words.are(1, "SEQUENCE") ? Sequences.drop(words, schema) : drop(words);
+      return words.are(1, "SEQUENCE") ? Sequences.drop(words, schema) : drop(words, schema);
     }
     if (words.are(0, "ALTER")) {
       if (words.are(1, "SEQUENCE")) {
@@ -31,15 +36,17 @@ final class Definitions {
     if (words.are(1, "SEQUENCE")) {
       return Sequences.create(words, schema);
     }
-    return words.are(1, "TABLE") ? table(words, schema) : index(words, schema);
+    return words.are(1, "TABLE") ? IdentityColumn.translate(words, schema) : index(words, schema);
   }
 
-  private static List<String> table(Words words, SchemaReader schema)
-      throws UntranslatableException, SQLException {
-    String plain = withoutPrecision(words);
-    List<String> identity =
-        IdentityColumn.translate(plain == null ? words : Words.of(plain), schema);
-    return identity == null && plain != null ? List.of(plain) : identity;
+  /** The statement with fewer of the words that SQLite lacks; null if it has none of them. */
+  private static String plain(Words words, SchemaReader schema) throws SQLException {
+    String plain = words.are(0, "ALTER") ? AlterConditions.decided(words, schema) : null;
+    if (plain != null || !words.isOneOf(0, "CREATE", "ALTER") || !words.are(1, "TABLE")) {
+      return plain;
+    }
+    plain = withoutPrecision(words);
+    return plain != null ? plain : ColumnDefaults.inSqlite(words);
   }
 
   /**
@@ -61,14 +68,27 @@ final class Definitions {
     return written == 0 ? null : out.append(words.sql().substring(written)).toString();
   }
 
-  /** {@code DROP TABLE name IF EXISTS}, and the same of other objects. */
-  private static List<String> drop(Words words) {
-    int end = words.afterName(2);
+  /** {@code DROP TABLE name IF EXISTS}, the same of other objects, and a table's CASCADE. */
+  private static List<String> drop(Words words, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    int name = words.are(2, "IF", "EXISTS") ? 4 : 2;
+    int end = words.afterName(name);
+    int afterExists = words.are(end, "IF", "EXISTS") ? end + 2 : end;
+    boolean behaves = words.are(1, "TABLE") && words.isOneOf(afterExists, "CASCADE", "RESTRICT");
+    int last = behaves ? afterExists + 1 : afterExists;
     boolean known = words.isOneOf(1, "TABLE", "VIEW", "INDEX", "TRIGGER");
-    if (!known || end == 2 || !words.are(end, "IF", "EXISTS") || end + 2 < words.size()) {
+    if (!known || end == name || last == end || last < words.size()) {
       return null;
     }
-    return List.of("DROP " + words.text(1, 2) + " IF EXISTS " + words.text(2, end));
+    // The standard drops the keys that refer to the table; SQLite would delete their rows.
+    String table = words.unquoted(end - 1);
+    String dependent = behaves && schema.isUsed(table) ? schema.dependent(table) : null;
+    if (dependent != null) {
+      throw new UntranslatableException(
+          "dropping a table that " + dependent + " refers to; drop " + dependent + " first");
+    }
+    String condition = name > 2 || afterExists > end ? " IF EXISTS " : " ";
+    return List.of("DROP " + words.text(1, 2) + condition + words.text(name, end));
   }
 
   /** An index without a name, and {@code USING}, since all indexes of SQLite are of one kind. */

@@ -2,6 +2,7 @@ package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.SqlErrors;
 import dev.lockstep.sql.SqlFailure;
+import dev.lockstep.sql.SqlNames;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -151,6 +152,28 @@ public final class SchemaReader {
       }
     }
     return triggers;
+  }
+
+  /**
+   * Another table with a foreign key to a table, or a view that names it; null if there is none.
+   */
+  String dependent(String table) throws SQLException {
+    try (PreparedStatement statement =
+            connection.prepareStatement(
+                "SELECT name, type, sql FROM sqlite_schema WHERE type IN ('table', 'view')");
+        ResultSet row = statement.executeQuery()) {
+      while (row.next()) {
+        Words words = Words.of(row.getString(3));
+        boolean isView = row.getString(2).equals("view");
+        for (int i = 1; i < words.size() && !SqlNames.same(row.getString(1), table); i++) {
+          if ((isView || words.are(i - 1, "REFERENCES"))
+              && SqlNames.same(words.unquoted(i), table)) {
+            return row.getString(1);
+          }
+        }
+      }
+    }
+    return null;
   }
 
   /** The name if nothing has it, else the same with a number. */

@@ -23,6 +23,10 @@ record SequenceOptions(long start, long increment) {
     return new Parser(words, begin, end).parse();
   }
 
+  static InvalidStatementException cannotCount() {
+    return new InvalidStatementException("22023", "a sequence cannot count like that");
+  }
+
   /** Used once. */
   private static final class Parser {
     private final Words words;
@@ -51,10 +55,13 @@ record SequenceOptions(long start, long increment) {
         start = bound == null ? BigInteger.valueOf(up ? 1 : -1) : bound;
       }
       if (increment.signum() == 0 || !isLong(start) || !isLong(increment)) {
-        throw new InvalidStatementException("22023", "a sequence cannot count like that");
+        throw cannotCount();
       }
       if (up && maximum != null && maximum.compareTo(GREATEST) < 0) {
         throw new UntranslatableException("a sequence that ends before " + GREATEST);
+      }
+      if (!up && minimum != null && minimum.compareTo(GREATEST.negate()) > 0) {
+        throw new UntranslatableException("a sequence that ends before " + GREATEST.negate());
       }
       return new SequenceOptions(start.longValue(), increment.longValue());
     }

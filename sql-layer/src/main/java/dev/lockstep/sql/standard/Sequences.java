@@ -4,6 +4,7 @@ import dev.lockstep.sql.NextValueFunction;
 import dev.lockstep.sql.SqlNames;
 import dev.lockstep.sql.SqlToken;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -67,24 +68,36 @@ final class Sequences {
   static List<String> alter(Words words, SchemaReader schema)
       throws UntranslatableException, SQLException {
     int end = words.afterName(2);
-    boolean restarts = words.are(end, "RESTART");
-    int number = end + (words.isOneOf(end + 1, "WITH", "BY") ? 2 : 1);
-    boolean negative = words.isSymbol(number, '-');
-    int last = negative ? number + 1 : number;
-    if (end == 2
-        || !restarts && !words.are(end, "INCREMENT")
-        || !words.is(last, SqlToken.Type.NUMBER)
-        || last + 1 < words.size()) {
+    List<String> changes = new ArrayList<>();
+    int at = end;
+    while (words.isOneOf(at, "RESTART", "INCREMENT")) {
+      boolean restarts = words.are(at, "RESTART");
+      int begin = at + (words.isOneOf(at + 1, "WITH", "BY") ? 2 : 1);
+      boolean negative = words.isSymbol(begin, '-');
+      int digits = negative ? begin + 1 : begin;
+      if (!words.is(digits, SqlToken.Type.NUMBER)) {
+        throw new UntranslatableException(words.text(at, at + 1) + " without a number");
+      }
+      long number = whole((negative ? "-" : "") + words.text(digits, digits + 1));
+      if (!restarts && number == 0) {
+        throw SequenceOptions.cannotCount();
+      }
+      changes.add((restarts ? NEXT : INCREMENT) + " = " + number);
+      at = digits + 1;
+    }
+    if (changes.isEmpty() || at < words.size()) {
       return null;
     }
     check(words.unquoted(end - 1), schema);
-    return List.of(
-        "UPDATE "
-            + words.text(2, end)
-            + " SET "
-            + (restarts ? NEXT : INCREMENT)
-            + " = "
-            + words.text(number, last + 1));
+    return List.of("UPDATE " + words.text(2, end) + " SET " + String.join(", ", changes));
+  }
+
+  private static long whole(String number) throws InvalidStatementException {
+    try {
+      return Long.parseLong(number);
+    } catch (NumberFormatException e) {
+      throw SequenceOptions.cannotCount();
+    }
   }
 
   /**

@@ -1,0 +1,51 @@
+package dev.lockstep.sql.standard;
+
+import dev.lockstep.sql.SqlNames;
+import java.sql.SQLException;
+
+/** {@code IF EXISTS} and {@code IF NOT EXISTS} in ALTER, which the present schema decides. */
+final class AlterConditions {
+  private AlterConditions() {}
+
+  /**
+   * The statement without its first condition, or one that does nothing if that does not hold.
+   *
+   * @return null if it has no condition
+   */
+  static String decided(Words words, SchemaReader schema) throws SQLException {
+    if (words.isOneOf(1, "TABLE", "SEQUENCE") && words.are(2, "IF", "EXISTS")) {
+      int end = words.afterName(words.are(4, "ONLY") ? 5 : 4);
+      if (end == 4 || end >= words.size()) {
+        return null;
+      }
+      String table = words.unquoted(end - 1);
+      return schema.isUsed(table) ? without(words, 2, 4) : nothing(table);
+    }
+    int action = words.afterName(2);
+    int condition = words.are(action + 1, "COLUMN") ? action + 2 : action + 1;
+    boolean adds = words.are(action, "ADD") && words.are(condition, "IF", "NOT", "EXISTS");
+    boolean drops = words.are(action, "DROP") && words.are(condition, "IF", "EXISTS");
+    int column = condition + (adds ? 3 : 2);
+    if (!words.are(1, "TABLE") || !adds && !drops || column >= words.size()) {
+      return null;
+    }
+    String table = words.unquoted(action - 1);
+    boolean exists =
+        schema.columns(table).stream()
+            .anyMatch(present -> SqlNames.same(present.name(), words.unquoted(column)));
+    // With several changes in one statement, the others would be left out too.
+    boolean isAlone = words.items(column, words.size()).size() == 1;
+    return exists == adds && isAlone && schema.isTable(table)
+        ? nothing(table)
+        : without(words, condition, column);
+  }
+
+  private static String without(Words words, int begin, int end) {
+    return words.text(0, begin) + " " + words.text(end, words.size());
+  }
+
+  /** A definition without effect: no index has the name of a table, or a name that is unused. */
+  private static String nothing(String table) {
+    return "DROP INDEX IF EXISTS " + Words.name(table);
+  }
+}

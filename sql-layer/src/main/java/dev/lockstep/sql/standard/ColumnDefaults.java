@@ -1,0 +1,73 @@
+package dev.lockstep.sql.standard;
+
+import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.SqlToken;
+import java.util.Set;
+
+/** Defaults as schemas for other databases write them: the present, and literals with a cast. */
+final class ColumnDefaults {
+  private static final int SECONDS_CHARS = "2026-01-31 10:00:00".length();
+  private static final int FRACTION_DIGITS_MAX = 3;
+
+  /**
+   * With the second colon, since SQLite takes both for a parameter. A cast to another type may
+   * change the value, as {@code 'f'::boolean} does.
+   */
+  private static final Set<String> TEXT_TYPES =
+      Set.of(":text", ":varchar", ":character", ":bpchar", ":json", ":jsonb");
+
+  private ColumnDefaults() {}
+
+  /**
+   * A default in SQLite's words.
+   *
+   * @param end behind its last token as it was written
+   */
+  private record Value(String sql, int end) {}
+
+  /** The definition with all such defaults in SQLite's words; null if it has none. */
+  static String inSqlite(Words words) {
+    StringBuilder out = new StringBuilder();
+    int written = 0;
+    for (int i = 1; i < words.size(); i++) {
+      Value value = words.are(i - 1, "DEFAULT") ? value(words, i) : null;
+      if (value != null && value.end <= words.size()) {
+        out.append(words.sql(), written, words.tokens().get(i).start()).append(value.sql);
+        written = words.tokens().get(value.end - 1).end();
+        i = value.end - 1;
+      }
+    }
+    return written == 0 ? null : out.append(words.sql().substring(written)).toString();
+  }
+
+  private static Value value(Words words, int begin) {
+    if (words.isOneOf(begin, "NOW", "CURRENT_TIMESTAMP", "LOCALTIMESTAMP")) {
+      return present(words, begin);
+    }
+    boolean isLiteral = words.is(begin, SqlToken.Type.STRING) || words.are(begin, "NULL");
+    int type = begin + 2;
+    if (!isLiteral || !words.isSymbol(begin + 1, ':') || type >= words.size()) {
+      return null;
+    }
+    return TEXT_TYPES.contains(SqlNames.lower(words.text(type, type + 1)))
+        ? new Value(words.text(begin, begin + 1), type + (words.are(type + 1, "VARYING") ? 2 : 1))
+        : null;
+  }
+
+  /** With as many digits as the same function has in a query. */
+  private static Value present(Words words, int begin) {
+    if (!words.isSymbol(begin + 1, '(')) {
+      return words.are(begin, "LOCALTIMESTAMP") ? new Value("CURRENT_TIMESTAMP", begin + 1) : null;
+    }
+    int close = words.close(begin + 1);
+    String digits = words.text(begin + 2, close);
+    if (digits.isEmpty() || digits.equals("0")) {
+      return new Value("CURRENT_TIMESTAMP", close + 1);
+    }
+    if (!digits.matches("[1-9]")) {
+      return null;
+    }
+    int chars = SECONDS_CHARS + 1 + Math.min(Integer.parseInt(digits), FRACTION_DIGITS_MAX);
+    return new Value("(substr(strftime('%Y-%m-%d %H:%M:%f', 'now'), 1, " + chars + "))", close + 1);
+  }
+}
