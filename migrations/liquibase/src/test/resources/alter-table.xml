@@ -53,6 +53,13 @@
     <createSequence sequenceName="order_seq" startValue="1050" incrementBy="50"/>
     <createSequence sequenceName="old_seq"/>
     <dropSequence sequenceName="old_seq"/>
+    <createSequence sequenceName="altered" startValue="5"/>
+    <alterSequence sequenceName="altered" incrementBy="7"/>
+    <createTable tableName="counted">
+      <column name="id" type="bigint" autoIncrement="true" startWith="100">
+        <constraints primaryKey="true"/>
+      </column>
+    </createTable>
   </changeSet>
   <changeSet id="drop" author="ann">
     <dropColumn tableName="customer" columnName="first"/>

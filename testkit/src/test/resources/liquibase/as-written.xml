@@ -34,4 +34,17 @@
     <dropDefaultValue tableName="worker" columnName="badge" columnDataType="varchar(9)"/>
     <addDefaultValue tableName="worker" columnName="state" defaultValue="idle"/>
   </changeSet>
+  <changeSet id="numbers" author="ann">
+    <createSequence sequenceName="ticket_seq" startValue="7"/>
+    <createTable tableName="ticket">
+      <column name="id" type="bigint" defaultValueSequenceNext="ticket_seq"/>
+      <column name="note" type="varchar(9)"/>
+    </createTable>
+    <insert tableName="ticket">
+      <column name="id" valueSequenceNext="ticket_seq"/>
+    </insert>
+    <insert tableName="ticket">
+      <column name="note" value="default"/>
+    </insert>
+  </changeSet>
 </databaseChangeLog>

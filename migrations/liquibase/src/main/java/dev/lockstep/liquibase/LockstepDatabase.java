@@ -32,6 +32,11 @@ public final class LockstepDatabase extends SQLiteDatabase {
   /** Here, since Liquibase throws its lock services away whenever one of its commands ends. */
   private final NamedLock lock = new NamedLock(this);
 
+  /** For Liquibase, which finds it as a service. */
+  public LockstepDatabase() {
+    sequenceNextValueFunction = "nextval('%s')";
+  }
+
   /** The lock of its table of changes, for its own connection. */
   NamedLock lock() {
     return lock;

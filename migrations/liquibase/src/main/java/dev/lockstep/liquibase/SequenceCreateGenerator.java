@@ -30,12 +30,24 @@ public final class SequenceCreateGenerator extends CreateSequenceGenerator {
   @Override
   public ValidationErrors validate(
       CreateSequenceStatement statement, Database database, SqlGeneratorChain chain) {
+    return validate(
+        statement.getSequenceName(),
+        statement.getIncrementBy(),
+        statement.getMaxValue(),
+        statement.getCycle());
+  }
+
+  /** What a sequence cannot do; each argument is null if the change does not give it. */
+  static ValidationErrors validate(
+      String name, BigInteger increment, BigInteger maximum, Boolean cycle) {
     ValidationErrors errors = new ValidationErrors();
-    errors.checkRequiredField("sequenceName", statement.getSequenceName());
-    if (Boolean.TRUE.equals(statement.getCycle())) {
+    errors.checkRequiredField("sequenceName", name);
+    if (BigInteger.ZERO.equals(increment)) {
+      errors.addError("a sequence cannot count by 0: incrementBy");
+    }
+    if (Boolean.TRUE.equals(cycle)) {
       errors.addError("a sequence cannot begin again at its end: cycle");
     }
-    BigInteger maximum = statement.getMaxValue();
     if (maximum != null && maximum.compareTo(GREATEST) < 0) {
       errors.addError("a sequence cannot end before " + GREATEST + ": maxValue");
     }

@@ -91,6 +91,17 @@ final class AlterTableTest {
   }
 
   @Test
+  void alteredSequenceCountsByItsNewIncrement() throws SQLException {
+    assertThat(strings("SELECT next_val || '+' || increment_by FROM altered"))
+        .containsExactly("5+7");
+  }
+
+  @Test
+  void keyOfSixtyFourBitsIsCountedFromItsStart() throws SQLException {
+    assertThat(strings("INSERT INTO counted DEFAULT VALUES RETURNING id")).containsExactly("100");
+  }
+
+  @Test
   void onlyTheLatestChangeSetIsTagged() throws Exception {
     database.tag("v1");
     assertThat(strings("SELECT id FROM DATABASECHANGELOG WHERE tag = 'v1'"))

@@ -40,6 +40,10 @@ final class LiquibaseChangesIT {
         assertThat(row.next()).isTrue();
         assertThat(row.getLong(1)).isEqualTo(1050);
       }
+      try (ResultSet row = statement.executeQuery("SELECT group_concat(id) FROM ticket")) {
+        assertThat(row.next()).isTrue();
+        assertThat(row.getString(1)).isEqualTo("7,8");
+      }
       statement.execute(
           "INSERT INTO job (id, began, ended) VALUES (1, '2026-01-31 10:00:00',"
               + " CURRENT_TIMESTAMP)");

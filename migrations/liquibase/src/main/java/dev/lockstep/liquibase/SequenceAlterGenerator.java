@@ -1,0 +1,49 @@
+package dev.lockstep.liquibase;
+
+import java.math.BigInteger;
+import liquibase.database.Database;
+import liquibase.exception.ValidationErrors;
+import liquibase.sql.Sql;
+import liquibase.sql.UnparsedSql;
+import liquibase.sqlgenerator.SqlGeneratorChain;
+import liquibase.sqlgenerator.core.AlterSequenceGenerator;
+import liquibase.statement.core.AlterSequenceStatement;
+
+/**
+ * Alters what {@link SequenceCreateGenerator} has created. Liquibase alters nothing on SQLite, and
+ * reports success.
+ */
+public final class SequenceAlterGenerator extends AlterSequenceGenerator {
+  /** Before Liquibase's own. */
+  @Override
+  public int getPriority() {
+    return PRIORITY_DATABASE;
+  }
+
+  @Override
+  public boolean supports(AlterSequenceStatement statement, Database database) {
+    return database instanceof LockstepDatabase;
+  }
+
+  @Override
+  public ValidationErrors validate(
+      AlterSequenceStatement statement, Database database, SqlGeneratorChain chain) {
+    return SequenceCreateGenerator.validate(
+        statement.getSequenceName(),
+        statement.getIncrementBy(),
+        statement.getMaxValue(),
+        statement.getCycle());
+  }
+
+  /** Without an increment it only fails if there is no such sequence: nothing else is kept. */
+  @Override
+  public Sql[] generateSql(
+      AlterSequenceStatement statement, Database database, SqlGeneratorChain chain) {
+    String table = database.escapeTableName(null, null, statement.getSequenceName());
+    BigInteger increment = statement.getIncrementBy();
+    String changes = increment == null ? "next_val = next_val" : "increment_by = " + increment;
+    return new Sql[] {
+      new UnparsedSql("UPDATE " + table + " SET " + changes, getAffectedSequence(statement))
+    };
+  }
+}
