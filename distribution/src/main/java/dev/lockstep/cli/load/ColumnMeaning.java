@@ -86,6 +86,15 @@ final class ColumnMeaning {
     }
   }
 
+  /** Takes note of a value that is not imported, and may be none of the column's. */
+  void seeIfReadable(CsvField field) {
+    try {
+      see(field);
+    } catch (ImportException unreadable) {
+      // It shows nothing of how the others are written.
+    }
+  }
+
   /** A sum of euros and dollars would be none of anything. */
   private void seeCurrency(CsvField field, String text) throws ImportException {
     String unit = NumberSpelling.unit(text);
@@ -140,12 +149,14 @@ final class ColumnMeaning {
 
   /**
    * Whether the first spelling is meant though another one could be. Programs write 1.234 into
-   * files with commas; spreadsheets that write 1.234 for a thousand put semicolons between fields.
+   * files with commas; spreadsheets that write 1.234 for a thousand put semicolons or tabs between
+   * fields, and programs write no currency.
    */
   private boolean isUsual(String text, char delimiter) {
     boolean hasComma = text.indexOf(',') >= 0;
+    boolean byProgram = delimiter != ';' && delimiter != '\t' && priced == null;
     return kind == ColumnKind.WHOLE && hasComma
-        || kind != ColumnKind.WHOLE && kind.isNumber() && !hasComma && delimiter != ';';
+        || kind != ColumnKind.WHOLE && kind.isNumber() && !hasComma && byProgram;
   }
 
   /**

@@ -111,7 +111,7 @@ final class CsvTable {
         isFirst = false;
       }
     }
-    Set<String> shown = new HashSet<>();
+    Set<String> shown = shownBySkippedRows();
     positions.forEach(position -> shown.add(position.meaning.shows()));
     for (Position position : positions) {
       position.meaning.decide(shown, layout.delimiter());
@@ -123,6 +123,27 @@ final class CsvTable {
         throw fault;
       }
     }
+  }
+
+  /** The options that the rows before {@code --from-line} show, so that a restart reads alike. */
+  private Set<String> shownBySkippedRows() throws IOException, ImportException {
+    List<ColumnMeaning> meanings =
+        positions.stream().map(position -> new ColumnMeaning(position.column, flags)).toList();
+    try (CsvReader csv = new CsvReader(file, charset, layout.delimiter(), layout.isSpaced())) {
+      CsvRow row = csv.next();
+      while (row != null && row.place().line() < flags.fromLine) {
+        for (int i = 0; i < positions.size(); i++) {
+          if (row.place().line() > layout.header().place().line()
+              && positions.get(i).index < row.fields().size()) {
+            meanings.get(i).seeIfReadable(row.fields().get(positions.get(i).index));
+          }
+        }
+        row = csv.next();
+      }
+    }
+    return meanings.stream()
+        .map(ColumnMeaning::shows)
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /** What is wrong with a row; null if nothing is. */

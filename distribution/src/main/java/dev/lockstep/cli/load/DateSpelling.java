@@ -38,7 +38,10 @@ record DateSpelling(boolean isMonthFirst, boolean isDay) implements Spelling {
   /** Seconds or milliseconds since 1970, or a Julian day; SQLite's functions know them. */
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{6,18}(?:\\.[0-9]*)?");
 
-  private static final Pattern DIGITS_OF_DAY = Pattern.compile("(?:1[89]|2[01])[0-9]{6}");
+  /** Dates without separators, such as 251231, 31122025 and 20251231103000. */
+  private static final Pattern DIGITS_OF_DAY =
+      Pattern.compile(
+          "[0-9]{6}|[0-9]{8}|(?:19|20)[0-9]{2}(?:0[1-9]|1[0-2])[0-3][0-9][0-2][0-9](?:[0-5][0-9]){1,2}");
 
   @Override
   public String read(String text) {

@@ -102,7 +102,7 @@ final class DumpReader implements AutoCloseable {
     throw new ImportException(
         place
             + ": the statement that begins here has no end"
-            + (backslash == null ? "; is the file cut off?" : hint()));
+            + (hint().isEmpty() ? "; is the file cut off?" : hint()));
   }
 
   private boolean isMySql() {
@@ -258,7 +258,7 @@ final class DumpReader implements AutoCloseable {
 
   /** What may be the cause of an error so far; empty if nothing is known. */
   String hint() {
-    return backslash == null
+    return backslash == null || isPostgres()
         ? ""
         : "; at "
             + backslash

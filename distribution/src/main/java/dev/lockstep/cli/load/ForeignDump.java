@@ -112,6 +112,11 @@ abstract class ForeignDump {
   /** Hears of a comment, and of a routine in another language than SQL. */
   void passedOver(String text) {}
 
+  /** Statements that make what is known only at the end of the file, besides the tables' parts. */
+  List<String> otherObjects() {
+    return List.of();
+  }
+
   /** What comes first: dumps have their tables in any order. */
   final List<String> begin() {
     return List.of("PRAGMA foreign_keys = OFF");
@@ -119,7 +124,7 @@ abstract class ForeignDump {
 
   /** What comes behind all rows. */
   final List<String> end() {
-    List<String> statements = new ArrayList<>();
+    List<String> statements = new ArrayList<>(otherObjects());
     for (TableDraft table : tables.values()) {
       statements.addAll(table.finish(leftOut));
     }

@@ -98,10 +98,18 @@ enum NumberSpelling implements Spelling {
     if (begin == end) {
       return null;
     }
-    if (begin > 0 && ".,".indexOf(plain.charAt(begin - 1)) >= 0) {
+    // The point of Fr.12 belongs to the currency.
+    boolean abbreviates = begin > 1 && Character.isLetter(plain.charAt(begin - 2));
+    if (begin > 0 && ".,".indexOf(plain.charAt(begin - 1)) >= 0 && !abbreviates) {
       begin--;
     }
-    String around = plain.substring(0, begin) + plain.substring(end);
+    int after = end;
+    if (plain.startsWith(".-", end) || plain.startsWith(",-", end)) {
+      // 12.- is twelve and no cents.
+      after += plain.startsWith("--", end + 1) ? 3 : 2;
+      end++;
+    }
+    String around = plain.substring(0, begin) + plain.substring(after);
     String unit = around.replaceAll("[-+ ]", "");
     long signs = around.chars().filter(c -> c == '-' || c == '+').count();
     if (signs > (inParentheses ? 0 : 1)) {

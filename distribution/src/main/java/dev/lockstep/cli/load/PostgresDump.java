@@ -2,7 +2,9 @@ package dev.lockstep.cli.load;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,6 +30,11 @@ final class PostgresDump extends ForeignDump {
   private static final Pattern SCHEMA =
       Pattern.compile("^(INSERT\\s+INTO\\s+)(?:\\w+|\"[^\"]+\")\\.", Pattern.CASE_INSENSITIVE);
 
+  private static final Pattern OVERRIDING =
+      Pattern.compile(
+          "(INSERT INTO (?:[^\\s\"]++|\"[^\"]*+\")++ (?:\\((?:[^\")]++|\"[^\"]*+\")*+\\) )?)"
+              + "OVERRIDING SYSTEM VALUE ");
+
   private static final Set<String> PLAIN_TYPES =
       Set.of(
           "SMALLINT",
@@ -47,6 +54,11 @@ final class PostgresDump extends ForeignDump {
   /** Tables by the names of the sequences that count their keys. */
   private final Map<String, String> sequences = new HashMap<>();
 
+  /** All sequences that the dump creates, by their names. */
+  private final Map<String, Sequence> created = new LinkedHashMap<>();
+
+  private record Sequence(long next, long increment) {}
+
   PostgresDump(Connection connection) throws SQLException {
     super(connection);
   }
@@ -62,7 +74,7 @@ final class PostgresDump extends ForeignDump {
       String plain = SCHEMA.matcher(sql).replaceFirst("$1");
       Words words = new Words(plain.substring(0, Math.min(DumpPlan.HEAD_CHARS, plain.length())));
       words.skip("INSERT", "INTO");
-      return rows(plain, words.name());
+      return rows(withoutOverriding(plain), words.name());
     }
     Words words = new Words(plain(sql));
     switch (words.keyword()) {
@@ -81,6 +93,10 @@ final class PostgresDump extends ForeignDump {
         return List.of();
       }
       case "DROP" -> {
+        if (words.skip("SEQUENCE")) {
+          words.skip("IF", "EXISTS");
+          return List.of("DROP TABLE IF EXISTS " + RowImport.quoted(words.name()));
+        }
         return words.skip("TABLE") ? List.of(plain(sql)) : List.of();
       }
       case "UPDATE", "DELETE" -> {
@@ -91,6 +107,12 @@ final class PostgresDump extends ForeignDump {
         return List.of();
       }
     }
+  }
+
+  /** SQLite takes given values for an identity column without being told. */
+  private static String withoutOverriding(String insert) {
+    Matcher found = OVERRIDING.matcher(insert);
+    return found.lookingAt() ? found.group(1) + insert.substring(found.end()) : insert;
   }
 
   private static String plain(String sql) {
@@ -121,6 +143,11 @@ final class PostgresDump extends ForeignDump {
       String index = words.name();
       words.skip("ON");
       table(words.name()).index(isUnique, index, words.rest());
+    } else if (type.equals("SEQUENCE")) {
+      String name = words.name();
+      long start = words.skipTo("START") && words.skip("WITH") ? number(words) : 1;
+      long increment = words.skipTo("INCREMENT") && words.skip("BY") ? number(words) : 1;
+      created.put(name, new Sequence(start, increment));
     } else if (PROGRAMS.contains(type)) {
       words.skip("VIEW");
       leaveOut(type.toLowerCase(Locale.ROOT) + " " + words.name());
@@ -236,10 +263,45 @@ final class PostgresDump extends ForeignDump {
       return;
     }
     List<Words> arguments = words.items();
-    String table = sequences.get(sequence(arguments.get(0)));
+    String name = sequence(arguments.get(0));
+    long last = number(arguments.get(1));
+    boolean given = arguments.size() < 3 || arguments.get(2).keyword().equals("TRUE");
+    created.computeIfPresent(
+        name, (same, old) -> new Sequence(given ? last + old.increment : last, old.increment));
+    String table = sequences.get(name);
     if (table != null) {
-      long last = Long.parseLong(arguments.get(1).take());
-      table(table).last(arguments.get(2).keyword().equals("TRUE") ? last : last - 1);
+      table(table).last(given ? last : last - 1);
     }
+  }
+
+  private static long number(Words words) {
+    return Long.parseLong((words.isNext('-') ? words.take() : "") + words.take());
+  }
+
+  /**
+   * Sequences that count no column, as those of Hibernate: tables, as CREATE SEQUENCE makes them.
+   */
+  @Override
+  List<String> otherObjects() {
+    List<String> statements = new ArrayList<>();
+    created.forEach(
+        (name, sequence) -> {
+          if (!sequences.containsKey(name)) {
+            String table = RowImport.quoted(name);
+            statements.add(
+                "CREATE TABLE "
+                    + table
+                    + " (next_val BIGINT NOT NULL, increment_by BIGINT NOT NULL)");
+            statements.add(
+                "INSERT INTO "
+                    + table
+                    + " VALUES ("
+                    + sequence.next
+                    + ", "
+                    + sequence.increment
+                    + ")");
+          }
+        });
+    return statements;
   }
 }

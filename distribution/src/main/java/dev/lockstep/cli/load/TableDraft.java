@@ -137,6 +137,9 @@ final class TableDraft {
         leftOut.add(column.doubtful() + " of " + name + "." + column.name());
       }
     }
+    if (counted != null && !isCounted()) {
+      leftOut.add("the numbering of " + name + "." + counted);
+    }
     if (!isCounted() && !key.isEmpty()) {
       parts.add("PRIMARY KEY " + key);
     }

@@ -34,6 +34,12 @@ final class ColumnMeaningTest {
         "DECIMAL(10,2) | CHF_1'234.50 CHF_2.5 | 1234.50 2.5",
         "DECIMAL(10,2) | １２．５ | 12.5",
         "DECIMAL(10,2) | n/a NaN NULL #N/A 1 | <null> <null> <null> <null> 1",
+        "DECIMAL(10,2) | Fr_12.- Fr_1'000.-- Fr_3- | 12. 1000. -3",
+        "DECIMAL(10,2) | kr.12 kr.5,50 | 12 5.50",
+        "DECIMAL(10,2) | 1.234_€ | ?",
+        "DATE | 31122025 | ?",
+        "DATE | 251231 | ?",
+        "TIMESTAMP | 20251231103000 | ?",
         "REAL | inf -Infinity 1e999 | 1e999 -1e999 1e999",
         "REAL | 1.234 5.678 | 1.234 5.678",
         "REAL | 1,234 | ?",
@@ -111,6 +117,8 @@ final class ColumnMeaningTest {
         .hasMessage(
             "f.csv:2:1: '1.234' for column c (REAL) may be 1.234 (--decimal .) or 1234"
                 + " (--decimal ,)");
+    assertThatThrownBy(() -> read("REAL", '\t', List.of("1.234")))
+        .hasMessageContaining("--decimal");
     assertThat(read("REAL", ';', List.of("1.234"), "--decimal", ".")).containsExactly("1.234");
     assertThat(read("REAL", ';', List.of("1.234"), "--decimal", ",")).containsExactly("1234");
 

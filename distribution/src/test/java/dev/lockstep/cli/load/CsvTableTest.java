@@ -116,6 +116,14 @@ final class CsvTableTest {
   }
 
   @Test
+  void restartReadsNumbersAsTheRowsBeforeItShow() throws Exception {
+    String text = "id,name,price\n1,Ann,\"0,5\"\nno row\n2,Bob,1.234\n";
+
+    assertThat(read(text, StandardCharsets.UTF_8, PEOPLE, "--from-line=4"))
+        .containsExactly("2,Bob,1234");
+  }
+
+  @Test
   void columnsThatTheTableDoesNotHaveAreNamed() throws Exception {
     String text = "id,name,seen\n1,Ann,yes\n";
 

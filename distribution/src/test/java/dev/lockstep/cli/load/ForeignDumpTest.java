@@ -251,6 +251,29 @@ final class ForeignDumpTest {
         .isEqualTo("2026-10-25 02:30:00+01:00");
   }
 
+  @Test
+  void postgresKeepsItsSequencesAndTheValuesOfIdentityColumns() throws Exception {
+    assertThat(
+            read(
+                POSTGRESQL
+                    + """
+                    CREATE TABLE public.m (id bigint NOT NULL, note text);
+                    ALTER TABLE public.m ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
+                        SEQUENCE NAME public.m_id_seq START WITH 1);
+                    CREATE SEQUENCE public.orders START WITH 1 INCREMENT BY 50 NO MINVALUE CACHE 1;
+                    CREATE SEQUENCE public.unused START WITH -1 INCREMENT BY -1;
+                    INSERT INTO public.m OVERRIDING SYSTEM VALUE VALUES (1, 'a');
+                    INSERT INTO public.m (id, note) OVERRIDING SYSTEM VALUE VALUES (2, 'b');
+                    INSERT INTO public.m VALUES (3, 'OVERRIDING SYSTEM VALUE ');
+                    SELECT pg_catalog.setval('public.orders', 151, true);
+                    """,
+                "SELECT id || note FROM m",
+                "SELECT next_val || ' ' || increment_by FROM orders",
+                "SELECT next_val || ' ' || increment_by FROM unused"))
+        .containsExactly("1a", "2b", "3OVERRIDING SYSTEM VALUE ", "201 50", "-1 -1");
+    assertThat(remarks).isEqualTo("; left out: the numbering of m.id");
+  }
+
   private List<String> read(String text, String... queries) throws Exception {
     Path file = Files.writeString(directory.resolve("a.sql"), text);
     try (ScratchDatabase scratch = new ScratchDatabase();
