@@ -101,7 +101,11 @@ final class Escapes {
         if (keyword.isEmpty() && content.startsWith("?")) {
           throw call();
         }
-        throw malformed(start, "is not one of {d {t {ts {fn {oj {escape {limit");
+        throw malformed(
+            start,
+            sql.startsWith("$", start - 1)
+                ? "looks like a placeholder ${…} of a migration that was given no value"
+                : "is not one of {d {t {ts {fn {oj {escape {limit");
       }
     };
   }

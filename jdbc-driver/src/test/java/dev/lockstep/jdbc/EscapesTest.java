@@ -69,6 +69,7 @@ final class EscapesTest {
       quoteCharacter = '~',
       value = {
         "SELECT {unknown x}              § 42601 § is not one of",
+        "CREATE TABLE t (at ${timeType}) § 42601 § looks like a placeholder",
         "SELECT {                        § 42601 § is not closed",
         "SELECT {d '2026-01-31'          § 42601 § is not closed",
         "SELECT {d '2026-02-30'}         § 42601 § needs 'yyyy-mm-dd'",
