@@ -117,6 +117,7 @@ public final class NextValueFunction extends OwnFunction {
       return;
     }
     taking = true;
+    context.numberTaken();
     try {
       take(sequence(name));
     } finally {

@@ -238,6 +238,11 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     }
   }
 
+  /** How often {@code nextval()} was called so far. */
+  public long numbersTaken() {
+    return context.numbersTaken();
+  }
+
   /** What {@code lockstep_lock()} and {@code lockstep_unlock()} do; at first they fail. */
   public void setNamedLocks(NamedLocks locks) {
     context.setLocks(locks);

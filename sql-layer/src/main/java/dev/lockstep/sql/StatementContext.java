@@ -29,6 +29,7 @@ final class StatementContext {
   private long totalChanges;
   private NamedLocks locks = NamedLocks.NONE;
   private SQLException fault;
+  private long numbersTaken;
   private LongToIntFunction zone;
 
   /** From what the following statements draw; null for the generator of format 1. */
@@ -61,6 +62,14 @@ final class StatementContext {
     this.lastInsertRowid = lastInsertRowid;
     this.changes = changes;
     this.totalChanges = totalChanges;
+  }
+
+  void numberTaken() {
+    numbersTaken++;
+  }
+
+  long numbersTaken() {
+    return numbersTaken;
   }
 
   /** A function fails for a reason that is not the statement's. */

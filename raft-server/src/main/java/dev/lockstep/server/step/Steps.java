@@ -58,6 +58,7 @@ public final class Steps {
   private final Writes writes;
   private final Permissions permissions;
   private final ClientZone zone;
+  private final SequenceSteps sequences;
 
   public Steps(
       ServedDatabase database,
@@ -70,6 +71,7 @@ public final class Steps {
     this.writes = writes;
     this.permissions = permissions;
     this.zone = zone;
+    this.sequences = new SequenceSteps(database, writes, permissions, zone);
   }
 
   /** Work in a transaction whose turn has come. */
@@ -77,8 +79,39 @@ public final class Steps {
     ServerMessage run() throws TransactionLostException, RefusedException, SQLException;
   }
 
+  /** The one statement of a request, under the committed schema. */
+  private record Foreseen(Analysis analysis, Plan plan) {}
+
   /** Runs a step when the transaction's turn has come. */
   ServerMessage run(Request request, Execute execute, OpenTransaction transaction)
+      throws RefusedException {
+    ProvisionalTransaction provisional = transaction.provisional();
+    Foreseen foreseen = foresee(request, execute, provisional);
+    SequenceSteps.Numbered numbered;
+    try {
+      numbered =
+          foreseen == null
+              ? null
+              : sequences.take(request, execute, foreseen.analysis(), foreseen.plan(), provisional);
+    } catch (SQLException e) {
+      return analysisFailed(e);
+    }
+    if (numbered == null) {
+      return run(request, execute, intentOf(execute, foreseen, provisional, false), 0, transaction);
+    }
+    if (numbered.answer() != null) {
+      return numbered.answer();
+    }
+    Execute insert = numbered.execute();
+    Intent intent = intentOf(insert, foresee(request, insert, provisional), provisional, true);
+    return run(request, insert, intent, numbered.first(), transaction);
+  }
+
+  /**
+   * @param number the first one that was taken of a sequence for it; else 0
+   */
+  private ServerMessage run(
+      Request request, Execute execute, Intent intent, long number, OpenTransaction transaction)
       throws RefusedException {
     SystemQuery query = new SystemQuery(database, system, zone);
     Runnable interrupt =
@@ -86,41 +119,61 @@ public final class Steps {
           transaction.provisional().cancel();
           query.interrupt();
         };
-    Intent intent = intentOf(request, execute, transaction.provisional());
     return inTurn(
-        request, intent, transaction, interrupt, () -> step(execute, intent, transaction, query));
+        request,
+        intent,
+        transaction,
+        interrupt,
+        () -> step(execute, intent, number, transaction, query));
   }
 
-  /** What a step is going to touch. Whatever is wrong with it is found again in its turn. */
-  private Intent intentOf(Request request, Execute execute, ProvisionalTransaction provisional) {
+  /** Null if it is not that simple. Whatever is wrong with it is found again in its turn. */
+  private Foreseen foresee(Request request, Execute execute, ProvisionalTransaction provisional) {
     String text = execute.calls().get(0).sql();
+    StatementAnalyzer analyzer = database.analyzer();
     if (execute.calls().size() > 1
         || text.length() > RowAccesses.CHARACTERS_MAX
-        || provisional.definesSchema()) {
+        || provisional.definesSchema()
+        || (analyzer.cached(text) == null && StatementAnalyzer.defines(text))) {
+      return null;
+    }
+    try {
+      Analysis analysis = analyzer.analyze(text, () -> request.isOver() ? 0 : Long.MAX_VALUE);
+      return analysis.statements().size() != 1 || analysis.statements().get(0).access() != null
+          ? null
+          : new Foreseen(analysis, Plan.of(execute, List.of(analysis), Plan.Purpose.TRANSACTION));
+    } catch (StatementException | RefusedException | SQLException e) {
+      return null;
+    }
+  }
+
+  /**
+   * What a step is going to touch.
+   *
+   * @param numbered whether it has numbers of a sequence: its receipt has no room for a drawn key
+   */
+  private Intent intentOf(
+      Execute execute, Foreseen foreseen, ProvisionalTransaction provisional, boolean numbered) {
+    String text = execute.calls().get(0).sql();
+    if (foreseen == null) {
+      return Intent.unknown(text);
+    }
+    Plan.Statement only = foreseen.plan().statements().get(0);
+    DrawnKeys keys = database.replica().transactions().keys();
+    boolean mayDraw =
+        foreseen.plan().soleInsert() != null && (only.analyzed().returnsRows() || !keys.isEmpty());
+    if (provisional.isLong() && !mayDraw) {
       return Intent.unknown(text);
     }
     try {
-      StatementAnalyzer analyzer = database.analyzer();
-      if (analyzer.cached(text) == null && StatementAnalyzer.defines(text)) {
-        return Intent.unknown(text);
-      }
-      Analysis analysis = analyzer.analyze(text, () -> request.isOver() ? 0 : Long.MAX_VALUE);
-      if (analysis.statements().size() != 1 || analysis.statements().get(0).access() != null) {
-        return Intent.unknown(text);
-      }
-      Plan plan = Plan.of(execute, List.of(analysis), Plan.Purpose.TRANSACTION);
-      Plan.Statement only = plan.statements().get(0);
-      DrawnKeys keys = database.replica().transactions().keys();
-      boolean mayDraw =
-          plan.soleInsert() != null && (only.analyzed().returnsRows() || !keys.isEmpty());
-      if (provisional.isLong() && !mayDraw) {
-        return Intent.unknown(text);
-      }
-      RowAccess access = analyzer.rowAccess(only.analyzed());
+      RowAccess access = database.analyzer().rowAccess(only.analyzed());
       KeyedInsert insert = mayDraw ? access.keyedInsert() : null;
-      boolean draws = insert != null && (access.returnsRows() || keys.has(insert.table()));
+      boolean draws =
+          numbered
+              ? access.keyedInsert() == null
+              : insert != null && (access.returnsRows() || keys.has(insert.table()));
       return new Intent(text, access, only.call().parameterRows(), draws);
-    } catch (StatementException | RefusedException | SQLException e) {
+    } catch (SQLException e) {
       return Intent.unknown(text);
     }
   }
@@ -193,17 +246,21 @@ public final class Steps {
       transaction.ended();
       return Failures.of(e, database.topology());
     } catch (SQLException e) {
-      LOG.error("the analysis of a statement failed", e);
-      database.replica().readFailed(e);
-      return Failures.unavailable("the analysis failed on this node: " + e.getMessage());
+      return analysisFailed(e);
     } finally {
       request.leave();
       transaction.requestEnded();
     }
   }
 
+  private Failure analysisFailed(SQLException e) {
+    LOG.error("the analysis of a statement failed", e);
+    database.replica().readFailed(e);
+    return Failures.unavailable("the analysis failed on this node: " + e.getMessage());
+  }
+
   private ServerMessage step(
-      Execute execute, Intent intent, OpenTransaction transaction, SystemQuery query)
+      Execute execute, Intent intent, long number, OpenTransaction transaction, SystemQuery query)
       throws TransactionLostException, RefusedException, SQLException {
     long index = database.replica().appliedIndex();
     Plan plan;
@@ -238,9 +295,9 @@ public final class Steps {
       return answer(index, transaction.provisional().ask(commands));
     }
     transaction.provisional().allow(execute.timeoutMillis());
-    KeyedStep keyed = intent.drawsKeys() ? keyed(plan, commands, 0) : null;
+    KeyedStep keyed = intent.drawsKeys() && number == 0 ? keyed(plan, commands, 0) : null;
     StepResult result = run(plan, commands, keyed, transaction.provisional());
-    long firstKey = keyed == null ? 0 : keyed.firstKey();
+    long firstKey = keyed == null ? number : keyed.firstKey();
     if (result.result() == ProvisionalTransaction.NO_ROOM) {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
     }
@@ -312,14 +369,15 @@ public final class Steps {
     StepResult result;
     long firstKey = 0;
     try {
-      Plan plan = plan(execute, provisional);
+      long given = OpenTransaction.firstKeyOf(step.seen());
+      Execute numbered = sequences.again(execute, given);
+      Plan plan = plan(numbered == null ? execute : numbered, provisional);
       if (plan.statements().isEmpty() || plan.isOfTheNode()) {
         return false;
       }
       List<StatementCommand> commands = plan.commands(step.maxRows(), zone.offsets());
-      long given = OpenTransaction.firstKeyOf(step.seen());
-      KeyedStep keyed = given == 0 ? null : keyed(plan, commands, given);
-      firstKey = keyed == null ? 0 : given;
+      KeyedStep keyed = given == 0 || numbered != null ? null : keyed(plan, commands, given);
+      firstKey = keyed == null && numbered == null ? 0 : given;
       result = run(plan, commands, keyed, provisional);
     } catch (RefusedException e) {
       // Was it refused then, and for the same reason? Or is a table gone, or another one now?

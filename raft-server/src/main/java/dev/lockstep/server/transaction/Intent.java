@@ -9,7 +9,8 @@ import java.util.List;
  * @param text its SQL, or null
  * @param access which rows that touches; null if it touches none, as a commit
  * @param parameters its rows of parameters
- * @param drawsKeys whether the leader draws the keys of the rows that it inserts
+ * @param drawsKeys whether the leader draws the keys of the rows that it inserts, or has taken them
+ *     of a sequence
  */
 public record Intent(String text, RowAccess access, List<Object[]> parameters, boolean drawsKeys) {
   public static final Intent COMMIT = new Intent(null, null, List.of(), false);

@@ -148,11 +148,17 @@ public final class ProvisionalTransaction {
 
   /** Whether it runs alone from now on, whatever its rows are. Between two of its requests. */
   public boolean isLong() {
-    return steps.count() >= SHORT_STEPS_MAX
-        || operations > SHORT_OPERATIONS_MAX
-        || !start.foreignKeys()
-        || footprint().isEverything()
-        || hasLog();
+    return !isShort() || !start.foreignKeys() || footprint().isEverything();
+  }
+
+  /** Whether its steps can be run again at little cost. Between two of its requests. */
+  public boolean isShort() {
+    return steps.count() < SHORT_STEPS_MAX && operations <= SHORT_OPERATIONS_MAX && !hasLog();
+  }
+
+  /** Whether its steps may show something else once a number of the sequence is taken. */
+  public boolean mayHaveUsed(String sequence) {
+    return steps.mayHaveUsed(sequence);
   }
 
   long operations() {
@@ -438,6 +444,8 @@ public final class ProvisionalTransaction {
       boolean ifFailing)
       throws Dissolved, Interrupted {
     int before = script.statementsRun();
+    SqliteWriter connection = registry.access().connection().writer();
+    long numbers = connection.numbersTaken();
     CommandResult result;
     try {
       result = runner.runStep(statements, script, limits.resultBytesMax());
@@ -451,6 +459,9 @@ public final class ProvisionalTransaction {
     Step step = new Step(statements, runner.digestOf(result));
     if (Script.containsDefinition(statements)) {
       registry.access().speculation().noteDefinition();
+    }
+    if (connection.numbersTaken() > numbers) {
+      steps.noteNumbers();
     }
     steps.add(step, bytes);
     writer.stepTook(runner.stepOperations());

@@ -8,6 +8,8 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Script;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.SqlTokens;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -36,6 +38,7 @@ final class TakenSteps {
   private volatile boolean wrote;
   private volatile boolean onlyPlainReads = true;
   private volatile boolean definesSchema;
+  private boolean tookNumbers;
 
   /**
    * @param takeRoom takes so many bytes in all of the node's memory for steps, if it has them
@@ -96,6 +99,25 @@ final class TakenSteps {
   /** A query takes its rows, and so must run on the writer, where the others take theirs. */
   void noteLocking() {
     onlyPlainReads = false;
+  }
+
+  /** A statement has called {@code nextval()}, perhaps by a default or a trigger. */
+  void noteNumbers() {
+    tookNumbers = true;
+  }
+
+  /** Whether one may have read or changed the sequence. */
+  boolean mayHaveUsed(String sequence) {
+    return tookNumbers
+        || definesSchema
+        || steps.stream()
+            .flatMap(step -> step.statements().stream())
+            .anyMatch(statement -> names(statement.call().sql(), sequence));
+  }
+
+  private static boolean names(String sql, String table) {
+    return SqlTokens.of(sql).stream()
+        .anyMatch(token -> token.isName() && SqlNames.same(token.unquoted(sql), table));
   }
 
   /** Gives their memory back. */

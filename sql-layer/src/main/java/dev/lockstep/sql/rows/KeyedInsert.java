@@ -50,12 +50,11 @@ public final class KeyedInsert {
       return null;
     }
     if (!row.containsKey(keys.rowid())) {
-      int columns = insert.start(insert.endOfColumns);
-      int values = insert.start(insert.endOfRows);
-      String before =
-          sql.substring(0, columns) + ", " + quoted(keys.rowid()) + sql.substring(columns, values);
       return new KeyedInsert(
-          keys, before + ", ", sql.substring(values), insert.parametersBefore(insert.endOfRows));
+          keys,
+          insert.upToValueOf(keys.rowid()),
+          insert.afterValues(),
+          insert.parametersBefore(insert.endOfRows));
     }
     Operand key = row.get(keys.rowid());
     return key == null || !key.isNull()
@@ -67,7 +66,7 @@ public final class KeyedInsert {
             insert.parametersBefore(key.token()));
   }
 
-  private static String quoted(String name) {
+  static String quoted(String name) {
     return "`" + name.replace("`", "``") + "`";
   }
 
@@ -93,6 +92,11 @@ public final class KeyedInsert {
 
   /** Rows of parameters for either, with keys from the first one on. */
   public List<Object[]> withKeys(List<Object[]> rows, long first) {
+    return counting(rows, parameter, first);
+  }
+
+  /** The rows with one more parameter, which counts from the first number on. */
+  static List<Object[]> counting(List<Object[]> rows, int parameter, long first) {
     List<Object[]> keyed = new ArrayList<>(rows.size());
     for (Object[] row : rows) {
       Object[] longer = Arrays.copyOf(row, row.length + 1);

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 /** What a statement touches, given its parameters. Immutable; a fact about one schema. */
 public final class RowAccess {
   /** Of a statement that may touch anything. */
-  public static final RowAccess UNKNOWN = new RowAccess(null, null, true);
+  public static final RowAccess UNKNOWN = new RowAccess(null, null, null, true);
 
   /**
    * A row, or any row of a table.
@@ -24,9 +24,15 @@ public final class RowAccess {
 
   private final List<Touch> touches;
   private final KeyedInsert keyedInsert;
+  private final NumberedInsert numberedInsert;
   private final boolean returnsRows;
 
-  RowAccess(List<Touch> touches, KeyedInsert keyedInsert, boolean returnsRows) {
+  RowAccess(
+      List<Touch> touches,
+      KeyedInsert keyedInsert,
+      NumberedInsert numberedInsert,
+      boolean returnsRows) {
+    this.numberedInsert = numberedInsert;
     this.touches = touches;
     this.keyedInsert = keyedInsert;
     this.returnsRows = returnsRows;
@@ -35,6 +41,11 @@ public final class RowAccess {
   /** The statement with its key as a parameter; null if it is no INSERT that allows that. */
   public KeyedInsert keyedInsert() {
     return keyedInsert;
+  }
+
+  /** The statement with the number of a sequence as a parameter; null if it does not allow that. */
+  public NumberedInsert numberedInsert() {
+    return numberedInsert;
   }
 
   public boolean returnsRows() {

@@ -63,7 +63,17 @@ public final class RowAccesses {
       whole.keySet().removeIf(name -> name.equals(table.name()) || !mayDelete(simple));
     }
     whole.forEach((name, use) -> touches.add(Touch.ofTable(name, use)));
-    return new RowAccess(touches, keyed, returnsRows);
+    return new RowAccess(touches, keyed, null, returnsRows);
+  }
+
+  /** Of a statement that takes numbers of sequences, and so may touch anything. */
+  public RowAccess ofNumbered(String sql) throws SQLException {
+    SimpleStatement simple = SimpleStatement.of(sql);
+    TableKeys table = simple != null && simple.use == Use.INSERT ? keysOf(simple.table) : null;
+    return table == null
+        ? RowAccess.UNKNOWN
+        : new RowAccess(
+            null, null, NumberedInsert.of(sql, simple, table.defaults(connection)), true);
   }
 
   private static boolean mayDelete(SimpleStatement simple) {

@@ -45,6 +45,9 @@ final class SimpleStatement {
   /** The rows behind VALUES; null where a value is computed. */
   final List<List<Operand>> rows = new ArrayList<>();
 
+  /** The first token of each value in those rows. */
+  final List<Integer> values = new ArrayList<>();
+
   /** Whether it says what happens to a row that is in the way. */
   boolean resolvesConflicts;
 
@@ -195,6 +198,7 @@ final class SimpleStatement {
     int i = parenthesis + 1;
     while (i < after[parenthesis]) {
       int end = find(i, Set.of(",", ")"));
+      values.add(i);
       row.add(operand(i, end));
       i = end + 1;
     }
@@ -238,6 +242,21 @@ final class SimpleStatement {
 
   private String name(int token) {
     return token < tokens.size() ? SqlNames.lower(tokens.get(token).unquoted(sql)) : "";
+  }
+
+  /** The text of an INSERT of one row with one more column, up to the place of its value. */
+  String upToValueOf(String column) {
+    int columnsEnd = start(endOfColumns);
+    return sql.substring(0, columnsEnd)
+        + ", "
+        + KeyedInsert.quoted(column)
+        + sql.substring(columnsEnd, start(endOfRows))
+        + ", ";
+  }
+
+  /** The rest of that text. */
+  String afterValues() {
+    return sql.substring(start(endOfRows));
   }
 
   /** Where a token begins in the text. */

@@ -7,7 +7,9 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What tells the rows of a table apart, and what they refer to. Names are in lower case.
@@ -118,6 +120,19 @@ record TableKeys(
         return values;
       }
     }
+  }
+
+  /** The expressions by column. SQLite ignores that of an INTEGER PRIMARY KEY. */
+  Map<String, String> defaults(Connection connection) throws SQLException {
+    String rest = " FROM pragma_table_info(?) WHERE dflt_value IS NOT NULL ORDER BY cid";
+    List<String> names = column(connection, "SELECT name" + rest, name);
+    List<String> expressions = column(connection, "SELECT dflt_value" + rest, name);
+    Map<String, String> defaults = new LinkedHashMap<>();
+    for (int i = 0; i < names.size(); i++) {
+      defaults.put(names.get(i), expressions.get(i));
+    }
+    defaults.remove(rowid);
+    return defaults;
   }
 
   boolean isInKey(String column) {

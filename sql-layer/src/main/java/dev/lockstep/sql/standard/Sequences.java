@@ -136,9 +136,7 @@ final class Sequences {
       return null;
     }
     check(call.sequence(), schema);
-    return "UPDATE %s SET %s = %s + %s RETURNING %s - %s AS %s"
-        .formatted(
-            Words.name(call.sequence()), NEXT, NEXT, INCREMENT, NEXT, INCREMENT, Words.name(label));
+    return SequenceUpdate.ofOne(call.sequence(), label);
   }
 
   /**

@@ -1,0 +1,163 @@
+package dev.lockstep.testkit.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.testkit.LocalCluster;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Numbers of sequences in transactions that are open at the same time. */
+final class SequencesIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final String NEXT = "SELECT nextval('numbers')";
+  private static final String IDS = "SELECT id FROM item ORDER BY id";
+
+  @TempDir static Path directory;
+  private static LocalCluster nodes;
+
+  private Connection autocommit;
+  private Connection first;
+  private Connection second;
+
+  @BeforeAll
+  static void startNodes() throws Exception {
+    nodes = LocalCluster.start(directory, 3);
+    nodes.awaitLeader(PATIENCE);
+  }
+
+  @AfterAll
+  static void stopNodes() {
+    nodes.close();
+  }
+
+  @BeforeEach
+  void connect() throws SQLException {
+    autocommit = DriverManager.getConnection(nodes.jdbcUrl());
+    first = DriverManager.getConnection(nodes.jdbcUrl());
+    second = DriverManager.getConnection(nodes.jdbcUrl());
+    first.setAutoCommit(false);
+    second.setAutoCommit(false);
+    execute(autocommit, "DROP TABLE IF EXISTS item");
+    execute(autocommit, "DROP SEQUENCE IF EXISTS numbers");
+    execute(autocommit, "CREATE SEQUENCE numbers START WITH 10");
+    execute(
+        autocommit,
+        "CREATE TABLE item (name TEXT, id BIGINT DEFAULT nextval('numbers') PRIMARY KEY)");
+  }
+
+  @AfterEach
+  void disconnect() throws SQLException {
+    first.close();
+    second.close();
+    autocommit.close();
+  }
+
+  private static void execute(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  private static List<Long> numbers(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(sql)) {
+      List<Long> numbers = new ArrayList<>();
+      while (rows.next()) {
+        numbers.add(rows.getLong(1));
+      }
+      return numbers;
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        NEXT,
+        "SELECT NEXT VALUE FOR numbers",
+        "INSERT INTO item (name) VALUES ('a') RETURNING id",
+        "INSERT INTO item (id, name) VALUES (nextval('numbers'), 'a') RETURNING id",
+        "INSERT INTO item VALUES ('a', NEXT VALUE FOR numbers) RETURNING id"
+      })
+  void openTransactionsGetDifferentNumbersAndBothCommit(String sql) throws SQLException {
+    assertThat(numbers(first, sql)).containsExactly(10L);
+    assertThat(numbers(second, sql)).containsExactly(11L);
+    assertThat(numbers(autocommit, sql)).containsExactly(12L);
+    assertThat(numbers(first, sql)).containsExactly(13L);
+    second.commit();
+    first.commit();
+    assertThat(numbers(autocommit, NEXT)).containsExactly(14L);
+  }
+
+  @Test
+  void rollbackLeavesAGap() throws SQLException {
+    assertThat(numbers(first, NEXT)).containsExactly(10L);
+    execute(first, "INSERT INTO item (name) VALUES ('a')");
+    first.rollback();
+    assertThat(numbers(first, NEXT)).containsExactly(12L);
+    assertThat(numbers(autocommit, IDS)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 5, -1})
+  void batchGetsANumberForEachRow(long increment) throws SQLException {
+    execute(autocommit, "ALTER SEQUENCE numbers INCREMENT BY " + increment);
+    try (PreparedStatement insert =
+        first.prepareStatement("INSERT INTO item (id, name) VALUES (nextval('numbers'), ?)")) {
+      for (String name : List.of("a", "b", "c")) {
+        insert.setString(1, name);
+        insert.addBatch();
+      }
+      insert.executeBatch();
+    }
+    first.commit();
+    assertThat(numbers(autocommit, "SELECT id FROM item ORDER BY name"))
+        .containsExactly(10L, 10 + increment, 10 + 2 * increment);
+  }
+
+  @Test
+  void numbersFollowThoseThatTheTransactionHasTakenItself() throws SQLException {
+    assertThat(numbers(first, "INSERT INTO item (name) VALUES ('a'), ('b') RETURNING id"))
+        .containsExactly(10L, 11L);
+    assertThat(numbers(first, NEXT)).containsExactly(12L);
+    first.commit();
+    execute(first, "ALTER SEQUENCE numbers RESTART WITH 100");
+    assertThat(numbers(first, NEXT)).containsExactly(100L);
+    first.commit();
+    assertThat(numbers(first, "SELECT next_val FROM numbers")).containsExactly(101L);
+    assertThat(numbers(first, NEXT)).containsExactly(101L);
+    first.commit();
+  }
+
+  @Test
+  void numbersStayTheSameAtTheNextLeader() throws Exception {
+    assertThat(numbers(first, NEXT)).containsExactly(10L);
+    assertThat(numbers(first, "INSERT INTO item (name) VALUES ('a') RETURNING id"))
+        .containsExactly(11L);
+    String leader = nodes.awaitLeader(PATIENCE);
+    nodes.kill(leader);
+    try {
+      execute(second, "INSERT INTO item (name) VALUES ('b')");
+      second.commit();
+      first.commit();
+    } finally {
+      nodes.start(leader);
+    }
+    assertThat(numbers(autocommit, "SELECT id FROM item ORDER BY name")).containsExactly(11L, 12L);
+  }
+}
