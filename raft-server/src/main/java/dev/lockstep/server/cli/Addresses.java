@@ -6,6 +6,9 @@ import picocli.CommandLine.ParameterException;
 
 /** Addresses as operators write and read them. */
 final class Addresses {
+  /** Characters that no address has, but URLs and their properties. */
+  private static final String OF_URLS = "/@?;=";
+
   private Addresses() {}
 
   /**
@@ -14,6 +17,11 @@ final class Addresses {
    * @throws ParameterException if it is not of that form
    */
   static InetSocketAddress parse(CommandLine commandLine, String address) {
+    if (address.chars().anyMatch(c -> OF_URLS.indexOf(c) >= 0)) {
+      // Not repeated: there may be a password in it.
+      throw new ParameterException(
+          commandLine, "an address is HOST:PORT alone, not a URL, and without a user or password");
+    }
     int colon = address.lastIndexOf(':');
     try {
       if (colon > 0) {

@@ -131,7 +131,7 @@ public final class Main {
   }
 
   private static String optionName(String arg) {
-    return arg.replaceFirst("=.*", "");
+    return arg.replaceFirst("(?s)=.*", "");
   }
 
   /** One line: picocli's own answer is the whole usage, in which the reason is lost. */
@@ -146,13 +146,33 @@ public final class Main {
         .getErr()
         .println(
             "lockstep: "
-                + wrong.getMessage()
+                + reason(wrong)
                 + nearest(wrong)
                 + (where.isEmpty() ? "" : " (" + where + ")")
                 + " ('"
                 + name
                 + " --help' tells more)");
     return ExitCodes.USAGE;
+  }
+
+  /** Picocli repeats all that it does not know, and with it what follows {@code --password}. */
+  private static String reason(ParameterException wrong) {
+    if (!(wrong instanceof UnmatchedArgumentException unmatched)) {
+      return wrong.getMessage();
+    }
+    String first = unmatched.getUnmatched().get(0);
+    if (first.startsWith("--")) {
+      return "Unknown option: '" + optionName(first).replaceFirst("(?s)\\s.*", "") + "'";
+    }
+    if (first.length() > 1 && first.startsWith("-")) {
+      // A value may follow the letter at once, as in -pSECRET.
+      return "Unknown option: '" + first.substring(0, 2) + (first.length() > 2 ? "...'" : "'");
+    }
+    if (!wrong.getCommandLine().getSubcommands().isEmpty() && first.matches("[\\w-]*")) {
+      return "Unknown command: '" + first + "'";
+    }
+    // Its place, as picocli tells it, without the arguments behind the colon.
+    return wrong.getMessage().replaceFirst("(?s):.*", "");
   }
 
   private static String nearest(ParameterException wrong) {

@@ -1,7 +1,10 @@
 package dev.lockstep.server.cli;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -16,6 +19,9 @@ import java.util.Map;
  * character in it has a meaning, so that paths of any system can be written as they are.
  */
 final class SettingsFile {
+  /** The file with all settings and their comments has less than a hundredth of it. */
+  static final int BYTES_MAX = 1 << 20;
+
   private SettingsFile() {}
 
   /**
@@ -35,7 +41,8 @@ final class SettingsFile {
       String origin = file + ", line " + (i + 1);
       int equals = line.indexOf('=');
       if (equals < 0) {
-        throw new IOException(origin + ": '" + line + "' is not of the form name = value");
+        // Not repeated: it may be a password, or the file may be that of one.
+        throw new IOException(origin + " is not of the form name = value");
       }
       String name = line.substring(0, equals).strip();
       Setting setting = new Setting(line.substring(equals + 1).strip(), origin);
@@ -48,8 +55,14 @@ final class SettingsFile {
   }
 
   private static List<String> lines(Path file) throws IOException {
-    try {
-      return Files.readAllLines(file);
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(BYTES_MAX + 1);
+      if (bytes.length > BYTES_MAX) {
+        throw new IOException("a file of settings has at most " + BYTES_MAX + " bytes");
+      }
+      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+      // Some editors begin a file with a byte order mark.
+      return (text.startsWith("\uFEFF") ? text.substring(1) : text).lines().toList();
     } catch (NoSuchFileException e) {
       throw new IOException("there is no file " + file, e);
     } catch (CharacterCodingException e) {

@@ -19,7 +19,7 @@ final class MainTest {
         wrong("'stat'; did you mean start?", "stat"),
         wrong("did you mean --members?", start(MEMBER, "--member", MEMBER)),
         wrong("'--clustr'; did you mean --cluster?", "start", "--clustr", "c"),
-        wrong("'--dat=d'; did you mean --data?", "start", "--node=n1", "--dat=d"),
+        wrong("'--dat'; did you mean --data?", "start", "--node=n1", "--dat=d"),
         wrong("--colour", start(MEMBER, "--colour", "red")),
         wrong("--members", "start", "--cluster", "c", "--node", "n1", "--data", "unused"),
         wrong("--data", "start", "--cluster", "c", "--node", "n1", "--members", MEMBER),
@@ -73,6 +73,30 @@ final class MainTest {
     assertThat(run.err().lines()).hasSize(1);
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.out()).isEmpty();
+  }
+
+  static Stream<Arguments> withPasswords() {
+    String url = "jdbc:lockstep://127.0.0.1:1/shop?user=ann&password=S3cret";
+    return Stream.of(
+        wrong("'--password'; did you mean", "status", "127.0.0.1:1", "--password=S3cret"),
+        wrong("'--password'; did you mean", "verify", "127.0.0.1:1", "--password", "S3cret"),
+        wrong("'--password'", "verify", "127.0.0.1:1", "--password S3cret"),
+        wrong("'--password'", "verify", "--password=S3cret"),
+        wrong("'-p...'", "verify", "127.0.0.1:1", "-pS3cret"),
+        wrong("argument at index 4", "verify", "127.0.0.1:1", "--user", "ann", "S3cret"),
+        wrong("argument at index 0", url),
+        wrong("HOST:PORT alone", "status", url),
+        wrong("HOST:PORT alone", "status", "ann:S3cret@127.0.0.1:1"));
+  }
+
+  /** What a command says ends up in the logs of cron and of containers. */
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("withPasswords")
+  void passwordInAWrongPlaceIsNotRepeated(String named, String[] args) {
+    CommandRun run = CommandRun.of(args);
+
+    assertThat(run.err()).contains(named).doesNotContain("S3cret");
+    assertThat(run.exitCode()).isEqualTo(2);
   }
 
   /** Whoever starts nodes again by themselves must not take it for a wrong option. */

@@ -65,12 +65,30 @@ final class SettingsTest {
         "--node = n2 | line 8: '--node' is not a setting",
         "config = other | line 8: 'config' is not a setting",
         "help = true | line 8: 'help' is not a setting",
-        "cluster | line 8: 'cluster' is not of the form name = value",
+        "cluster | line 8 is not of the form name = value",
         "node = n2 | line 8: 'node' is already set at",
         "snapshot-entries = many | 'many' is not a long (",
       })
   void mistakesAreToldWithTheirLine(String line, String told) throws IOException {
     assertRefused(start(COMPLETE + line, Map.of()), told, "line 8");
+  }
+
+  @Test
+  void lineThatIsNoSettingIsNotRepeated() throws IOException {
+    CommandRun run = start(COMPLETE + "admin-password: S3cret", Map.of());
+
+    assertRefused(run, "line 8");
+    assertThat(run.err()).doesNotContain("S3cret");
+  }
+
+  @Test
+  void fileBeyondTheLimitIsRefused() throws IOException {
+    assertRefused(start("#".repeat(SettingsFile.BYTES_MAX + 1), Map.of()), "at most 1048576 bytes");
+  }
+
+  @Test
+  void byteOrderMarkIsNoPartOfTheFirstLine() throws IOException {
+    assertRefused(start("\uFEFF" + COMPLETE, Map.of()), "election timeout of 5 ms");
   }
 
   /** The same number may stand at several places, and in another unit than the limit. */
