@@ -139,6 +139,7 @@ final class BackupCommand implements Callable<Integer> {
   }
 
   private BackupManifest makeFile(Path target, ProgressLine progress) throws IOException {
+    SqliteLibrary.require(target);
     return new ClusterBackup(
             new ClusterBackup.Request(
                 login.open(),

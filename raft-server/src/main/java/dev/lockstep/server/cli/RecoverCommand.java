@@ -53,6 +53,7 @@ final class RecoverCommand implements Callable<Integer> {
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
     try {
+      SqliteLibrary.require(data);
       Recovery.Survivor survivor = Recovery.look(data);
       out.println(
           "node "

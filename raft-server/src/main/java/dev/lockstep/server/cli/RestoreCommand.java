@@ -110,6 +110,8 @@ final class RestoreCommand implements Callable<Integer> {
     }
     PointInTime.Target target = target();
     try (BackupSource source = source()) {
+      Path besideData = node.besideData();
+      SqliteLibrary.require(besideData == null ? source.path() : besideData);
       return restore(source, target);
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);

@@ -1,0 +1,85 @@
+package dev.lockstep.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.lockstep.cli.Installation.Run;
+import dev.lockstep.testkit.FreePorts;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** As in a container with a read-only root and one volume: no temporary files, and no home. */
+@EnabledOnOs(OS.LINUX)
+final class ReadOnlySystemIT {
+  /** Runs its arguments where only $0 can be written of all that Java and SQLite would try. */
+  private static final String CONFINED =
+      """
+      exec unshare --map-root-user --mount sh -ec '
+        mount --bind "$0" "$0"
+        for each in /tmp /var/tmp /usr/tmp; do
+          [ -d $each ] || continue
+          mount --rbind $each $each
+          mount -o remount,bind,ro $each
+        done
+        cd /tmp
+        unset TMPDIR SQLITE_TMPDIR
+        JAVA_OPTS="-Xmx256m -XX:TieredStopAtLevel=1 -Duser.home=/tmp" exec "$@"' "$0" "$@"
+      """;
+
+  @TempDir private Path directory;
+
+  @Test
+  void nodeAndCommandsNeedNothingButTheirVolume() throws Exception {
+    assumeTrue(run("true").exitCode() == 0, "mount namespaces cannot be made here");
+    Installation installation = Installation.unpack(directory);
+    String lockstep = installation.program().toString();
+    List<Integer> ports = FreePorts.find(2);
+    String address = "127.0.0.1:" + ports.get(1);
+    Path log = directory.resolve("node.log");
+    ProcessBuilder start =
+        new ProcessBuilder(confined(lockstep, "start", "--data", directory + "/data"))
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile());
+    start.environment().put("LOCKSTEP_CLUSTER", "demo");
+    start.environment().put("LOCKSTEP_NODE", "n1");
+    start
+        .environment()
+        .put("LOCKSTEP_MEMBERS", "n1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1));
+    Process node = start.start();
+    try {
+      await()
+          .atMost(Duration.ofMinutes(5))
+          .until(() -> !node.isAlive() || Files.readString(log).contains("serves database"));
+
+      String backup = directory + "/shop.db";
+      assertSucceeds(run(lockstep, "backup", address, backup));
+      assertSucceeds(run(lockstep, "restore", "--verify", backup));
+    } finally {
+      node.destroyForcibly().waitFor();
+    }
+    assertSucceeds(run(lockstep, "recover", "--data", directory + "/data"));
+  }
+
+  private static void assertSucceeds(Run run) {
+    assertThat(run.exitCode()).as(run.err()).isZero();
+  }
+
+  private Run run(String... command) throws Exception {
+    return Installation.run(directory, Map.of(), confined(command));
+  }
+
+  private String[] confined(String... command) {
+    List<String> all = new ArrayList<>(List.of("sh", "-c", CONFINED, directory.toString()));
+    all.addAll(List.of(command));
+    return all.toArray(String[]::new);
+  }
+}
