@@ -35,6 +35,13 @@ final class ReadOnlySystemIT {
         JAVA_OPTS="-Xmx256m -XX:TieredStopAtLevel=1 -Duser.home=/tmp" exec "$@"' "$0" "$@"
       """;
 
+  /** Needs more than a reader's cache, and so a temporary file. */
+  private static final String LARGE_SORT =
+      """
+      WITH RECURSIVE s(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM s LIMIT 8000)
+      SELECT count(DISTINCT printf('%02000d', i)) AS n FROM s
+      """;
+
   @TempDir private Path directory;
 
   @Test
@@ -59,6 +66,10 @@ final class ReadOnlySystemIT {
       await()
           .atMost(Duration.ofMinutes(5))
           .until(() -> !node.isAlive() || Files.readString(log).contains("serves database"));
+
+      Run sorted = installation.lockstep("sql", address, "--format", "csv", "-c", LARGE_SORT);
+      assertSucceeds(sorted);
+      assertThat(sorted.out().lines()).containsExactly("n", "8000");
 
       String backup = directory + "/shop.db";
       assertSucceeds(run(lockstep, "backup", address, backup));

@@ -1,6 +1,7 @@
 package dev.lockstep.server.cli;
 
 import dev.lockstep.server.state.NativeLibraries;
+import dev.lockstep.server.state.TemporaryFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,7 +12,7 @@ final class SqliteLibrary {
   private SqliteLibrary() {}
 
   /**
-   * Sees to it that SQLite can be loaded.
+   * Sees to it that SQLite can be loaded, and has room for temporary files.
    *
    * @param own where the command writes anyway; used only if the usual directories cannot be
    * @throws IOException if there is no place for the library; the message says what to do
@@ -33,6 +34,9 @@ final class SqliteLibrary {
               + system
               + ": name a directory that is writable and not mounted with noexec by"
               + " JAVA_OPTS=-Dorg.sqlite.tmpdir=DIR");
+    }
+    if (existing.toFile().canWrite()) {
+      TemporaryFiles.fallBackTo(existing);
     }
   }
 }

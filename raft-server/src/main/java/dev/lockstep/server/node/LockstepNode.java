@@ -10,6 +10,7 @@ import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.state.NativeLibraries;
 import dev.lockstep.server.state.StateCopy;
 import dev.lockstep.server.state.StateDamagedException;
+import dev.lockstep.server.state.TemporaryFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -110,6 +111,7 @@ public final class LockstepNode implements AutoCloseable {
       Members members = Members.open(config, directory);
       LOG.info("node {} opens {}", config.node(), config.dataDirectory());
       NativeLibraries.load(directory.libraries());
+      TemporaryFiles.fallBackTo(config.dataDirectory());
       node = new LockstepNode(config, directory, members, logs.apply(members), measurements);
     } catch (NodeStartException | RuntimeException e) {
       close(directory, config);
