@@ -5,6 +5,7 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.server.request.MemoryBudget;
 import dev.lockstep.sql.ColumnInfo;
 import dev.lockstep.sql.ResultColumns;
 import dev.lockstep.sql.SqlErrors;
@@ -45,7 +46,7 @@ public final class Cursor implements AutoCloseable {
   private final SqliteReader reader;
   private final PreparedStatement statement;
   private final boolean ownsStatement;
-  private final boolean largeParameters;
+  private final long parameterBytes;
   private final List<Column> columns;
   private final ResultSet rows;
   private final String counted;
@@ -53,11 +54,17 @@ public final class Cursor implements AutoCloseable {
   private boolean onRow;
   private boolean closed;
 
+  /** Bytes of the largest row so far, which is taken for the size of those that follow. */
+  private long rowBytesMax;
+
+  /** What this has taken of {@link ReaderPool.Lease#openRows}. */
+  private long heldBytes;
+
   private Cursor(
       ReaderPool.Lease lease,
       PreparedStatement statement,
       boolean ownsStatement,
-      boolean largeParameters,
+      long parameterBytes,
       List<Column> columns,
       ResultSet rows,
       String counted,
@@ -68,7 +75,7 @@ public final class Cursor implements AutoCloseable {
     this.reader = lease.reader();
     this.statement = statement;
     this.ownsStatement = ownsStatement;
-    this.largeParameters = largeParameters;
+    this.parameterBytes = parameterBytes;
     this.columns = columns;
     this.rows = rows;
     this.rowsLeft = maxRows == 0 ? Long.MAX_VALUE : maxRows;
@@ -96,10 +103,10 @@ public final class Cursor implements AutoCloseable {
     PreparedStatement statement =
         alone ? reader.prepare(call.sql()) : reader.connection().prepareStatement(call.sql());
     try {
-      boolean large = RowEncoder.bind(statement, call, 0);
+      long bytes = RowEncoder.bind(statement, call, 0);
       ResultSet rows = statement.execute() ? statement.getResultSet() : null;
       List<Column> columns = rows == null ? List.of() : columns(statement, rows, known);
-      return new Cursor(lease, statement, !alone, large, columns, rows, counted, maxRows);
+      return new Cursor(lease, statement, !alone, bytes, columns, rows, counted, maxRows);
     } catch (SQLException | RuntimeException | Error e) {
       if (!alone) {
         statement.close();
@@ -159,11 +166,56 @@ public final class Cursor implements AutoCloseable {
         out.truncate(end);
         break;
       }
+      rowBytesMax = Math.max(rowBytesMax, out.size() - end);
       taken++;
       rowsLeft--;
       onRow = rowsLeft > 0 && rows.next();
     }
+    if (heldBytes > 0 || !whole) {
+      // The client has rows already, and cannot be refused any more.
+      long more = keptBytes() - heldBytes;
+      lease.openRows().take(more);
+      heldBytes += more;
+    }
     return new RowBatch(taken, out.buffer(), 0, out.size());
+  }
+
+  /**
+   * Asks for the memory to stay open after the first batch.
+   *
+   * @throws RowsMemory.ShortException if other open results have it
+   */
+  void stayOpen() throws SQLException {
+    if (!onRow) {
+      return;
+    }
+    rowBytesMax = Math.max(rowBytesMax, bytesOfNextRow());
+    long wanted = keptBytes();
+    if (!lease.openRows().tryGrow(heldBytes, wanted)) {
+      throw new RowsMemory.ShortException();
+    }
+    heldBytes = wanted;
+  }
+
+  private long bytesOfNextRow() throws SQLException {
+    if (COPIES != null) {
+      COPIES.acquireUninterruptibly();
+    }
+    try {
+      return RowEncoder.bytesOfRow(statement, columns.size());
+    } catch (OutOfMemoryError e) {
+      throw new RowsMemory.ShortException();
+    } finally {
+      if (COPIES != null) {
+        COPIES.release();
+      }
+    }
+  }
+
+  /** What SQLite keeps until the next fetch: parameters and a row. Small ones are not counted. */
+  private long keptBytes() {
+    long bytes = parameterBytes + rowBytesMax;
+    return onRow && bytes > BATCH_BYTES ? bytes : 0;
   }
 
   /** Returns false if there is no memory for it; it can be encoded again then. */
@@ -214,13 +266,14 @@ public final class Cursor implements AutoCloseable {
       }
       if (ownsStatement) {
         statement.close();
-      } else if (largeParameters) {
+      } else if (parameterBytes > MemoryBudget.SMALL_BYTES) {
         statement.clearParameters();
       }
     } catch (SQLException e) {
       LOG.warn("a cursor did not close", e);
       lease.spoil();
     } finally {
+      lease.openRows().release(heldBytes);
       lease.release();
     }
   }

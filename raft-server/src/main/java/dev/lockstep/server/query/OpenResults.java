@@ -94,6 +94,7 @@ public final class OpenResults implements AutoCloseable {
     }
     // Whole: what a transaction has seen must not depend on the memory of this node.
     RowBatch batch = cursor.next(execute.fetchSize(), memory, true);
+    cursor.stayOpen();
     results.add(
         StatementResult.ofRows(new StatementResult.RowSet(false, cursor.columns(), batch, 0)));
   }

@@ -1,7 +1,9 @@
 package dev.lockstep.server.query;
 
+import dev.lockstep.protocol.Limits;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.MemoryBudget;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.sql.SqliteReader;
@@ -36,6 +38,9 @@ public final class ReaderPool implements AutoCloseable {
   private final int readersMax;
   private final int waitersMax;
 
+  /** Accounts the large values that SQLite keeps, beside the heap, for results that stay open. */
+  private final MemoryBudget openRows;
+
   /** The most recently used one first. */
   private final Deque<Idle> idle = new ArrayDeque<>();
 
@@ -48,6 +53,15 @@ public final class ReaderPool implements AutoCloseable {
   private record Idle(SqliteReader reader, Path file, long sinceNanos) {}
 
   public ReaderPool(Supplier<Path> file, int readersMax, int waitersMax) {
+    this(
+        file,
+        readersMax,
+        waitersMax,
+        Math.max(Runtime.getRuntime().maxMemory() / 4, 3L * Limits.ROW_BYTES_MAX));
+  }
+
+  ReaderPool(Supplier<Path> file, int readersMax, int waitersMax, long openRowsBytesMax) {
+    this.openRows = new MemoryBudget(openRowsBytesMax);
     this.file = file;
     this.readersMax = readersMax;
     this.waitersMax = waitersMax;
@@ -198,6 +212,10 @@ public final class ReaderPool implements AutoCloseable {
     /** The reader must not be used by others after this: it failed. */
     public synchronized void spoil() {
       healthy = false;
+    }
+
+    MemoryBudget openRows() {
+      return openRows;
     }
 
     synchronized void retain() {

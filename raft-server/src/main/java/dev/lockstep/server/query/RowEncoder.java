@@ -3,7 +3,6 @@ package dev.lockstep.server.query;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.Values;
 import dev.lockstep.protocol.WireWriter;
-import dev.lockstep.server.request.MemoryBudget;
 import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -37,6 +36,23 @@ final class RowEncoder {
             });
   }
 
+  /** The bytes of the texts and blobs in the row that the statement stands on. Copies them. */
+  static long bytesOfRow(PreparedStatement statement, int columns) throws SQLException {
+    return ((CoreStatement) statement)
+        .pointer.safeRunLong(
+            (database, pointer) -> {
+              long bytes = 0;
+              for (int i = 0; i < columns; i++) {
+                int type = database.column_type(pointer, i);
+                if (type == Codes.SQLITE_TEXT || type == Codes.SQLITE_BLOB) {
+                  byte[] nullIfEmpty = database.column_blob(pointer, i);
+                  bytes += nullIfEmpty == null ? 0 : nullIfEmpty.length;
+                }
+              }
+              return bytes;
+            });
+  }
+
   /** ASCII needs no detour through a String, which replaces bytes that are not UTF-8. */
   private static void writeText(WireWriter out, byte[] nullIfEmpty) {
     byte[] text = nullIfEmpty == null ? new byte[0] : nullIfEmpty;
@@ -59,11 +75,10 @@ final class RowEncoder {
   /**
    * Binds one row of parameters.
    *
-   * @return whether they are large: an open statement keeps them until they are cleared
+   * @return about how many bytes they have: an open statement keeps them until they are cleared
    */
-  static boolean bind(PreparedStatement statement, StatementCall call, int row)
-      throws SQLException {
-    boolean large = false;
+  static long bind(PreparedStatement statement, StatementCall call, int row) throws SQLException {
+    long bytes = 0;
     Object[] values = call.parameterRows().get(row);
     for (int i = 0; i < values.length; i++) {
       Object value = values[i];
@@ -75,13 +90,13 @@ final class RowEncoder {
         statement.setDouble(i + 1, real);
       } else if (value instanceof String text) {
         statement.setString(i + 1, text);
-        large |= text.length() > MemoryBudget.SMALL_BYTES;
+        bytes += text.length();
       } else {
         byte[] blob = (byte[]) value;
         statement.setBytes(i + 1, blob);
-        large |= blob.length > MemoryBudget.SMALL_BYTES;
+        bytes += blob.length;
       }
     }
-    return large;
+    return bytes;
   }
 }
