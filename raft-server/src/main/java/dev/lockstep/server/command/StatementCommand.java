@@ -89,7 +89,7 @@ public record StatementCommand(
   }
 
   /** As {@link #format}, of all of them. */
-  static int format(List<StatementCommand> statements) {
+  public static int format(List<StatementCommand> statements) {
     int format = 1;
     for (StatementCommand statement : statements) {
       format = Math.max(format, statement.format());

@@ -154,10 +154,15 @@ public final class Failures {
     return switch (failure.kind()) {
       case NOT_LEADER -> notLeader(topology);
       case BUSY -> busy(failure.message());
-      case NOT_READABLE -> statement("55000", failure.message());
+      case NOT_READABLE -> formatNotAgreed(failure.message());
       case STOPPED, FAILED -> unavailable(failure.message());
       case UNKNOWN -> outcomeUnknown(failure.message(), topology);
     };
+  }
+
+  /** The driver tries again: a new cluster agrees on its format within its first seconds. */
+  public static Failure formatNotAgreed(String why) {
+    return new Failure(FailureKind.BUSY, "55000", why);
   }
 
   public static Failure outcomeUnknown(String why, Topology topology) {

@@ -291,6 +291,10 @@ public final class Steps {
     }
     writes.check(plan, zone);
     List<StatementCommand> commands = plan.commands(execute.maxRows(), zone.offsets());
+    if (StatementCommand.format(commands) > database.replica().format()) {
+      return Failures.formatNotAgreed(
+          "nextval() is available when all members run a version that has it");
+    }
     if (plan.isOfTheNode()) {
       return answer(index, transaction.provisional().ask(commands));
     }

@@ -10,12 +10,11 @@ import org.junit.jupiter.api.Test;
 
 final class FailuresTest {
   @Test
-  void whatNotAllMembersReadYetIsAnErrorOfTheStatementAndNotOfTheConnection() {
+  void whatNotAllMembersReadYetIsTriedAgainOnTheSameConnection() {
     Failure failure =
         Failures.of(
             new LogFailure(LogFailure.Kind.NOT_READABLE, "this needs format 2"), Topology.UNKNOWN);
 
-    assertThat(failure)
-        .isEqualTo(new Failure(FailureKind.STATEMENT, "55000", "this needs format 2"));
+    assertThat(failure).isEqualTo(new Failure(FailureKind.BUSY, "55000", "this needs format 2"));
   }
 }

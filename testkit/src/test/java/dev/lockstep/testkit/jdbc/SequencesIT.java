@@ -104,6 +104,22 @@ final class SequencesIT {
     assertThat(numbers(autocommit, NEXT)).containsExactly(14L);
   }
 
+  /** A new cluster has not agreed yet on the format that has the function. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void firstMigrationOfANewClusterCanTakeNumbers(boolean autoCommit, @TempDir Path data)
+      throws Exception {
+    try (LocalCluster fresh = LocalCluster.start(data, 1);
+        Connection connection = DriverManager.getConnection(fresh.jdbcUrl())) {
+      connection.setAutoCommit(autoCommit);
+      execute(connection, "CREATE SEQUENCE numbers");
+      execute(connection, "CREATE TABLE item (name TEXT, id BIGINT DEFAULT nextval('numbers'))");
+      execute(connection, "INSERT INTO item (name) VALUES ('a'), ('b')");
+      connection.setAutoCommit(true);
+      assertThat(numbers(connection, IDS)).containsExactly(1L, 2L);
+    }
+  }
+
   @Test
   void rollbackLeavesAGap() throws SQLException {
     assertThat(numbers(first, NEXT)).containsExactly(10L);
