@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.lockstep.cli.Installation.Run;
 import dev.lockstep.testkit.FreePorts;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -35,6 +37,14 @@ final class ReadOnlySystemIT {
         JAVA_OPTS="-Xmx256m -XX:TieredStopAtLevel=1 -Duser.home=/tmp" exec "$@"' "$0" "$@"
       """;
 
+  /** Runs its arguments with 1 MiB for SQLite's temporary files, in $0. */
+  private static final String CRAMPED =
+      """
+      exec unshare --map-root-user --mount sh -ec '
+        mount -t tmpfs -o size=1m tmpfs "$0"
+        SQLITE_TMPDIR="$0" JAVA_OPTS="-Xmx256m -XX:TieredStopAtLevel=1" exec "$@"' "$0" "$@"
+      """;
+
   /** Needs more than a reader's cache, and so a temporary file. */
   private static final String LARGE_SORT =
       """
@@ -44,28 +54,66 @@ final class ReadOnlySystemIT {
 
   @TempDir private Path directory;
 
-  @Test
-  void nodeAndCommandsNeedNothingButTheirVolume() throws Exception {
+  private Installation installation;
+  private String lockstep;
+  private List<Integer> ports;
+  private String address;
+
+  @BeforeEach
+  void install() throws Exception {
     assumeTrue(run("true").exitCode() == 0, "mount namespaces cannot be made here");
-    Installation installation = Installation.unpack(directory);
-    String lockstep = installation.program().toString();
-    List<Integer> ports = FreePorts.find(2);
-    String address = "127.0.0.1:" + ports.get(1);
-    Path log = directory.resolve("node.log");
+    installation = Installation.unpack(directory);
+    lockstep = installation.program().toString();
+    ports = FreePorts.find(2);
+    address = "127.0.0.1:" + ports.get(1);
+  }
+
+  private Process startNode(String script, Path place) throws IOException {
     ProcessBuilder start =
-        new ProcessBuilder(confined(lockstep, "start", "--data", directory + "/data"))
+        new ProcessBuilder(
+                "sh",
+                "-c",
+                script,
+                place.toString(),
+                lockstep,
+                "start",
+                "--data",
+                directory + "/data")
             .redirectErrorStream(true)
-            .redirectOutput(log.toFile());
+            .redirectOutput(directory.resolve("node.log").toFile());
     start.environment().put("LOCKSTEP_CLUSTER", "demo");
     start.environment().put("LOCKSTEP_NODE", "n1");
     start
         .environment()
         .put("LOCKSTEP_MEMBERS", "n1=127.0.0.1:" + ports.get(0) + ":" + ports.get(1));
-    Process node = start.start();
+    return start.start();
+  }
+
+  private void awaitServing(Process node) {
+    Path log = directory.resolve("node.log");
+    await()
+        .atMost(Duration.ofMinutes(5))
+        .until(() -> !node.isAlive() || Files.readString(log).contains("serves database"));
+  }
+
+  @Test
+  void queryWithoutRoomForItsTemporaryFilesFailsAlone() throws Exception {
+    Process node = startNode(CRAMPED, Files.createDirectory(directory.resolve("small")));
     try {
-      await()
-          .atMost(Duration.ofMinutes(5))
-          .until(() -> !node.isAlive() || Files.readString(log).contains("serves database"));
+      awaitServing(node);
+      assertThat(installation.lockstep("sql", address, "-c", LARGE_SORT).err())
+          .contains("more room for temporary files");
+      assertSucceeds(installation.lockstep("sql", address, "-c", "SELECT 1"));
+    } finally {
+      node.destroyForcibly().waitFor();
+    }
+  }
+
+  @Test
+  void nodeAndCommandsNeedNothingButTheirVolume() throws Exception {
+    Process node = startNode(CONFINED, directory);
+    try {
+      awaitServing(node);
 
       Run sorted = installation.lockstep("sql", address, "--format", "csv", "-c", LARGE_SORT);
       assertSucceeds(sorted);

@@ -17,6 +17,7 @@ import dev.lockstep.sql.SqliteReader;
 import java.sql.SQLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.sqlite.SQLiteErrorCode;
 
 /** Reads of one connection: as fresh as asked for, on a reader, in batches. */
 public final class Reads {
@@ -154,6 +155,12 @@ public final class Reads {
       case STATEMENT, INTERRUPTED -> Failures.statement(failure.error(), statement);
       case FAULT, DISK_FULL -> {
         lease.spoil();
+        if (e.getErrorCode() == SQLiteErrorCode.SQLITE_FULL.code) {
+          // A reader writes only temporary files. Another try would fill the disk again.
+          yield Failures.statement(
+              "53100",
+              "the query needs more room for temporary files than the node has: see SQLITE_TMPDIR");
+        }
         if (SqlErrors.isNoMemory(e)) {
           yield Failures.NO_MEMORY;
         }
