@@ -111,6 +111,10 @@ public final class ImportCommand implements Callable<Integer> {
           "give the URL of a running cluster, or a new node by --data, --cluster, --node and"
               + " --address");
     }
+    if (!Files.exists(file) && file.toString().matches("(?is)jdbc:.*|.*[?&;]password=.*")) {
+      // Not repeated: there may be a password in it.
+      throw wrong("the file comes first, then the URL");
+    }
     if (url == null) {
       return run();
     }

@@ -74,6 +74,14 @@ final class ImportCommandIT {
   }
 
   @Test
+  void urlInThePlaceOfTheFileIsNotRepeated() {
+    ImportCluster.Run run =
+        ImportCluster.run("import", cluster.jdbcUrl() + "?password=secret", "rows.csv");
+
+    assertThat(run.err()).contains("the file comes first").doesNotContain("secret");
+  }
+
+  @Test
   void interruptedImportSaysHowFarItCame() throws Exception {
     Path file = directory.resolve("many.csv");
     Files.writeString(file, "n\n" + "1\n".repeat(12_000));

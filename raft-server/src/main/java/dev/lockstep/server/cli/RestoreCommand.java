@@ -172,7 +172,9 @@ final class RestoreCommand implements Callable<Integer> {
     }
     progress.at("writing the node's data directory", "");
     try {
-      return made(config, NewCluster.create(config, target -> Files.copy(backup.file(), target)));
+      NewCluster.create(config, target -> Files.copy(backup.file(), target));
+      // The new log of a plain file begins at 1, which would read like a loss.
+      return made(config, backup.manifest().state());
     } catch (NewerFormatException e) {
       throw new BackupException(
           file
