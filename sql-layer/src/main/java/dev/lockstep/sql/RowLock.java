@@ -3,6 +3,7 @@ package dev.lockstep.sql;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -24,6 +25,9 @@ public record RowLock(
     String source,
     String condition,
     String rest) {
+
+  /** What makes a row of the result depend on those that are left out. */
+  private static final Pattern COUNTS_ROWS = Pattern.compile("(?i)\\b(offset|over)\\b");
 
   /** What to do about rows that others have. */
   public enum WhenTaken {
@@ -50,28 +54,42 @@ public record RowLock(
    * @param taken keys by table
    */
   public String query(Map<String, ? extends Collection<?>> taken) {
-    return items + " " + source + where(taken) + (rest.isEmpty() ? "" : " " + rest);
+    return from(items, "NOT IN", taken);
+  }
+
+  /**
+   * The query of no other rows than those that it has found, so that it shows the same when others
+   * add rows; null if it would show something else that way.
+   *
+   * @param found keys for each table
+   */
+  public String queryOf(Map<String, ? extends Collection<?>> found) {
+    int limit = SqlNames.lower(rest).lastIndexOf("limit");
+    boolean skipsRows = limit >= 0 && rest.indexOf(',', limit) >= 0;
+    return skipsRows || COUNTS_ROWS.matcher(items + " " + rest).find()
+        ? null
+        : from(items, "IN", found);
   }
 
   /** The same with the keys as further columns at the end. */
   public String withKeys(Map<String, ? extends Collection<?>> taken) {
-    return items
-        + keys.stream().map(key -> ", " + key.expression()).collect(Collectors.joining())
-        + " "
-        + source
-        + where(taken)
-        + (rest.isEmpty() ? "" : " " + rest);
+    String more = keys.stream().map(key -> ", " + key.expression()).collect(Collectors.joining());
+    return from(items + more, "NOT IN", taken);
   }
 
-  private String where(Map<String, ? extends Collection<?>> taken) {
+  private String from(String select, String in, Map<String, ? extends Collection<?>> rows) {
+    return select + " " + source + where(in, rows) + (rest.isEmpty() ? "" : " " + rest);
+  }
+
+  private String where(String in, Map<String, ? extends Collection<?>> byTable) {
     StringBuilder where = new StringBuilder();
     for (Key key : keys) {
-      Collection<?> rows = taken.get(key.table());
-      if (rows != null && !rows.isEmpty()) {
+      Collection<?> rows = byTable.get(key.table());
+      if (rows != null) {
         // An outer join has rows without one.
         where
             .append(where.isEmpty() ? "" : " AND ")
-            .append("(%s IS NULL OR %s NOT IN (".formatted(key.expression(), key.expression()))
+            .append("(%s IS NULL OR %s %s (".formatted(key.expression(), key.expression(), in))
             .append(rows.stream().map(RowLock::literal).collect(Collectors.joining(", ")))
             .append("))");
       }

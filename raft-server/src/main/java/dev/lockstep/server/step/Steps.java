@@ -159,6 +159,10 @@ public final class Steps {
       return Intent.unknown(text);
     }
     Plan.Statement only = foreseen.plan().statements().get(0);
+    RowLock lock = foreseen.plan().rowLock();
+    if (lock != null && lock.whenTaken() == RowLock.WhenTaken.SKIP) {
+      return new Intent(text, RowAccess.SKIPPING, List.of(), false);
+    }
     DrawnKeys keys = database.replica().transactions().keys();
     boolean mayDraw =
         foreseen.plan().soleInsert() != null && (only.analyzed().returnsRows() || !keys.isEmpty());

@@ -14,6 +14,7 @@ import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.RowLock.WhenTaken;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -22,6 +23,9 @@ import java.util.Map;
  * and runs it then. Nothing comes between, since the caller has the writer.
  */
 final class LockingStep {
+  /** A query of more rows does not name them: its text would be too long. */
+  private static final int NAMED_ROWS_MAX = 1_000;
+
   private final TransactionRegistry registry;
   private final ProvisionalTransaction transaction;
   private final StatementCommand query;
@@ -69,8 +73,20 @@ final class LockingStep {
       if (taken != null) {
         throw taken;
       }
+      String named = lock.whenTaken() == WhenTaken.SKIP ? queryOf(rows) : null;
+      if (named != null) {
+        return step.run(List.of(withText(named)));
+      }
     }
     return step.run(List.of(skipped.isEmpty() ? query : withText(lock.query(skipped))));
+  }
+
+  /** SKIP LOCKED promises no particular rows, so a job that comes later is no conflict. */
+  private String queryOf(List<RowLocks.Row> rows) {
+    Map<String, List<Object>> found = new HashMap<>();
+    lock.keys().forEach(key -> found.put(key.table(), new ArrayList<>()));
+    rows.forEach(row -> found.get(row.table()).add(row.key()));
+    return rows.size() > NAMED_ROWS_MAX ? null : lock.queryOf(found);
   }
 
   private StatementCommand withText(String sql) {

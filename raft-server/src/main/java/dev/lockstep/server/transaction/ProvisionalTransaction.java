@@ -161,6 +161,11 @@ public final class ProvisionalTransaction {
     return steps.mayHaveUsed(sequence);
   }
 
+  /** Whether its footprint has all that it has read; that of SKIP LOCKED has nothing. */
+  boolean isKnownByRows() {
+    return !footprint().isEverything() && !steps.locksRows();
+  }
+
   long operations() {
     return operations;
   }

@@ -39,6 +39,7 @@ final class TakenSteps {
   private volatile boolean onlyPlainReads = true;
   private volatile boolean definesSchema;
   private boolean tookNumbers;
+  private boolean locksRows;
 
   /**
    * @param takeRoom takes so many bytes in all of the node's memory for steps, if it has them
@@ -99,6 +100,11 @@ final class TakenSteps {
   /** A query takes its rows, and so must run on the writer, where the others take theirs. */
   void noteLocking() {
     onlyPlainReads = false;
+    locksRows = true;
+  }
+
+  boolean locksRows() {
+    return locksRows;
   }
 
   /** A statement has called {@code nextval()}, perhaps by a default or a trigger. */

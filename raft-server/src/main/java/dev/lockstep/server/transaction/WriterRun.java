@@ -242,7 +242,7 @@ final class WriterRun implements WriterLock.Interruptible {
     List<Step> steps = transaction.steps();
     Claims claims = transaction.claims;
     TransactionStart start = transaction.start();
-    partial = claims.besideOthers && !transaction.footprint().isEverything() && trail.covers(steps);
+    partial = claims.besideOthers && transaction.isKnownByRows() && trail.covers(steps);
     script =
         partial
             ? speculation.enterBeside(transaction, start)

@@ -10,6 +10,9 @@ public final class RowAccess {
   /** Of a statement that may touch anything. */
   public static final RowAccess UNKNOWN = new RowAccess(null, null, null, true);
 
+  /** Of a query with SKIP LOCKED: it waits for no rows, and has locks for those that it takes. */
+  public static final RowAccess SKIPPING = new RowAccess(List.of(), null, null, false);
+
   /**
    * A row, or any row of a table.
    *

@@ -102,6 +102,40 @@ final class ForUpdateIT {
     }
   }
 
+  /** A wait would end only when the idle holder lends its rows, which the node counts. */
+  @Test
+  void consumersNeitherWaitForEachOtherNorLoseTheirJobsToAProducer() throws Exception {
+    String next =
+        "SELECT id FROM job WHERE state = 'new' ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED";
+    String leader = nodes.awaitLeader(PATIENCE);
+    String lent = nodes.status(leader).values().get("transactions.turnsLent");
+    try (Connection first = transaction();
+        Connection second = transaction();
+        Connection producer = transaction()) {
+      assertThat(state(first, next)).isEqualTo("1");
+      finish(first, 1);
+      assertThat(state(second, next)).isEqualTo("2");
+      assertThat(state(first, next)).isEqualTo("3");
+      try (Statement statement = producer.createStatement()) {
+        statement.execute("INSERT INTO job (id) VALUES (0)");
+      }
+      producer.commit();
+      finish(second, 2);
+      finish(first, 3);
+      second.commit();
+      first.commit();
+      assertThat(state(first, next)).isEqualTo("0");
+    }
+    assertThat(nodes.status(leader).values()).containsEntry("transactions.turnsLent", lent);
+  }
+
+  private static void finish(Connection connection, int job) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      assertThat(statement.executeUpdate("UPDATE job SET state = 'done' WHERE id = " + job))
+          .isOne();
+    }
+  }
+
   @Test
   void consumersGetEachRowOnce() throws Exception {
     assertThat(consumeBy(3, 1, new CountDownLatch(0))).hasSize(JOBS).doesNotHaveDuplicates();
