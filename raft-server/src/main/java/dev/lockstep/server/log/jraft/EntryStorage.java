@@ -50,6 +50,7 @@ final class EntryStorage implements LogStorage {
   private final AtomicLong appendNanos = new AtomicLong();
 
   private final NewestEntries newest = new NewestEntries();
+  private final LargeTerms largeTerms = new LargeTerms();
   private int memoryTries = MEMORY_TRIES;
 
   /**
@@ -118,9 +119,19 @@ final class EntryStorage implements LogStorage {
     if (kept != null) {
       return kept;
     }
+    LogEntry standIn = largeTerms.standIn(index);
+    if (standIn != null) {
+      return standIn;
+    }
     try {
+      long version = largeTerms.version();
       Entry stored = log.read(index);
-      return stored == null ? null : StoredEntries.toEngine(stored);
+      if (stored == null) {
+        return null;
+      }
+      LogEntry entry = StoredEntries.toEngine(stored);
+      largeTerms.add(entry, version);
+      return entry;
     } catch (IOException e) {
       failed("the entry at index " + index + " could not be read", e);
       return null;
@@ -150,6 +161,8 @@ final class EntryStorage implements LogStorage {
             "entries could not be written",
             () -> {
               write(entries);
+              long version = largeTerms.version();
+              entries.forEach(entry -> largeTerms.add(entry, version));
               newest.add(entries);
             });
     appendNanos.addAndGet(System.nanoTime() - begun);
@@ -311,7 +324,12 @@ final class EntryStorage implements LogStorage {
   public boolean truncateSuffix(long lastIndexKept) {
     durable(Math.min(durableIndex, lastIndexKept));
     newest.clear();
-    return changed("the end could not be cut off", () -> log.truncateSuffix(lastIndexKept));
+    return changed(
+        "the end could not be cut off",
+        () -> {
+          log.truncateSuffix(lastIndexKept);
+          largeTerms.clear();
+        });
   }
 
   /** Entries go only when the snapshot that stands for them is on the disk under its name. */
@@ -323,6 +341,7 @@ final class EntryStorage implements LogStorage {
           SnapshotFiles.forceOne(snapshots);
           newest.removeBefore(firstIndexKept);
           log.truncatePrefix(firstIndexKept);
+          largeTerms.removeBefore(firstIndexKept);
         });
   }
 
@@ -335,6 +354,7 @@ final class EntryStorage implements LogStorage {
           SnapshotFiles.forceOne(snapshots);
           newest.clear();
           log.reset(nextLogIndex);
+          largeTerms.clear();
         });
   }
 

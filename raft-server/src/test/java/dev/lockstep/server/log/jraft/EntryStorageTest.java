@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.alipay.sofa.jraft.conf.ConfigurationManager;
+import com.alipay.sofa.jraft.core.NodeMetrics;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
+import com.alipay.sofa.jraft.option.LogManagerOptions;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
+import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.storage.LogManager;
+import com.alipay.sofa.jraft.storage.impl.LogManagerImpl;
 import dev.lockstep.server.log.entries.SimulatedDisk;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -37,20 +42,20 @@ final class EntryStorageTest {
   void open() throws Exception {
     EngineSettings.apply();
     Files.createDirectories(root.resolve("snapshots"));
-    LogCluster cluster = new LogCluster(root, 1);
-    EngineStorage storage = new EngineStorage(cluster.options("n0"), new ListMachine());
-    log =
-        new EntryStorage(
-            root.resolve("log"),
-            root.resolve("snapshots"),
-            () -> disk.openLog(appliedIndex),
-            storage);
+    log = create();
     LogStorageOptions options = new LogStorageOptions();
     options.setGroupId("shop");
     options.setConfigurationManager(new ConfigurationManager());
     options.setLogEntryCodecFactory(LogEntryV2CodecFactory.getInstance());
     assertThat(log.init(options)).isTrue();
     log.whenBroken(told::add);
+  }
+
+  private EntryStorage create() throws Exception {
+    LogCluster cluster = new LogCluster(root, 1);
+    EngineStorage storage = new EngineStorage(cluster.options("n0"), new ListMachine());
+    return new EntryStorage(
+        root.resolve("log"), root.resolve("snapshots"), () -> disk.openLog(appliedIndex), storage);
   }
 
   @AfterEach
@@ -153,6 +158,57 @@ final class EntryStorageTest {
     log.whenBroken(reason::complete);
 
     assertThat(reason.get()).contains("000000000001.segment is damaged at byte", "OPERATIONS.md");
+  }
+
+  @Test
+  void theEngineLearnsTheTermOfALargeEntryWithoutReadingItAgain() throws Exception {
+    log.appendEntries(List.of(entry(1, "x".repeat(5 << 20)), entry(2, "small")));
+    log.shutdown();
+    LogManager engine = openByEngine();
+    try {
+      assertThat(engine.getTerm(1)).isEqualTo(7);
+      assertThat(engine.getEntry(1).getData().remaining()).isEqualTo(5 << 20);
+      disk.bytesOf(2)[1_000] ^= 1;
+
+      assertThat(engine.getTerm(1)).isEqualTo(7);
+      assertThat(log.getEntry(1)).isNull();
+    } finally {
+      engine.shutdown();
+      engine.join();
+    }
+  }
+
+  @Test
+  void theTermOfALargeEntryIsForgottenWhenItIsReplaced() throws Exception {
+    log.appendEntries(List.of(entry(1, "x".repeat(300_000)), entry(2, "small")));
+    log.shutdown();
+    LogManager engine = openByEngine();
+    try {
+      assertThat(engine.getTerm(1)).isEqualTo(7);
+      LogEntry other = entry(1, "other");
+      other.getId().setTerm(8);
+
+      log.truncateSuffix(0);
+      log.appendEntries(List.of(other, entry(2, "x".repeat(5 << 20))));
+
+      assertThat(engine.getTerm(1)).isEqualTo(8);
+    } finally {
+      engine.shutdown();
+      engine.join();
+    }
+  }
+
+  private LogManager openByEngine() throws Exception {
+    log = create();
+    LogManagerOptions options = new LogManagerOptions();
+    options.setGroupId("shop");
+    options.setLogStorage(log);
+    options.setConfigurationManager(new ConfigurationManager());
+    options.setRaftOptions(new RaftOptions());
+    options.setNodeMetrics(new NodeMetrics(false));
+    LogManager engine = new LogManagerImpl();
+    assertThat(engine.init(options)).isTrue();
+    return engine;
   }
 
   @Test
