@@ -99,6 +99,13 @@ final class AcceptedPeer extends PeerFrames {
   }
 
   @Override
+  void arriving(int length) {
+    if (Patience.isLarge(length) && caller != null && server.hears(caller)) {
+      server.patience().expect(length);
+    }
+  }
+
+  @Override
   void message(ChannelHandlerContext context, PeerMessage type, int number, Message message)
       throws PeerProtocolException {
     if (caller == null) {

@@ -144,6 +144,7 @@ public final class JRaftLog implements ReplicatedLog {
               + (cause == null ? "" : ": " + cause.getMessage()),
           cause);
     }
+    engine.started();
     this.connections = engine.client();
     this.readRounds = new ReadRounds(node, connections.eventLoop());
     callbacks.whenApplied(readRounds::applied);
@@ -278,6 +279,11 @@ public final class JRaftLog implements ReplicatedLog {
     }
   }
 
+  /** For tests. */
+  Member member() {
+    return node;
+  }
+
   /** What sends entries to the others, while this member leads. */
   List<ThreadId> replicators() {
     return connections.replicators().listReplicators();
@@ -360,6 +366,7 @@ public final class JRaftLog implements ReplicatedLog {
 
   private void give(OpenProposal open) {
     try {
+      connections.announce(open.command.length);
       node.apply(new Task(ByteBuffer.wrap(open.command), open, open.term));
     } catch (RuntimeException | Error e) {
       // The engine throws before it queues the task, when it is being stopped or its pool rejects.

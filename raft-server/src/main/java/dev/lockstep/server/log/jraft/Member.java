@@ -60,6 +60,9 @@ final class Member extends NodeImpl implements ReadRounds.Engine {
   /** Of the request for which the engine's lock is held, or -1. */
   private volatile long appendingTerm = -1;
 
+  /** Whether that request is a large one, so that the lock is held for long. */
+  private volatile boolean appendsLarge;
+
   /**
    * @param storedTerm the term that this member is in; must not wait for the engine
    * @param acknowledgedIndex see {@link dev.lockstep.server.log.LogOptions}
@@ -143,7 +146,10 @@ final class Member extends NodeImpl implements ReadRounds.Engine {
    * @return false if the request has to be handled on a thread that may wait
    */
   boolean beginAppend(AppendEntriesRequest request) {
-    if (request.getTerm() != settledTerm || isFarBehind(request.getCommittedIndex())) {
+    // To ask the engine how far it has applied waits for the lock, too.
+    if (appendsLarge
+        || request.getTerm() != settledTerm
+        || isFarBehind(request.getCommittedIndex())) {
       return false;
     }
     for (int look = 0; look < LOOKS_MAX; look++) {
@@ -169,12 +175,13 @@ final class Member extends NodeImpl implements ReadRounds.Engine {
   void awaitAppend(AppendEntriesRequest request) {
     writeLock.lock();
     appendingTerm = request.getTerm();
+    appendsLarge = true;
   }
 
   /**
    * Whether this member is in a term, and takes entries of its leader at this moment: then a
-   * heartbeat need not wait for the lock. To compute the checksum of 12 MB takes a busy machine
-   * longer than a leader may be without an answer.
+   * heartbeat need not wait for the lock. To copy 32 MiB takes a busy machine longer than a leader
+   * may be without an answer.
    */
   boolean isAppendingIn(long term) {
     return appendingTerm == term && storedTerm.getAsLong() == term && appendingTerm == term;
@@ -182,6 +189,7 @@ final class Member extends NodeImpl implements ReadRounds.Engine {
 
   /** Gives the lock back. */
   void endAppend() {
+    appendsLarge = false;
     appendingTerm = -1;
     writeLock.unlock();
   }

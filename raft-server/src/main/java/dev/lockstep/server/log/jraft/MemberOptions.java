@@ -14,6 +14,8 @@ final class MemberOptions extends NodeOptions {
   /** Null until the engine has made it. */
   private volatile PeerClient client;
 
+  private volatile boolean started;
+
   /**
    * @param group as the engine knows it
    * @param server whose threads the connections use
@@ -25,6 +27,27 @@ final class MemberOptions extends NodeOptions {
     this.server = server;
     this.greeting = greeting;
     this.mayStand = mayStand;
+  }
+
+  /** How long a follower waits for its leader. The engine asks each time. */
+  @Override
+  public int getElectionTimeoutMs() {
+    return super.getElectionTimeoutMs() + extraMillis();
+  }
+
+  /** How long a leader stays without the answers of a majority. No read relies on it. */
+  @Override
+  public int getLeaderLeaseTimeoutMs() {
+    return super.getLeaderLeaseTimeoutMs() + extraMillis();
+  }
+
+  /** The engine has set its timers, which keep for ever what they were told. */
+  void started() {
+    started = true;
+  }
+
+  private int extraMillis() {
+    return started ? server.patience().extraMillis() : 0;
   }
 
   String group() {

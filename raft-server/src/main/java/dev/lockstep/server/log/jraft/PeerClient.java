@@ -122,7 +122,9 @@ final class PeerClient implements RpcClient {
       InvokeContext context,
       InvokeCallback callback,
       long timeoutMillis) {
-    PeerCall call = new PeerCall(callback, timeoutMillis);
+    // An answer that is given up as late does not count for the leader.
+    int extraMillis = options.server().patience().extraMillis();
+    PeerCall call = new PeerCall(callback, timeoutMillis + extraMillis);
     if (request instanceof RequestVoteRequest && !options.mayStand()) {
       call.failed(new RemotingException("this member lacks entries that it has acknowledged"));
       return;
@@ -132,6 +134,10 @@ final class PeerClient implements RpcClient {
       if (entries
           || request instanceof GetFileRequest
           || request instanceof InstallSnapshotRequest) {
+        if (entries) {
+          // A member that catches up is sent entries that were announced long ago.
+          announce(((AppendEntriesRequest) request).getData().size());
+        }
         PeerConnection connection = bulk.to(to);
         connection.send((Message) request, call);
         if (entries) {
@@ -143,6 +149,19 @@ final class PeerClient implements RpcClient {
     } catch (RuntimeException | Error e) {
       PeerComplaints.warn("a request to " + to, "could not be made, and is tried again: " + e);
       call.failed(e);
+    }
+  }
+
+  /** Has all members be patient, if entries of this size ask for it. Waits for nobody. */
+  void announce(int bytes) {
+    if (!Patience.isLarge(bytes)) {
+      return;
+    }
+    options.server().patience().expect(bytes);
+    for (PeerConnection connection : urgent.open()) {
+      connection.send(
+          Patience.announcement(bytes),
+          new PeerCall((answer, failure) -> {}, options.getRpcDefaultTimeout()));
     }
   }
 

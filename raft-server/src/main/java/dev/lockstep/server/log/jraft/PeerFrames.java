@@ -30,6 +30,9 @@ abstract class PeerFrames extends ByteToMessageDecoder {
       ChannelHandlerContext context, PeerMessage type, int number, Message message)
       throws PeerProtocolException;
 
+  /** A further part of a frame of this length has arrived, and more is to come. */
+  void arriving(int length) {}
+
   @Override
   protected final void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out)
       throws PeerProtocolException {
@@ -51,6 +54,7 @@ abstract class PeerFrames extends ByteToMessageDecoder {
           "sends a frame of " + Integer.toUnsignedString(length) + " bytes");
     }
     if (in.readableBytes() < PeerMessage.LENGTH_BYTES + length) {
+      arriving(length);
       return;
     }
     in.skipBytes(PeerMessage.LENGTH_BYTES);

@@ -3,6 +3,7 @@ package dev.lockstep.server.log.jraft;
 import com.alipay.sofa.jraft.util.Endpoint;
 import dev.lockstep.server.log.RepeatedTask;
 import io.netty.channel.EventLoop;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledFuture;
@@ -77,6 +78,10 @@ final class PeerLines {
             to,
             options.getRpcConnectTimeoutMs(),
             () -> whenOpen.to(to));
+  }
+
+  List<PeerConnection> open() {
+    return connections.values().stream().filter(PeerConnection::isOpen).toList();
   }
 
   /** Looks at everybody again, because this member knows more of its cluster. */

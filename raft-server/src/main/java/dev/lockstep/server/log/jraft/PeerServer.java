@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.ProtobufMsgFactory;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
 import com.alipay.sofa.jraft.rpc.impl.core.ReadIndexRequestProcessor;
@@ -77,6 +78,7 @@ final class PeerServer {
   private final EventLoopGroup eventLoops;
   private final ChannelGroup accepted = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
   private final AppendRequests appends = new AppendRequests();
+  private final Patience patience = new Patience(System::nanoTime);
   private final Map<PeerMessage, RpcProcessor<?>> processors = new EnumMap<>(PeerMessage.class);
   private final Map<String, Group> groups = new ConcurrentHashMap<>();
   private final List<Runnable> whenClosed = new CopyOnWriteArrayList<>();
@@ -300,6 +302,11 @@ final class PeerServer {
     return false;
   }
 
+  /** One for all groups here: they share the threads, and the pauses of the JVM. */
+  Patience patience() {
+    return patience;
+  }
+
   AppendQueue appendQueue(EventLoop eventLoop, Runnable whenRoomChanges) {
     return new AppendQueue(appends, eventLoop, executor, whenRoomChanges);
   }
@@ -363,7 +370,8 @@ final class PeerServer {
   @SuppressWarnings("unchecked")
   void handle(PeerMessage type, Message request, PeerAnswer answer) {
     RpcProcessor<Message> processor = (RpcProcessor<Message>) processors.get(type);
-    if (type == PeerMessage.PING) {
+    if (request instanceof PingRequest ping) {
+      patience.heard(ping);
       processor.handleRequest(answer, request);
     } else if (!execute(() -> processor.handleRequest(answer, request))) {
       answer.sendResponse(

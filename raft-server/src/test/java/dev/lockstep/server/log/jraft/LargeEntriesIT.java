@@ -3,9 +3,12 @@ package dev.lockstep.server.log.jraft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import dev.lockstep.server.log.jraft.LogCluster.Running;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,6 +51,36 @@ final class LargeEntriesIT {
     cluster.write(LARGE, 2);
 
     assertThat(cluster.leader().log().status().term()).isEqualTo(term);
+  }
+
+  @Test
+  void aHeartbeatDoesNotWaitWhileAFollowerTakesOne() throws Exception {
+    cluster = new LogCluster(root, 3).startAll();
+    cluster.write("a", 1);
+    cluster.awaitSameState();
+    Running follower = cluster.follower();
+    Member member = follower.log().member();
+    long term = follower.log().status().term();
+    AppendEntriesRequest request = AppendEntriesRequest.newBuilder().setTerm(term).buildPartial();
+
+    member.awaitAppend(request);
+    try {
+      member.settled(term);
+
+      assertThat(CompletableFuture.supplyAsync(() -> getsTheLock(member, request)))
+          .succeedsWithin(30, TimeUnit.SECONDS)
+          .isEqualTo(false);
+    } finally {
+      member.endAppend();
+    }
+  }
+
+  private static boolean getsTheLock(Member member, AppendEntriesRequest request) {
+    boolean got = member.beginAppend(request);
+    if (got) {
+      member.endAppend();
+    }
+    return got;
   }
 
   @Test

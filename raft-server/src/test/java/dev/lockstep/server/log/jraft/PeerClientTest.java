@@ -1,12 +1,14 @@
 package dev.lockstep.server.log.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.ByteString;
 import dev.lockstep.server.FreePorts;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -38,6 +40,40 @@ final class PeerClientTest {
     } finally {
       client.shutdown();
       server.release("shop");
+    }
+  }
+
+  @Test
+  void aLargeEntryIsAnnouncedSoThatBothSidesWaitLonger() throws Exception {
+    List<Integer> ports = FreePorts.find(2);
+    Endpoint other = new Endpoint("127.0.0.1", ports.get(1));
+    PeerServer leader =
+        PeerServer.acquire(
+            new Endpoint("127.0.0.1", ports.get(0)), "home", "shop", PeerAccess.OPEN);
+    PeerServer follower = PeerServer.acquire(other, "home", "shop", PeerAccess.OPEN);
+    PeerGreeting greeting = new PeerGreeting("home", "shop", "127.0.0.1", 9);
+    MemberOptions leading = new MemberOptions("shop", leader, greeting, () -> true);
+    MemberOptions following = new MemberOptions("shop", follower, greeting, () -> true);
+    int lease = leading.getLeaderLeaseTimeoutMs();
+    int timeout = following.getElectionTimeoutMs();
+    PeerClient client = new PeerClient();
+    try {
+      client.init(leading);
+      await().atMost(LogCluster.PATIENCE).until(() -> client.checkConnection(other, true));
+
+      client.announce(32 << 20);
+
+      assertThat(leading.getLeaderLeaseTimeoutMs()).as("while the engine starts").isEqualTo(lease);
+      leading.started();
+      following.started();
+      assertThat(leading.getLeaderLeaseTimeoutMs()).isEqualTo(lease + 4_000);
+      await()
+          .atMost(LogCluster.PATIENCE)
+          .until(() -> following.getElectionTimeoutMs() == timeout + 4_000);
+    } finally {
+      client.shutdown();
+      leader.release("shop");
+      follower.release("shop");
     }
   }
 
