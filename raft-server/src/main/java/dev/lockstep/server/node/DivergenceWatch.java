@@ -34,6 +34,9 @@ final class DivergenceWatch implements AutoCloseable {
   /** How long the others are waited for at one checkpoint. */
   private static final long PATIENCE_NANOS = 10_000_000_000L;
 
+  /** How long a checkpoint is put off for transactions that nobody else disturbs. */
+  static final long YIELDS_MILLIS_MAX = 600_000;
+
   private final NodeConfig config;
   private final Members members;
   private final CheckOptions options;
@@ -61,6 +64,7 @@ final class DivergenceWatch implements AutoCloseable {
   private volatile boolean proposalOpen;
   private long proposedNanos;
   private long proposedApplied;
+  private long proposedChange = -1;
   private long proposedTerm = -1;
   private byte[] proposedPlace = new byte[0];
 
@@ -242,9 +246,23 @@ final class DivergenceWatch implements AutoCloseable {
     }
     long changed = replica.lastChangeIndex();
     boolean enough = replica.appliedIndex() - proposedApplied >= options.commands();
-    if (enough || millis >= options.millis() && changed > coveredIndex) {
+    boolean due = millis >= options.millis() && changed > coveredIndex;
+    if (enough
+        || due && !yields(changed != proposedChange, replica.transactions().count(), millis)) {
       propose(status.term(), place, changed, now);
     }
+  }
+
+  /**
+   * Whether a checkpoint is put off. Like any entry it makes an open transaction run its steps
+   * again, and counts as a write that waits for it: the checkpoints of a pass over a large database
+   * would end a long transaction although nobody else writes.
+   *
+   * @param changed whether anything was written since the last checkpoint
+   * @param millis since the last checkpoint
+   */
+  static boolean yields(boolean changed, int openTransactions, long millis) {
+    return !changed && openTransactions > 0 && millis < YIELDS_MILLIS_MAX;
   }
 
   private CheckpointReport reportAt(long index) {
@@ -259,6 +277,7 @@ final class DivergenceWatch implements AutoCloseable {
       passIndex = changed;
     }
     proposedPlace = place;
+    proposedChange = changed;
     proposedNanos = now;
     proposedApplied = replica.appliedIndex();
     proposedIndex = 0;
