@@ -8,6 +8,11 @@ public interface Proposal {
   /** The bytes of the log entry; not changed any more. */
   byte[] command();
 
+  /** Whether no client waits for it, so that it is no reason to cancel a long write. */
+  default boolean isBackground() {
+    return false;
+  }
+
   /**
    * The command did not come back to this member. {@link LogFailure.Kind#outcomeUnknown} tells
    * whether it may still be applied. Called on an engine's thread, or on the proposing thread

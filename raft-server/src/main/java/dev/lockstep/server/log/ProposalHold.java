@@ -53,7 +53,7 @@ final class ProposalHold implements ReplicatedLog.Hold {
 
   @Override
   public synchronized boolean isWaitedFor() {
-    return !waiting.isEmpty();
+    return waiting.stream().anyMatch(held -> !held.proposal.isBackground());
   }
 
   @Override

@@ -293,6 +293,11 @@ final class DivergenceWatch implements AutoCloseable {
           }
 
           @Override
+          public boolean isBackground() {
+            return true;
+          }
+
+          @Override
           public void applied(long index, CommandResult result) {
             proposedIndex = index;
             proposalOpen = false;

@@ -8,6 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class ProposalHoldTest {
+  private static final int CHECKPOINT = 99;
+
   private final List<Integer> given = new ArrayList<>();
   private final List<LogFailure> failures = new ArrayList<>();
   private final ProposalHold hold =
@@ -16,6 +18,11 @@ final class ProposalHoldTest {
 
   private Proposal proposal(int number) {
     return new Proposal() {
+      @Override
+      public boolean isBackground() {
+        return number == CHECKPOINT;
+      }
+
       @Override
       public byte[] command() {
         return new byte[] {(byte) number};
@@ -50,6 +57,18 @@ final class ProposalHoldTest {
     assertThat(given).containsExactly(1, 2);
     assertThat(isKept(4)).isFalse();
     assertThat(failures).isEmpty();
+  }
+
+  @Test
+  void aCheckpointIsKeptBackWithoutCountingAsAWriterThatWaits() throws Exception {
+    assertThat(isKept(CHECKPOINT)).isTrue();
+    assertThat(hold.isWaitedFor()).isFalse();
+    assertThat(isKept(1)).isTrue();
+    assertThat(hold.isWaitedFor()).isTrue();
+
+    hold.close();
+
+    assertThat(given).containsExactly(CHECKPOINT, 1);
   }
 
   @Test
