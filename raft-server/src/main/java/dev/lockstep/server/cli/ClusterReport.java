@@ -89,6 +89,14 @@ record ClusterReport(List<Member> members) {
       joining.put(
           member.substring(0, member.indexOf('=')), member.substring(member.indexOf('=') + 1));
     }
+    // The leader names only those that have answered its last question in time.
+    List<Member> voters = voters();
+    for (Member member : members) {
+      long expected = member.number("snapshot.expectedBytes");
+      if (expected > 0 && !voters.contains(member)) {
+        joining.putIfAbsent(member.id(), member.number("snapshot.receivedBytes") + "/" + expected);
+      }
+    }
     return joining;
   }
 

@@ -82,6 +82,15 @@ final class ClusterReportTest {
   }
 
   @Test
+  void aNodeJoinsThoughItHasNotAnsweredTheLeaderInTime() {
+    Member leader = member("n1", "role", "LEADER", "members.voters", "n1");
+    Member n2 =
+        member("n2", "snapshot.receivedBytes", "12500000", "snapshot.expectedBytes", "226000000");
+
+    assertThat(report(leader, n2).summary()).endsWith("n2 joins: 12 of 226 MB");
+  }
+
+  @Test
   void missingLeaderIsToldIfThereIsAMajority() {
     assertThat(report(FOLLOWER, member("n1", "role", "CANDIDATE")).problems())
         .singleElement()
