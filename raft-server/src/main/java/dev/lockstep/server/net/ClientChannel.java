@@ -72,7 +72,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   private ProgressWatch watch;
   private ClientOutput output;
   private long receivedBytes;
-  private ReplyQueue replyQueue;
+  private volatile ReplyQueue replyQueue;
   private State state = State.HANDSHAKE;
   private Conversation conversation;
   private Future<?> timeout;
@@ -155,6 +155,10 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
 
   /** Tells the client who leads, if it is past the handshake. */
   void push(Topology topology) {
+    if (replyQueue == null) {
+      // In the pipeline, but not told so yet. Its welcome will have the topology.
+      return;
+    }
     reply(
         new ReplyQueue.Reply() {
           @Override
