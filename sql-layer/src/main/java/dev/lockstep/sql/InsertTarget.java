@@ -13,8 +13,8 @@ import java.util.List;
  * @param table the table or view as declared
  * @param columns all its columns as declared, generated ones included
  * @param keyColumns what identifies a new row: the INTEGER PRIMARY KEY by its real name, else the
- *     primary key of a WITHOUT ROWID table, else the rowid; empty for a view and a virtual table,
- *     whose RETURNING does not know it
+ *     primary key if a sequence fills it or the table is WITHOUT ROWID, else the rowid; empty for a
+ *     view and a virtual table, whose RETURNING does not know it
  */
 public record InsertTarget(String table, List<ColumnInfo> columns, List<ColumnInfo> keyColumns) {
   private static final List<String> ROWID_NAMES = List.of("rowid", "_rowid_", "oid");
@@ -86,9 +86,11 @@ public record InsertTarget(String table, List<ColumnInfo> columns, List<ColumnIn
       Connection connection, String table, String type, boolean withoutRowid) throws SQLException {
     List<ColumnInfo> columns = new ArrayList<>();
     List<ColumnInfo> primaryKey = new ArrayList<>();
+    boolean numbered = false;
     try (PreparedStatement statement =
         connection.prepareStatement(
-            "SELECT name, type, pk FROM pragma_table_xinfo(?) ORDER BY cid")) {
+            "SELECT name, type, pk, ifnull(dflt_value, '') FROM pragma_table_xinfo(?) ORDER BY"
+                + " cid")) {
       statement.setString(1, table);
       try (ResultSet row = statement.executeQuery()) {
         while (row.next()) {
@@ -96,13 +98,15 @@ public record InsertTarget(String table, List<ColumnInfo> columns, List<ColumnIn
           columns.add(column);
           if (row.getInt(3) > 0) {
             primaryKey.add(column);
+            numbered |= NextValueFunction.isCalledBy(row.getString(4));
           }
         }
       }
     }
     List<ColumnInfo> key = List.of();
     if (type.equals("table") || type.equals("shadow")) {
-      key = withoutRowid ? primaryKey : rowidKey(connection, table, columns, primaryKey);
+      key =
+          withoutRowid || numbered ? primaryKey : rowidKey(connection, table, columns, primaryKey);
     }
     return new InsertTarget(table, columns, key);
   }

@@ -3,7 +3,6 @@ package dev.lockstep.sql;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -25,9 +24,6 @@ public record RowLock(
     String source,
     String condition,
     String rest) {
-
-  /** What makes a row of the result depend on those that are left out. */
-  private static final Pattern COUNTS_ROWS = Pattern.compile("(?i)\\b(offset|over)\\b");
 
   /** What to do about rows that others have. */
   public enum WhenTaken {
@@ -64,11 +60,21 @@ public record RowLock(
    * @param found keys for each table
    */
   public String queryOf(Map<String, ? extends Collection<?>> found) {
-    int limit = SqlNames.lower(rest).lastIndexOf("limit");
-    boolean skipsRows = limit >= 0 && rest.indexOf(',', limit) >= 0;
-    return skipsRows || COUNTS_ROWS.matcher(items + " " + rest).find()
-        ? null
-        : from(items, "IN", found);
+    return countsRows(items + " " + rest) ? null : from(items, "IN", found);
+  }
+
+  /** Whether a row of the result may depend on those that are left out, as with an offset. */
+  private static boolean countsRows(String sql) {
+    boolean limited = false;
+    for (SqlToken token : SqlTokens.of(sql)) {
+      limited |= token.isWord(sql, "LIMIT");
+      if (token.isWord(sql, "OVER")
+          || token.isWord(sql, "OFFSET")
+          || (limited && token.isSymbol(sql, ','))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The same with the keys as further columns at the end. */

@@ -272,7 +272,7 @@ public final class StatementRunner {
    * Whether a statement that changes rows may be one that inserts: UPDATE and DELETE leave {@code
    * last_insert_rowid()} as it is, also when their triggers insert.
    */
-  private static boolean mayInsert(String sql) {
+  public static boolean mayInsert(String sql) {
     char first = sql.isEmpty() ? ' ' : sql.charAt(0);
     return first != 'U' && first != 'u' && first != 'D' && first != 'd';
   }

@@ -81,12 +81,27 @@ final class LockingStep {
     return step.run(List.of(skipped.isEmpty() ? query : withText(lock.query(skipped))));
   }
 
-  /** SKIP LOCKED promises no particular rows, so a job that comes later is no conflict. */
+  /**
+   * SKIP LOCKED promises no particular rows, so a job that comes later is no conflict.
+   *
+   * @return null if the rows cannot be named. A row that the transaction has inserted may have
+   *     another rowid when its steps run again
+   */
   private String queryOf(List<RowLocks.Row> rows) {
+    if (rows.size() > NAMED_ROWS_MAX
+        || transaction.mayHaveInserted()
+        || rows.stream().anyMatch(row -> isDamagedText(row.key()))) {
+      return null;
+    }
     Map<String, List<Object>> found = new HashMap<>();
     lock.keys().forEach(key -> found.put(key.table(), new ArrayList<>()));
     rows.forEach(row -> found.get(row.table()).add(row.key()));
-    return rows.size() > NAMED_ROWS_MAX ? null : lock.queryOf(found);
+    return lock.queryOf(found);
+  }
+
+  /** Bytes that are not UTF-8 were replaced, and no literal finds them again. */
+  private static boolean isDamagedText(Object key) {
+    return key instanceof String text && text.indexOf('\uFFFD') >= 0;
   }
 
   private StatementCommand withText(String sql) {

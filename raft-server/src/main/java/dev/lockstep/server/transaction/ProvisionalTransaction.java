@@ -158,7 +158,11 @@ public final class ProvisionalTransaction {
 
   /** Whether its steps may show something else once a number of the sequence is taken. */
   public boolean mayHaveUsed(String sequence) {
-    return steps.mayHaveUsed(sequence);
+    return steps.mayHaveUsed(sequence, footprint());
+  }
+
+  boolean mayHaveInserted() {
+    return steps.mayHaveInserted();
   }
 
   /** Whether its footprint has all that it has read; that of SKIP LOCKED has nothing. */

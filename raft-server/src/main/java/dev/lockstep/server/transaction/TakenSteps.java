@@ -7,9 +7,11 @@ import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.StatementRunner;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.sql.SqlNames;
 import dev.lockstep.sql.SqlTokens;
+import dev.lockstep.sql.rows.Footprint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -40,6 +42,7 @@ final class TakenSteps {
   private volatile boolean definesSchema;
   private boolean tookNumbers;
   private boolean locksRows;
+  private boolean mayHaveInserted;
 
   /**
    * @param takeRoom takes so many bytes in all of the node's memory for steps, if it has them
@@ -91,6 +94,9 @@ final class TakenSteps {
     definesSchema |= Script.containsDefinition(step.statements());
     onlyPlainReads &= PinnedSnapshot.canRun(step.statements());
     for (StatementCommand statement : step.statements()) {
+      mayHaveInserted |=
+          statement.kind() == StatementCommand.Kind.CHANGE
+              && StatementRunner.mayInsert(statement.call().sql());
       wrote |=
           statement.kind() == StatementCommand.Kind.CHANGE
               || statement.kind() == StatementCommand.Kind.DEFINITION;
@@ -103,6 +109,10 @@ final class TakenSteps {
     locksRows = true;
   }
 
+  boolean mayHaveInserted() {
+    return mayHaveInserted;
+  }
+
   boolean locksRows() {
     return locksRows;
   }
@@ -112,8 +122,15 @@ final class TakenSteps {
     tookNumbers = true;
   }
 
-  /** Whether one may have read or changed the sequence. */
-  boolean mayHaveUsed(String sequence) {
+  /**
+   * Whether one may have read or changed the sequence.
+   *
+   * @param touched by all of them. Where that may be anything, their texts tell what they can
+   */
+  boolean mayHaveUsed(String sequence, Footprint touched) {
+    if (!touched.isEverything()) {
+      return touched.hasTable(SqlNames.lower(sequence));
+    }
     return tookNumbers
         || definesSchema
         || steps.stream()

@@ -71,6 +71,11 @@ public final class Footprint {
     return wide || everything;
   }
 
+  /** Whether it names a table, in lower case, or one of its rows. */
+  public boolean hasTable(String table) {
+    return claims.containsKey(new Place(table, 0, List.of()));
+  }
+
   public void add(Footprint other) {
     wide |= other.wide;
     everything |= other.everything || claims.size() > CLAIMS_MAX;

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** SELECT … FOR UPDATE as queues, schedulers and JPA use it. */
 final class ForUpdateIT {
@@ -127,6 +129,33 @@ final class ForUpdateIT {
       assertThat(state(first, next)).isEqualTo("0");
     }
     assertThat(nodes.status(leader).values()).containsEntry("transactions.turnsLent", lent);
+  }
+
+  @Test
+  void ownRowIsFoundAgainUnderAnotherRowid() throws SQLException {
+    try (Connection consumer = transaction();
+        Connection other = DriverManager.getConnection(nodes.jdbcUrl());
+        Statement own = consumer.createStatement();
+        Statement foreign = other.createStatement()) {
+      own.execute("INSERT INTO job (state) VALUES ('mine')");
+      assertThat(
+              state(consumer, "SELECT state FROM job WHERE state = 'mine' FOR UPDATE SKIP LOCKED"))
+          .isEqualTo("mine");
+      foreign.execute("INSERT INTO job (state) VALUES ('other')");
+      consumer.commit();
+      assertThat(state(other, "SELECT count(*) FROM job WHERE state <> 'new'")).isEqualTo("2");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"LIMIT 1 OFFSET 1", "LIMIT 1, 1", "LIMIT 1, /* limit */ 1"})
+  void offsetCountsOnce(String limit) throws SQLException {
+    try (Connection consumer = transaction()) {
+      assertThat(
+              state(
+                  consumer, "SELECT id FROM job ORDER BY id " + limit + " FOR UPDATE SKIP LOCKED"))
+          .isEqualTo("2");
+    }
   }
 
   private static void finish(Connection connection, int job) throws SQLException {

@@ -121,6 +121,36 @@ final class SequencesIT {
   }
 
   @Test
+  void generatedKeyIsTheNumberAndNotTheRowid() throws SQLException {
+    assertThat(generatedKey(first)).isEqualTo(10);
+    assertThat(generatedKey(second)).isEqualTo(11);
+    second.commit();
+    first.commit();
+    assertThat(numbers(autocommit, IDS)).containsExactly(10L, 11L);
+  }
+
+  private static long generatedKey(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("INSERT INTO item (name) VALUES ('a')", Statement.RETURN_GENERATED_KEYS);
+      try (ResultSet keys = statement.getGeneratedKeys()) {
+        keys.next();
+        return keys.getLong(1);
+      }
+    }
+  }
+
+  @Test
+  void transactionThatHasReadTheSequenceThroughAViewCommits() throws SQLException {
+    execute(autocommit, "CREATE VIEW upcoming AS SELECT next_val FROM numbers");
+    assertThat(numbers(first, "SELECT * FROM upcoming")).containsExactly(10L);
+    assertThat(numbers(first, NEXT)).containsExactly(10L);
+    execute(first, "INSERT INTO item (name) VALUES ('a')");
+    first.commit();
+    execute(autocommit, "DROP VIEW upcoming");
+    assertThat(numbers(autocommit, IDS)).containsExactly(11L);
+  }
+
+  @Test
   void rollbackLeavesAGap() throws SQLException {
     assertThat(numbers(first, NEXT)).containsExactly(10L);
     execute(first, "INSERT INTO item (name) VALUES ('a')");
