@@ -168,7 +168,7 @@ public final class Main {
       // A value may follow the letter at once, as in -pSECRET.
       return "Unknown option: '" + first.substring(0, 2) + (first.length() > 2 ? "...'" : "'");
     }
-    if (!wrong.getCommandLine().getSubcommands().isEmpty() && first.matches("[\\w-]*")) {
+    if (!wrong.getCommandLine().getSubcommands().isEmpty() && first.matches("(?U)[\\w-]*")) {
       return "Unknown command: '" + first + "'";
     }
     // Its place, as picocli tells it, without the arguments behind the colon.
