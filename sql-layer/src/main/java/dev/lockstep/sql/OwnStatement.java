@@ -2,7 +2,6 @@ package dev.lockstep.sql;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.sqlite.core.CoreStatement;
 
@@ -27,19 +26,24 @@ final class OwnStatement {
   }
 
   void execute() throws SQLException {
-    open().execute();
+    Stepping.start(open());
   }
 
   void execute(long parameter) throws SQLException {
-    open().setLong(1, parameter);
-    statement.execute();
+    Stepping.start(open(), parameter);
   }
 
   long queryLong() throws SQLException {
-    try (ResultSet result = open().executeQuery()) {
-      result.next();
-      return result.getLong(1);
-    }
+    return Stepping.queryLong(open());
+  }
+
+  /** As {@link #queryLong}, but the query stays on its row until {@link #reset}. */
+  long startLong() throws SQLException {
+    return Stepping.startLong(open());
+  }
+
+  void reset() throws SQLException {
+    Stepping.reset(statement);
   }
 
   private PreparedStatement open() throws SQLException {

@@ -39,7 +39,11 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   private OwnStatement end;
   private OwnStatement readSchemaVersion;
   private StoredPlaces places;
-  private boolean inSnapshot;
+  private boolean inTransaction;
+  private boolean pinned;
+
+  /** Of the state that is pinned. */
+  private int schemaVersion;
 
   /** The schema under which the file's key was looked for; at first none. */
   private long keySchemaVersion = Long.MIN_VALUE;
@@ -84,24 +88,44 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
    * @return the schema version of that state
    */
   public int begin() throws SQLException {
-    if (!inSnapshot) {
-      begin.execute();
-      inSnapshot = true;
-    }
-    // BEGIN alone pins nothing; the first read does.
-    int schemaVersion = (int) readSchemaVersion.queryLong();
-    if (schemaVersion != keySchemaVersion) {
-      context.setRandomKey(RandomKey.read(connection));
-      keySchemaVersion = schemaVersion;
+    if (!pinned) {
+      if (!inTransaction) {
+        begin.execute();
+        inTransaction = true;
+      }
+      // BEGIN alone pins nothing; the first read does.
+      pinned((int) readSchemaVersion.queryLong());
     }
     return schemaVersion;
   }
 
+  /**
+   * As {@link #begin}, two statements cheaper: a query that stays on its row holds the state. But
+   * an {@link #interrupt} then stays in force until {@link #end}.
+   */
+  public void beginOneRequest() throws SQLException {
+    if (!pinned) {
+      pinned((int) readSchemaVersion.startLong());
+    }
+  }
+
+  private void pinned(int version) throws SQLException {
+    schemaVersion = version;
+    if (version != keySchemaVersion) {
+      context.setRandomKey(RandomKey.read(connection));
+      keySchemaVersion = version;
+    }
+    pinned = true;
+  }
+
   /** Lets the pinned state go; result sets still open end in an error. Idempotent. */
   public void end() throws SQLException {
-    if (inSnapshot) {
-      inSnapshot = false;
+    pinned = false;
+    if (inTransaction) {
+      inTransaction = false;
       end.execute();
+    } else {
+      readSchemaVersion.reset();
     }
   }
 
@@ -163,7 +187,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     context.setZone(
         offsets == null || offsets == UNKNOWN_ZONE
             ? offsets
-            : places.check(offsets, (int) readSchemaVersion.queryLong(), true));
+            : places.check(offsets, begin(), true));
   }
 
   @Override

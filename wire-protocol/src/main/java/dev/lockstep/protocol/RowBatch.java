@@ -53,6 +53,24 @@ public final class RowBatch {
     return new RowBatch(rowCount + next.rowCount, both, 0, both.length);
   }
 
+  /** The first of these rows, so many at most. */
+  public RowBatch first(int count, int columns) {
+    if (count >= rowCount) {
+      return this;
+    }
+    WireReader in = reader();
+    for (long values = (long) count * columns; values > 0; values--) {
+      Values.skip(in);
+    }
+    return new RowBatch(count, buffer, offset, in.position() - offset);
+  }
+
+  /** The rest behind the {@link #first} of these rows. */
+  public RowBatch after(RowBatch first) {
+    return new RowBatch(
+        rowCount - first.rowCount, buffer, offset + first.length, length - first.length);
+  }
+
   public WireReader reader() {
     return new WireReader(buffer, offset, length);
   }

@@ -10,12 +10,14 @@ import dev.lockstep.sql.ColumnInfo;
 import dev.lockstep.sql.ResultColumns;
 import dev.lockstep.sql.SqlErrors;
 import dev.lockstep.sql.SqliteReader;
+import dev.lockstep.sql.Stepping;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +30,9 @@ public final class Cursor implements AutoCloseable {
 
   /** A batch ends with the row that makes it as large as this. */
   static final int BATCH_BYTES = 256 << 10;
+
+  /** Smaller batches take less time to read than to send, and are not read ahead. */
+  private static final int AHEAD_BYTES_MIN = 8 << 10;
 
   /** The largest batch, one huge row: leaves room for the rest of the answer in its frame. */
   private static final int BATCH_BYTES_MAX = Limits.FRAME_BYTES_MAX - (256 << 10);
@@ -48,10 +53,14 @@ public final class Cursor implements AutoCloseable {
   private final boolean ownsStatement;
   private final long parameterBytes;
   private final List<Column> columns;
-  private final ResultSet rows;
   private final String counted;
   private long rowsLeft;
   private boolean onRow;
+
+  /** Null until rows are read ahead. */
+  private ReadAhead ahead;
+
+  /** Guarded by this. */
   private boolean closed;
 
   /** Bytes of the largest row so far, which is taken for the size of those that follow. */
@@ -66,7 +75,7 @@ public final class Cursor implements AutoCloseable {
       boolean ownsStatement,
       long parameterBytes,
       List<Column> columns,
-      ResultSet rows,
+      boolean onRow,
       String counted,
       long maxRows)
       throws SQLException {
@@ -77,10 +86,9 @@ public final class Cursor implements AutoCloseable {
     this.ownsStatement = ownsStatement;
     this.parameterBytes = parameterBytes;
     this.columns = columns;
-    this.rows = rows;
     this.rowsLeft = maxRows == 0 ? Long.MAX_VALUE : maxRows;
-    this.onRow = rows != null && rows.next();
-    lease.retain();
+    this.onRow = onRow;
+    lease.retainCursor();
   }
 
   /**
@@ -103,11 +111,13 @@ public final class Cursor implements AutoCloseable {
     PreparedStatement statement =
         alone ? reader.prepare(call.sql()) : reader.connection().prepareStatement(call.sql());
     try {
-      long bytes = RowEncoder.bind(statement, call, 0);
-      ResultSet rows = statement.execute() ? statement.getResultSet() : null;
-      List<Column> columns = rows == null ? List.of() : columns(statement, rows, known);
-      return new Cursor(lease, statement, !alone, bytes, columns, rows, counted, maxRows);
+      Object[] parameters = call.parameterRows().get(0);
+      boolean onRow = Stepping.start(statement, parameters);
+      long bytes = RowEncoder.bytesOf(parameters);
+      List<Column> columns = columns(statement, known);
+      return new Cursor(lease, statement, !alone, bytes, columns, onRow, counted, maxRows);
     } catch (SQLException | RuntimeException | Error e) {
+      Stepping.reset(statement);
       if (!alone) {
         statement.close();
       }
@@ -116,10 +126,10 @@ public final class Cursor implements AutoCloseable {
   }
 
   /** PRAGMAs show their columns only now. */
-  private static List<Column> columns(
-      PreparedStatement statement, ResultSet rows, List<ColumnInfo> known) throws SQLException {
+  private static List<Column> columns(PreparedStatement statement, List<ColumnInfo> known)
+      throws SQLException {
     List<ColumnInfo> infos = known;
-    if (infos == null || infos.size() != rows.getMetaData().getColumnCount()) {
+    if (infos == null || infos.size() != Stepping.columnCount(statement)) {
       infos = ResultColumns.of(statement);
     }
     List<Column> columns = new ArrayList<>(infos.size());
@@ -131,7 +141,7 @@ public final class Cursor implements AutoCloseable {
 
   /** Whether the statement returns rows at all. */
   boolean hasRows() {
-    return rows != null;
+    return !columns.isEmpty();
   }
 
   /** The text under which its rows are counted. */
@@ -154,10 +164,21 @@ public final class Cursor implements AutoCloseable {
    *     whole, no row was taken: they can be asked for again
    */
   RowBatch next(int count, RowsMemory memory, boolean whole) throws SQLException {
-    WireWriter out = new WireWriter(1 << 10, BATCH_BYTES_MAX, memory);
-    int max = count == 0 ? Limits.ROWS_MAX : Math.min(count, Limits.ROWS_MAX);
+    RowBatch batch = ahead == null ? null : ahead.take(rowsMax(count), columns.size());
+    return batch != null
+        ? batch
+        : read(count, new WireWriter(1 << 10, BATCH_BYTES_MAX, memory), whole, () -> false);
+  }
+
+  private static int rowsMax(int count) {
+    return count == 0 ? Limits.ROWS_MAX : Math.min(count, Limits.ROWS_MAX);
+  }
+
+  private RowBatch read(int count, WireWriter out, boolean whole, BooleanSupplier enough)
+      throws SQLException {
+    int max = rowsMax(count);
     int taken = 0;
-    while (onRow && taken < max && out.size() < BATCH_BYTES) {
+    while (onRow && taken < max && out.size() < BATCH_BYTES && !enough.getAsBoolean()) {
       int end = out.size();
       if (!encodeRow(out, whole)) {
         if (whole || taken == 0) {
@@ -169,7 +190,7 @@ public final class Cursor implements AutoCloseable {
       rowBytesMax = Math.max(rowBytesMax, out.size() - end);
       taken++;
       rowsLeft--;
-      onRow = rowsLeft > 0 && rows.next();
+      onRow = rowsLeft > 0 && Stepping.next(statement);
     }
     if (heldBytes > 0 || !whole) {
       // The client has rows already, and cannot be refused any more.
@@ -178,6 +199,71 @@ public final class Cursor implements AutoCloseable {
       heldBytes += more;
     }
     return new RowBatch(taken, out.buffer(), 0, out.size());
+  }
+
+  /**
+   * Reserves the reader for the batches after this one, where that is worth while.
+   *
+   * @return whether it did; then {@link #readAhead} must follow
+   */
+  boolean reserveAfter(RowBatch batch) {
+    // An interruption, by which the reading is given up, would hit other cursors too.
+    if (ahead != null && ahead.isReading() || !isWorthReadingOn(batch) || !lease.hasOneCursor()) {
+      return false;
+    }
+    if (ahead == null) {
+      ahead = new ReadAhead();
+    }
+    lease.lendTo(ahead);
+    return ahead.begin();
+  }
+
+  private boolean isWorthReadingOn(RowBatch batch) {
+    return onRow && batch.byteCount() >= AHEAD_BYTES_MIN && rowBytesMax < BATCH_BYTES;
+  }
+
+  /**
+   * Reads batches like the one before until enough of them wait. Meanwhile another thread may close
+   * the cursor, or take those that are {@link #ready}.
+   */
+  void readAhead(int count, RowBatch before) {
+    int bytes = before.byteCount() + before.byteCount() / 8;
+    boolean more = true;
+    while (more) {
+      RowsMemory memory = new RowsMemory(lease.openRows());
+      RowBatch rows = RowBatch.EMPTY;
+      Throwable failure = null;
+      try {
+        rows = read(count, new WireWriter(bytes, BATCH_BYTES_MAX, memory), false, ahead::isHurried);
+      } catch (RowsMemory.ShortException e) {
+        LOG.debug("no memory to read ahead: the next fetch reads for itself");
+      } catch (SQLException | RuntimeException | Error e) {
+        failure = e;
+      }
+      more = handOver(rows, memory, failure);
+    }
+  }
+
+  /** Returns whether the reading goes on. */
+  private synchronized boolean handOver(RowBatch rows, RowsMemory memory, Throwable failure) {
+    if (!closed && failure == null) {
+      return ahead.add(rows, memory, isWorthReadingOn(rows));
+    }
+    memory.close();
+    try {
+      if (closed) {
+        // Before the reader counts as free: until then the interruption is in force.
+        release();
+      }
+    } finally {
+      ahead.fail(failure);
+    }
+    return false;
+  }
+
+  /** The event that {@link #next} may be called. */
+  CompletableFuture<Void> ready() {
+    return ahead == null ? CompletableFuture.completedFuture(null) : ahead.ready();
   }
 
   /**
@@ -243,7 +329,7 @@ public final class Cursor implements AutoCloseable {
 
   /** Whether all rows were taken. */
   boolean exhausted() {
-    return !onRow;
+    return (ahead == null || ahead.isEmpty()) && !onRow;
   }
 
   ReaderPool.Lease lease() {
@@ -256,14 +342,23 @@ public final class Cursor implements AutoCloseable {
 
   @Override
   public void close() {
-    if (closed) {
-      return;
-    }
-    closed = true;
-    try {
-      if (rows != null) {
-        rows.close();
+    synchronized (this) {
+      if (closed) {
+        return;
       }
+      closed = true;
+      if (ahead != null && ahead.isReading()) {
+        // Who reads will release it.
+        Reads.interrupt(reader);
+        return;
+      }
+    }
+    release();
+  }
+
+  private void release() {
+    try {
+      Stepping.reset(statement);
       if (ownsStatement) {
         statement.close();
       } else if (parameterBytes > MemoryBudget.SMALL_BYTES) {
@@ -273,8 +368,11 @@ public final class Cursor implements AutoCloseable {
       LOG.warn("a cursor did not close", e);
       lease.spoil();
     } finally {
+      if (ahead != null) {
+        ahead.clear();
+      }
       lease.openRows().release(heldBytes);
-      lease.release();
+      lease.releaseCursor();
     }
   }
 }

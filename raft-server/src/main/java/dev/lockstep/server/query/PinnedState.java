@@ -5,8 +5,7 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.SqliteReader;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
+import dev.lockstep.sql.Stepping;
 import java.sql.SQLException;
 import java.util.function.Supplier;
 
@@ -56,10 +55,6 @@ public record PinnedState(long index, int schemaVersion) {
 
   /** The index of exactly the state that is read, so that a session never goes back behind it. */
   private static long appliedIndex(SqliteReader reader) throws SQLException {
-    PreparedStatement statement = reader.prepare(APPLIED_INDEX);
-    try (ResultSet row = statement.executeQuery()) {
-      row.next();
-      return row.getLong(1);
-    }
+    return Stepping.queryLong(reader.prepare(APPLIED_INDEX));
   }
 }

@@ -186,10 +186,21 @@ public final class ReaderPool implements AutoCloseable {
   public final class Lease {
     private SqliteReader reader;
     private Path readerFile;
+    private volatile ReadAhead ahead;
     private int users = 1;
+    private int cursors;
     private boolean healthy = true;
 
     private Lease() {}
+
+    /** The reader for another request, once no cursor reads ahead on it. */
+    public SqliteReader reader(Request request) throws SQLException, RefusedException {
+      ReadAhead reading = ahead;
+      if (reading != null) {
+        request.await(reading.hurry());
+      }
+      return reader();
+    }
 
     /** The reader; opened by the first call, which may block on the disk. */
     public SqliteReader reader() throws SQLException {
@@ -218,8 +229,25 @@ public final class ReaderPool implements AutoCloseable {
       return openRows;
     }
 
-    synchronized void retain() {
+    synchronized void retainCursor() {
       users++;
+      cursors++;
+    }
+
+    void releaseCursor() {
+      synchronized (this) {
+        cursors--;
+      }
+      release();
+    }
+
+    synchronized boolean hasOneCursor() {
+      return cursors == 1;
+    }
+
+    /** The reader is in use while that reads. */
+    void lendTo(ReadAhead reading) {
+      ahead = reading;
     }
 
     public void release() {

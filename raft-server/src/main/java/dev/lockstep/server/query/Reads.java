@@ -77,7 +77,7 @@ public final class Reads {
     try (OpenResults results = newResults()) {
       ServerMessage answer;
       try {
-        SqliteReader reader = lease.reader();
+        SqliteReader reader = lease.reader(request);
         request.enter(() -> interrupt(reader));
         answer = work.run(results);
       } catch (SQLException e) {
@@ -102,7 +102,11 @@ public final class Reads {
     }
   }
 
-  /** Fetches more rows. Blocks. */
+  /**
+   * Fetches more rows. Blocks.
+   *
+   * @return null if it has answered, and has read the next rows while the client took these
+   */
   public ServerMessage fetch(Request request, Fetch fetch) throws RefusedException {
     Cursor cursor = cursors.take(fetch.cursor());
     if (cursor == null) {
@@ -111,12 +115,15 @@ public final class Reads {
     ServerMessage answer;
     Failure ended;
     boolean keep = false;
+    RowBatch ahead = null;
     try (RowsMemory rows = new RowsMemory(memory)) {
+      request.await(cursor.ready());
       request.enter(() -> interrupt(cursor.reader()));
       RowBatch batch = cursor.next(fetch.fetchSize(), rows, false);
       keep = !cursor.exhausted();
       statistics.fetched(cursor.counted(), batch.rowCount());
       answer = new ServerMessage.Rows(batch, !keep);
+      ahead = cursor.reserveAfter(batch) ? batch : null;
     } catch (SQLException e) {
       Failure failure = failure(e, 0, cursor.lease());
       // The client cannot ask again for the rows of a cursor that is closed.
@@ -131,7 +138,15 @@ public final class Reads {
       ended = request.leave();
       cursors.giveBack(fetch.cursor(), keep && ended == null);
     }
-    return ended == null ? answer : ended;
+    if (ahead == null) {
+      return ended == null ? answer : ended;
+    }
+    try {
+      request.answer(ended == null ? answer : ended);
+    } finally {
+      cursor.readAhead(fetch.fetchSize(), ahead);
+    }
+    return null;
   }
 
   private Failure closed(long cursor) {
@@ -171,7 +186,7 @@ public final class Reads {
     };
   }
 
-  private static void interrupt(SqliteReader reader) {
+  static void interrupt(SqliteReader reader) {
     try {
       reader.interrupt();
     } catch (SQLException e) {

@@ -1,8 +1,10 @@
 package dev.lockstep.server.query;
 
-import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.Values;
 import dev.lockstep.protocol.WireWriter;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -14,6 +16,10 @@ import org.sqlite.core.CoreStatement;
  * several times for what one call of SQLite tells.
  */
 final class RowEncoder {
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+  private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
+
   private RowEncoder() {}
 
   /** Appends the values of the row that the statement stands on. */
@@ -56,11 +62,7 @@ final class RowEncoder {
   /** ASCII needs no detour through a String, which replaces bytes that are not UTF-8. */
   private static void writeText(WireWriter out, byte[] nullIfEmpty) {
     byte[] text = nullIfEmpty == null ? new byte[0] : nullIfEmpty;
-    int bits = 0;
-    for (byte each : text) {
-      bits |= each;
-    }
-    if (bits >= 0) {
+    if (isAscii(text)) {
       out.writeByte(Values.TEXT);
       out.writeBytes(text);
     } else {
@@ -68,32 +70,29 @@ final class RowEncoder {
     }
   }
 
+  private static boolean isAscii(byte[] text) {
+    long bits = 0;
+    int i = 0;
+    for (; i <= text.length - Long.BYTES; i += Long.BYTES) {
+      bits |= (long) LONGS.get(text, i);
+    }
+    for (; i < text.length; i++) {
+      bits |= text[i];
+    }
+    return (bits & HIGH_BITS) == 0;
+  }
+
   private static void writeBlob(WireWriter out, byte[] nullIfEmpty) {
     Values.writeBlob(out, nullIfEmpty == null ? new byte[0] : nullIfEmpty);
   }
 
-  /**
-   * Binds one row of parameters.
-   *
-   * @return about how many bytes they have: an open statement keeps them until they are cleared
-   */
-  static long bind(PreparedStatement statement, StatementCall call, int row) throws SQLException {
+  /** About how many bytes parameters have: an open statement keeps them until they are cleared. */
+  static long bytesOf(Object[] parameters) {
     long bytes = 0;
-    Object[] values = call.parameterRows().get(row);
-    for (int i = 0; i < values.length; i++) {
-      Object value = values[i];
-      if (value == null) {
-        statement.setNull(i + 1, java.sql.Types.NULL);
-      } else if (value instanceof Long integer) {
-        statement.setLong(i + 1, integer);
-      } else if (value instanceof Double real) {
-        statement.setDouble(i + 1, real);
-      } else if (value instanceof String text) {
-        statement.setString(i + 1, text);
+    for (Object value : parameters) {
+      if (value instanceof String text) {
         bytes += text.length();
-      } else {
-        byte[] blob = (byte[]) value;
-        statement.setBytes(i + 1, blob);
+      } else if (value instanceof byte[] blob) {
         bytes += blob.length;
       }
     }

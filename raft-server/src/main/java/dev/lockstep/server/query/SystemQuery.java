@@ -15,10 +15,10 @@ import dev.lockstep.sql.ResultColumns;
 import dev.lockstep.sql.SqlErrors;
 import dev.lockstep.sql.SqlFailure;
 import dev.lockstep.sql.SqliteReader;
+import dev.lockstep.sql.Stepping;
 import dev.lockstep.sql.SystemContent;
 import dev.lockstep.sql.SystemRead;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import org.slf4j.Logger;
@@ -87,23 +87,26 @@ public final class SystemQuery {
       SqliteReader reader, Plan.Statement statement, long maxRows, int bytesMax)
       throws SQLException, RefusedException {
     PreparedStatement query = reader.prepare(statement.call().sql());
-    RowEncoder.bind(query, statement.call(), 0);
-    try (ResultSet rows = query.executeQuery()) {
+    boolean onRow = Stepping.start(query, statement.call().parameterRows().get(0));
+    try {
       List<Column> columns =
           ResultColumns.of(query).stream()
               .map(column -> new Column(column.label(), column.table(), column.declaredType()))
               .toList();
       WireWriter out = new WireWriter(1 << 10, bytesMax);
       int count = 0;
-      while ((maxRows == 0 || count < maxRows) && count < Limits.ROWS_MAX && rows.next()) {
+      while (onRow) {
         RowEncoder.encodeRow(query, columns.size(), out);
         count++;
+        onRow = count != maxRows && count < Limits.ROWS_MAX && Stepping.next(query);
       }
       RowBatch batch = new RowBatch(count, out.buffer(), 0, out.size());
       return StatementResult.ofRows(new StatementResult.RowSet(false, columns, batch, 0));
     } catch (ProtocolException e) {
       throw new RefusedException(
           Failures.statement("54000", "the result is too large for a transaction"));
+    } finally {
+      Stepping.reset(query);
     }
   }
 
