@@ -18,13 +18,15 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
@@ -34,6 +36,9 @@ import org.slf4j.LoggerFactory;
  * One client's connection: frames in, requests out to its conversation, answers back. Reads from
  * the socket only while the client takes its answers and few of its requests are open. Lives on its
  * event loop; what other threads may call says so.
+ *
+ * <p>The event loop holds {@link #lock} while it is here, so that a worker can take its place to
+ * answer a request.
  */
 final class ClientChannel extends ChannelInboundHandlerAdapter implements ClientConnection {
   private static final Logger LOG = LoggerFactory.getLogger(ClientChannel.class);
@@ -67,6 +72,8 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
 
   /** What arrived and waits until requests are answered; owned. */
   private final Deque<ByteBuf> arrived = new ArrayDeque<>();
+
+  private final Lock lock = new ReentrantLock();
 
   private ChannelHandlerContext context;
   private ProgressWatch watch;
@@ -138,10 +145,48 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   /** Where something fails, nobody may wait for its answer: the client asks again elsewhere. */
   private void run(Runnable task) {
     try {
-      task.run();
+      locked(task);
     } catch (RuntimeException | Error e) {
       exceptionCaught(context, e);
     }
+  }
+
+  void locked(Runnable task) {
+    lock.lock();
+    try {
+      task.run();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Sends a small answer from the worker that has it, if nothing else goes on in this connection.
+   *
+   * @return false if it is left to the event loop
+   */
+  boolean answerDirectly(PendingRequest request) {
+    if (context.executor().inEventLoop() || endsConnection(request.given()) || !lock.tryLock()) {
+      return false;
+    }
+    ByteBuffer frame = null;
+    try {
+      if (state == State.OPEN && openRequests == 1 && context.channel().config().isAutoRead()) {
+        frame = output.prepareDirectly(request.id(), request.given());
+      }
+      if (frame != null) {
+        memory.release(request.heldBytes());
+        openRequests--;
+        conversation.answered(request);
+      }
+    } finally {
+      // First: the client that is woken may take this thread's processor, and ask again.
+      lock.unlock();
+      if (frame != null) {
+        output.sendDirectly(frame);
+      }
+    }
+    return frame != null;
   }
 
   ClientOutput output() {
@@ -182,7 +227,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     context = added;
     replyQueue = replyQueues.of(added.channel());
     watch = new ProgressWatch(added.executor(), this::progress, this::stopped);
-    output = new ClientOutput(added, encoder, results, watch);
+    output = new ClientOutput(added, encoder, results, watch, this::execute);
   }
 
   @Override
@@ -199,12 +244,16 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
 
   @Override
   public void channelRead(ChannelHandlerContext from, Object message) {
+    locked(() -> read((ByteBuf) message));
+  }
+
+  private void read(ByteBuf bytes) {
     if (state == State.CLOSING) {
-      ReferenceCountUtil.release(message);
+      bytes.release();
       return;
     }
-    receivedBytes += ((ByteBuf) message).readableBytes();
-    arrived.add((ByteBuf) message);
+    receivedBytes += bytes.readableBytes();
+    arrived.add(bytes);
     readFrames();
     if (assembler.holdsMemory()) {
       watch.begin();
@@ -232,19 +281,19 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext changed) {
-    readFrames();
+    locked(this::readFrames);
     changed.fireChannelWritabilityChanged();
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext inactive) {
-    release();
+    locked(this::release);
     inactive.fireChannelInactive();
   }
 
   @Override
   public void handlerRemoved(ChannelHandlerContext removed) {
-    release();
+    locked(this::release);
   }
 
   @Override
@@ -414,8 +463,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   void answered(PendingRequest request, ServerMessage answer, long answerBytes) {
     memory.release(request.heldBytes());
     openRequests--;
-    boolean last =
-        answer instanceof ServerMessage.Failure failure && failure.kind() == FailureKind.PROTOCOL;
+    boolean last = endsConnection(answer);
     if (state == State.OPEN && !last) {
       writeAnswer(request, answer, answerBytes);
     } else {
@@ -431,6 +479,11 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
         readFrames();
       }
     }
+  }
+
+  private static boolean endsConnection(ServerMessage answer) {
+    return answer instanceof ServerMessage.Failure failure
+        && failure.kind() == FailureKind.PROTOCOL;
   }
 
   /** Before the next request begins: where an answer does not fit, more than the answer may go. */

@@ -4,30 +4,42 @@ import dev.lockstep.protocol.Frame;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.request.MemoryBudget;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.Executor;
 
-/** Writes messages to one client, and accounts for their memory. Lives on its event loop. */
+/**
+ * Writes messages to one client, and accounts for their memory. Lives on its event loop; what other
+ * threads may call says so.
+ */
 final class ClientOutput {
   private final ChannelHandlerContext context;
   private final ReplyEncoder encoder;
   private final MemoryBudget results;
   private final ProgressWatch watch;
+  private final Executor eventLoop;
+  private final DirectWrite direct;
   private boolean unflushed;
-  private int version = Frame.OLDEST_VERSION;
+  private volatile int version = Frame.OLDEST_VERSION;
 
   ClientOutput(
       ChannelHandlerContext context,
       ReplyEncoder encoder,
       MemoryBudget results,
-      ProgressWatch watch) {
+      ProgressWatch watch,
+      Executor eventLoop) {
+    this.eventLoop = eventLoop;
     this.context = context;
     this.encoder = encoder;
     this.results = results;
     this.watch = watch;
+    this.direct = DirectWrite.of(context.channel());
   }
 
   /** Takes the memory of an answer, which is there already; returns its bytes. From any thread. */
@@ -65,12 +77,47 @@ final class ClientOutput {
       results.release(heldBytes);
       throw e;
     }
+    direct.inTurn(() -> write(frame, heldBytes));
+  }
+
+  private void write(ByteBuf frame, long heldBytes) {
     if (heldBytes == 0) {
       context.write(frame, context.voidPromise());
     } else {
       context.write(frame).addListener(sent -> results.release(heldBytes));
       watch.begin();
     }
+  }
+
+  /**
+   * Takes the socket for a small answer. From any thread.
+   *
+   * @return its frame, for {@link #sendDirectly}; null if the event loop must write it
+   */
+  ByteBuffer prepareDirectly(int requestId, ServerMessage answer) {
+    ByteBuffer frame =
+        direct.isFree() ? ReplyEncoder.encodeSmall(requestId, answer, version) : null;
+    return frame != null && direct.borrow() ? frame : null;
+  }
+
+  /** Sends that frame and gives the socket back. From any thread; does not block. */
+  void sendDirectly(ByteBuffer frame) {
+    try {
+      if (direct.write(frame)) {
+        return;
+      }
+    } catch (IOException e) {
+      context.close();
+    }
+    eventLoop.execute(() -> sendRest(frame));
+  }
+
+  private void sendRest(ByteBuffer frame) {
+    if (frame.hasRemaining()) {
+      write(Unpooled.wrappedBuffer(frame), 0);
+    }
+    direct.takeBack();
+    context.flush();
   }
 
   /** Whether this is the first write since the last flush. */
@@ -89,8 +136,12 @@ final class ClientOutput {
 
   /** Sends a message, and then ends this direction of the connection. */
   void sendLast(int requestId, ServerMessage last) {
-    ChannelFuture written =
-        context.writeAndFlush(encoder.encode(context.alloc(), requestId, last, version));
+    ByteBuf frame = encoder.encode(context.alloc(), requestId, last, version);
+    direct.inTurn(() -> sendLast(frame));
+  }
+
+  private void sendLast(ByteBuf frame) {
+    ChannelFuture written = context.writeAndFlush(frame);
     if (!(context.channel() instanceof DuplexChannel duplex)) {
       written.addListener(ChannelFutureListener.CLOSE);
       return;

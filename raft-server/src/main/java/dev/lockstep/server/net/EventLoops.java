@@ -3,12 +3,7 @@ package dev.lockstep.server.net;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.ServerChannel;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -17,7 +12,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The front door's threads: on epoll where there is epoll. */
+/** The front door's threads, on the JDK's sockets: {@link DirectWrite} needs these. */
 final class EventLoops {
   private static final long QUIET_MILLIS = 0;
   private static final long STOP_MILLIS = 5_000;
@@ -56,10 +51,6 @@ final class EventLoops {
     return clients;
   }
 
-  static Class<? extends ServerChannel> serverChannel() {
-    return Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
-  }
-
   /** Ends the threads and waits for them. */
   void close() {
     acceptor.shutdownGracefully(QUIET_MILLIS, STOP_MILLIS, TimeUnit.MILLISECONDS);
@@ -70,7 +61,7 @@ final class EventLoops {
   }
 
   private static IoHandlerFactory handlers() {
-    return Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+    return NioIoHandler.newFactory();
   }
 
   private static ThreadFactory named(String name, boolean numbered) {

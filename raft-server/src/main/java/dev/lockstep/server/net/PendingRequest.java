@@ -26,7 +26,9 @@ final class PendingRequest extends Request implements ReplyQueue.Reply {
   public void settled() {
     try {
       answerBytes = channel.output().account(given());
-      channel.reply(this);
+      if (answerBytes > 0 || !isCarriedHere() || !channel.answerDirectly(this)) {
+        channel.reply(this);
+      }
     } catch (OutOfMemoryError e) {
       // Nobody may wait for an answer that never comes.
       channel.hangUp(e);

@@ -8,6 +8,7 @@ import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.WireWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import java.nio.ByteBuffer;
 
 /** Turns answers into bytes; one for each event loop. */
 final class ReplyEncoder {
@@ -72,6 +73,17 @@ final class ReplyEncoder {
       if (writer.buffer().length > KEPT_BYTES_MAX) {
         writer = newWriter();
       }
+    }
+  }
+
+  /** The frame of a message that is mostly small, for any thread; null if this one is not. */
+  static ByteBuffer encodeSmall(int requestId, ServerMessage message, int version) {
+    WireWriter out = new WireWriter((int) sizeOf(message) + 256, 2 * BESIDE_ROWS_BYTES);
+    try {
+      Frame.encode(out, requestId, message, version);
+      return ByteBuffer.wrap(out.buffer(), 0, out.size());
+    } catch (ProtocolException tooLarge) {
+      return null;
     }
   }
 

@@ -48,7 +48,7 @@ final class ReplyQueue {
     scheduled.set(false);
     for (Reply reply = replies.poll(); reply != null; reply = replies.poll()) {
       try {
-        reply.write();
+        reply.channel().locked(reply::write);
         if (reply.channel().output().markUnflushed()) {
           written.add(reply.channel());
         }

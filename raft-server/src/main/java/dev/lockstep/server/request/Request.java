@@ -31,6 +31,9 @@ public abstract class Request implements RequestOutcome.Recipient {
   /** Why it was ended, once the thread that carries it out has noticed; of that thread alone. */
   private Failure ended;
 
+  /** Who has taken it over; others may see null. */
+  private Thread carrier;
+
   protected Request(int id, ClientMessage message) {
     this.id = id;
     this.message = message;
@@ -64,7 +67,13 @@ public abstract class Request implements RequestOutcome.Recipient {
 
   /** Takes the request over; false if it was ended while it waited for a thread. */
   public final boolean start() {
+    carrier = Thread.currentThread();
     return outcome.run(NO_INTERRUPT);
+  }
+
+  /** Whether the calling thread is the one that has taken the request over. */
+  protected final boolean isCarriedHere() {
+    return carrier == Thread.currentThread();
   }
 
   /** Whether going on is in vain. */

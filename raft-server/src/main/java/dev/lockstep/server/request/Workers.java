@@ -27,6 +27,9 @@ public final class Workers {
   private final Deque<Runnable> queue = new ArrayDeque<>();
   private int running;
 
+  /** Whether one of those that count as running is still being woken. */
+  private boolean waking;
+
   /**
    * @param runningMax threads that do not wait
    */
@@ -77,30 +80,54 @@ public final class Workers {
    */
   public boolean execute(Runnable task) {
     synchronized (this) {
-      if (running >= runningMax) {
-        return !pool.isShutdown() && queue.size() < queueMax && queue.add(task);
+      int free = Math.max(0, runningMax - active());
+      if (pool.isShutdown() || queue.size() >= queueMax + free) {
+        return false;
       }
-      running++;
+      queue.add(task);
     }
-    return start(task);
+    if (wakeIfWanted()) {
+      return true;
+    }
+    synchronized (this) {
+      return !queue.removeLastOccurrence(task);
+    }
   }
 
-  /** Finds a thread for a task that counts as running already. */
-  private boolean start(Runnable task) {
+  /**
+   * Wakes one thread at a time, which wakes the next if tasks are left when it runs. Where all
+   * processors are busy, those that run already take the tasks, and nobody is woken in vain.
+   *
+   * @return false if there is no thread to be had
+   */
+  private boolean wakeIfWanted() {
+    synchronized (this) {
+      if (waking || running >= runningMax || queue.isEmpty()) {
+        return true;
+      }
+      waking = true;
+      running++;
+    }
     try {
-      pool.execute(() -> work(task));
+      pool.execute(this::work);
       return true;
     } catch (RejectedExecutionException | OutOfMemoryError noThread) {
       synchronized (this) {
+        waking = false;
         running--;
       }
       return false;
     }
   }
 
-  private void work(Runnable first) {
-    Runnable task = first;
+  private void work() {
+    Runnable task;
+    synchronized (this) {
+      waking = false;
+      task = next();
+    }
     try {
+      wakeIfWanted();
       while (task != null) {
         task.run();
         task = next();
@@ -122,14 +149,12 @@ public final class Workers {
     return task;
   }
 
-  /** The calling thread does not run any more: another one takes its next task. */
+  /** The calling thread does not run any more: another one takes the next task. */
   private void leave() {
-    Runnable task = next();
-    if (task != null && !start(task)) {
-      synchronized (this) {
-        queue.addFirst(task);
-      }
+    synchronized (this) {
+      running--;
     }
+    wakeIfWanted();
   }
 
   /** Gives something back on a worker, or here if none takes it. */
@@ -140,7 +165,7 @@ public final class Workers {
   }
 
   public synchronized int active() {
-    return running;
+    return waking ? running - 1 : running;
   }
 
   public synchronized int queued() {

@@ -49,6 +49,31 @@ class WorkersTest {
   }
 
   @Test
+  void taskThatTakesLongKeepsNoneBehindItFromAFreeThread() throws Exception {
+    int threads = 4;
+    Workers several = new Workers(threads, 0);
+    try {
+      for (int round = 0; round < 200; round++) {
+        CountDownLatch all = new CountDownLatch(threads);
+        while (several.active() > 0) {
+          Thread.onSpinWait();
+        }
+        for (int i = 0; i < threads; i++) {
+          assertThat(several.execute(() -> meet(all))).isTrue();
+        }
+        assertThat(all.await(1, TimeUnit.MINUTES)).isTrue();
+      }
+    } finally {
+      several.close(0);
+    }
+  }
+
+  private static void meet(CountDownLatch all) {
+    all.countDown();
+    awaitUninterruptibly(all);
+  }
+
+  @Test
   void nothingRunsAfterTheEnd() {
     workers.close(0);
     assertThat(workers.execute(() -> {})).isFalse();
