@@ -53,6 +53,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -85,6 +86,7 @@ public final class Replica implements StateMachine, AutoCloseable {
   private final Set<Long> skipped;
 
   private final ApplyingMark applying;
+  private final AtomicBoolean read = new AtomicBoolean();
   private final DiskRoom room;
   private final Shortage shortage;
   private final ReplicaHealth health;
@@ -416,6 +418,18 @@ public final class Replica implements StateMachine, AutoCloseable {
   /** For tests that make the connection fail. */
   public WriterAccess access() {
     return access;
+  }
+
+  /** A client reads this node's state. */
+  public void reading() {
+    if (!read.get()) {
+      read.set(true);
+    }
+  }
+
+  @Override
+  public boolean wasRead() {
+    return read.getAndSet(false);
   }
 
   @Override

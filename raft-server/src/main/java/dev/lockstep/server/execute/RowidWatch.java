@@ -31,6 +31,7 @@ final class RowidWatch {
   private final boolean careful;
   private RowidRisk risk;
   private boolean watching;
+  private boolean followsChanges;
   private long totalBefore;
   private long lastInsertRowid;
 
@@ -56,15 +57,22 @@ final class RowidWatch {
     }
   }
 
-  /** To be called when nothing comes before the first execution any more. */
-  void count() throws SQLException {
+  /**
+   * To be called when nothing comes before the first execution any more.
+   *
+   * @param rowid the session's {@code last_insert_rowid()}
+   * @param followsChanges whether the connection's counts only after a row was changed
+   */
+  void count(long rowid, boolean followsChanges) throws SQLException {
+    this.lastInsertRowid = rowid;
+    this.followsChanges = followsChanges;
     totalBefore = connection.totalChanges();
   }
 
   /** An execution has succeeded, and has changed so many rows by itself. */
   void executed(long changes) throws SQLException, StatementRefused {
     long total = connection.totalChanges();
-    if (mayInsert) {
+    if (mayInsert && (changes > 0 || !followsChanges)) {
       lastInsertRowid = connection.lastInsertRowid();
     }
     if (!isHarmless(changes, total - totalBefore)) {
@@ -80,7 +88,7 @@ final class RowidWatch {
         && (!mayInsert || total == 0 || total == 1 && lastInsertRowid != GreatestRowid.VALUE);
   }
 
-  /** What {@code last_insert_rowid()} was after the last execution, of a statement that inserts. */
+  /** What {@code last_insert_rowid()} is for the session after the last execution. */
   long lastInsertRowid() {
     return lastInsertRowid;
   }

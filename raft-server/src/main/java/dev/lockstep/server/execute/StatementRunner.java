@@ -15,6 +15,7 @@ import dev.lockstep.server.state.SchemaAccess;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.sql.ColumnInfo;
 import dev.lockstep.sql.GreatestRowid;
+import dev.lockstep.sql.InsertedRowids;
 import dev.lockstep.sql.ResultColumns;
 import dev.lockstep.sql.ScriptConnection;
 import dev.lockstep.sql.SqliteReader;
@@ -45,6 +46,8 @@ public final class StatementRunner {
   /** Looks after what changes rows; null where nothing can. */
   private final GreatestRowid rowids;
 
+  private final InsertedRowids inserted;
+
   /** The same for tables of full-text search. */
   private final FullTextSettings fullText;
 
@@ -64,23 +67,30 @@ public final class StatementRunner {
 
   /** For statements that only read. */
   public StatementRunner(SqliteReader reader, SchemaAccess schema) {
-    this(reader, schema, null, null);
+    this(reader, schema, null, null, null);
   }
 
   /** For all statements. */
   public StatementRunner(SqliteWriter writer, SchemaAccess schema) {
-    this(writer, schema, new GreatestRowid(writer), new FullTextSettings(writer));
+    this(
+        writer,
+        schema,
+        new GreatestRowid(writer),
+        new InsertedRowids(writer),
+        new FullTextSettings(writer));
   }
 
   private StatementRunner(
       ScriptConnection connection,
       SchemaAccess schema,
       GreatestRowid rowids,
+      InsertedRowids inserted,
       FullTextSettings fullText) {
     this.fullText = fullText;
     this.connection = connection;
     this.schema = schema;
     this.rowids = rowids;
+    this.inserted = inserted;
   }
 
   /** What the statements of one command or step share, and how far they are. */
@@ -157,14 +167,16 @@ public final class StatementRunner {
   /**
    * Makes the functions of the session answer as they should, where they could be called. SQLite's
    * {@code changes()} is set by changing as many rows.
+   *
+   * @param needsRowid whether {@code last_insert_rowid()} is read afterwards, set or not
    */
-  private void giveSession(StatementCommand command, boolean mayInsert, Run run)
+  private void giveSession(StatementCommand command, boolean needsRowid, Run run)
       throws SQLException {
     SessionValues values = run.script.values();
     String text = command.call().sql().toLowerCase(Locale.ROOT);
     if (text.contains("changes") || schemaMayUse(values)) {
       connection.setSession(values.lastInsertRowid(), values.changes(), values.totalChanges());
-    } else if (mayInsert || text.contains("last_insert_rowid")) {
+    } else if (needsRowid || text.contains("last_insert_rowid")) {
       connection.setLastInsertRowid(values.lastInsertRowid());
     }
     run.totalChangesBefore = connection.totalChanges();
@@ -190,15 +202,16 @@ public final class StatementRunner {
     try {
       // What it compiles moves SQLite's counters on.
       watch.begin();
-      giveSession(command, mayInsert, run);
-      watch.count();
+      boolean followsChanges = mayInsert && inserted.followsChanges(command.call().sql());
+      giveSession(command, mayInsert && !followsChanges, run);
+      watch.count(run.script.values().lastInsertRowid(), followsChanges);
       StatementResult result = runRows(command, watch, run);
       SessionValues values = run.script.values();
       long total = connection.totalChanges();
       long[] updateCounts = result.updateCounts();
       run.script.setValues(
           new SessionValues(
-              mayInsert ? watch.lastInsertRowid() : values.lastInsertRowid(),
+              watch.lastInsertRowid(),
               updateCounts[updateCounts.length - 1],
               values.totalChanges() + total - run.totalChangesBefore));
       run.totalChangesBefore = total;
@@ -319,6 +332,7 @@ public final class StatementRunner {
     schemaUsesSession = null;
     if (rowids != null && schema.isBeingDefined()) {
       rowids.schemaMayHaveChanged();
+      inserted.schemaMayHaveChanged();
       fullText.schemaMayHaveChanged();
     }
   }

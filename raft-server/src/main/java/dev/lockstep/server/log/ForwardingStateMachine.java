@@ -54,6 +54,11 @@ public abstract class ForwardingStateMachine implements StateMachine {
   }
 
   @Override
+  public boolean wasRead() {
+    return delegate.wasRead();
+  }
+
+  @Override
   public boolean hasRoom() {
     return delegate.hasRoom();
   }

@@ -1,5 +1,7 @@
 package dev.lockstep.server.log;
 
+import java.util.function.LongSupplier;
+
 /**
  * When a snapshot is taken by itself, and how fast snapshots are copied. One is due when the log
  * has grown, since the last one, by as many entries or bytes as are given here, whichever comes
@@ -52,11 +54,11 @@ public record SnapshotRules(long entries, long logBytes, long bytesPerSecond) {
    *
    * @param grownEntries entries since the last one
    * @param grownCommandBytes bytes of their commands
-   * @param stateBytes size of the state
+   * @param stateBytes size of the state; asked only where it matters
    */
-  public boolean due(long grownEntries, long grownCommandBytes, long stateBytes) {
+  public boolean due(long grownEntries, long grownCommandBytes, LongSupplier stateBytes) {
     long grownBytes = grownCommandBytes + grownEntries * ENTRY_BYTES;
     return (entries > 0 && grownEntries >= entries)
-        || (logBytes > 0 && grownBytes >= Math.max(logBytes, stateBytes / 2));
+        || (logBytes > 0 && grownBytes >= logBytes && grownBytes >= stateBytes.getAsLong() / 2);
   }
 }

@@ -70,6 +70,11 @@ public interface StateMachine {
   /** This member follows another leader, or the leader is unknown (empty text). */
   void leaderChanged(String leader, long term);
 
+  /** Whether somebody has read this member's state since the last call, and wants it fresh. */
+  default boolean wasRead() {
+    return true;
+  }
+
   /**
    * Whether this member can take new entries; without room it lets the leader wait, which goes on
    * with the others. Called by any thread, for each request with entries; must not block.

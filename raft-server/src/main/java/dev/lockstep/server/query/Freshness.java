@@ -31,6 +31,7 @@ public final class Freshness {
 
   /** Waits as the consistency of a read demands; returns the index that its state must have. */
   public long await(Request request, Execute execute) throws RefusedException {
+    database.replica().reading();
     return switch (execute.consistency()) {
       case LINEARIZABLE -> awaitCommitted(request);
       case BOUNDED -> isFreshWithin(execute.maxStalenessMillis()) ? 0 : awaitCommitted(request);

@@ -3,6 +3,7 @@ package dev.lockstep.server.state;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -31,25 +32,18 @@ public final class ApplyingMark implements AutoCloseable {
   private static final int BYTES = 40;
 
   private final Path path;
-  private final RandomAccessFile file;
 
-  /** What the file has. */
-  private final ByteBuffer values = ByteBuffer.allocate(BYTES);
+  /** The file itself, mapped: a mark for each entry must not cost a system call. */
+  private final ByteBuffer values;
 
   private ApplyingMark(Path path) throws IOException {
     this.path = path;
-    this.file = new RandomAccessFile(path.toFile(), "rw");
-    try {
-      if (file.length() == BYTES) {
-        file.readFully(values.array());
-      } else {
-        values.putLong(BOOT, bootId());
+    try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+      if (file.length() != BYTES) {
         file.setLength(0);
-        file.write(values.array());
+        file.write(ByteBuffer.allocate(BYTES).putLong(BOOT, bootId()).array());
       }
-    } catch (IOException e) {
-      file.close();
-      throw e;
+      values = file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, BYTES);
     }
   }
 
@@ -62,25 +56,13 @@ public final class ApplyingMark implements AutoCloseable {
 
   /** Leaves the file only if it says something. */
   @Override
-  public synchronized void close() {
+  public void close() {
     try {
-      file.close();
       if (values.getLong(INDEX) == 0 && unfinished() == 0) {
         Files.deleteIfExists(path);
       }
     } catch (IOException e) {
       LOG.debug("{} was not closed in order", path, e);
-    }
-  }
-
-  private synchronized void put(int place, long value) {
-    values.putLong(place, value);
-    try {
-      file.seek(place);
-      file.write(values.array(), place, Long.BYTES);
-    } catch (IOException e) {
-      // It only helps to find out why a process died.
-      LOG.debug("{} was not written", path, e);
     }
   }
 
@@ -100,16 +82,16 @@ public final class ApplyingMark implements AutoCloseable {
     long index = values.getLong(INDEX);
     boolean died = values.getLong(BOOT) == boot && values.getLong(STOPPING) == 0;
     // First, so that no death counts twice.
-    put(INDEX, 0);
-    put(STOPPING, 0);
-    put(BOOT, boot);
+    values.putLong(INDEX, 0);
+    values.putLong(STOPPING, 0);
+    values.putLong(BOOT, boot);
     if (index > appliedIndex) {
       long before = index == unfinished() ? deaths() : 0;
-      put(DEATHS, died ? before + 1 : before);
-      put(UNFINISHED, index);
+      values.putLong(DEATHS, died ? before + 1 : before);
+      values.putLong(UNFINISHED, index);
     } else if (unfinished() <= appliedIndex) {
-      put(DEATHS, 0);
-      put(UNFINISHED, 0);
+      values.putLong(DEATHS, 0);
+      values.putLong(UNFINISHED, 0);
     }
   }
 
@@ -154,12 +136,12 @@ public final class ApplyingMark implements AutoCloseable {
 
   /** 0 for none. */
   public void set(long newIndex) {
-    put(INDEX, newIndex);
+    values.putLong(INDEX, newIndex);
   }
 
   /** Whether somebody wants the process to end, who may kill it if that takes long. */
   public void stopping(boolean wanted) {
-    put(STOPPING, wanted ? 1 : 0);
+    values.putLong(STOPPING, wanted ? 1 : 0);
   }
 
   private static Path fileOf(Path state) {

@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 
 /**
@@ -34,6 +35,7 @@ final class EngineCallbacks extends StateMachineAdapter {
   private final Executor copier;
   private final SnapshotRules snapshots;
   private final Runnable snapshotDue;
+  private final ApplyPace pace = new ApplyPace(System::nanoTime, LockSupport::parkNanos);
 
   /** Set once the engine has started: from then on a loaded snapshot came from the leader. */
   private volatile boolean started;
@@ -97,6 +99,8 @@ final class EngineCallbacks extends StateMachineAdapter {
 
   @Override
   public void onApply(Iterator engine) {
+    LogStatus status = board.get();
+    pace.await(!status.leads() && !status.leader().isEmpty(), machine.wasRead());
     CommittedBatch batch = new CommittedBatch(engine, storage.log());
     try {
       while (batch.begin()) {
@@ -130,7 +134,7 @@ final class EngineCallbacks extends StateMachineAdapter {
     return snapshots.due(
         (index - snapshotIndex) * 4 / quarters,
         bytesSinceSnapshot * 4 / quarters,
-        machine.stateBytes());
+        machine::stateBytes);
   }
 
   @Override
