@@ -1,6 +1,9 @@
 package dev.lockstep.server.command;
 
+import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.Proposal;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * A {@link Command} on its way through the log, with whoever waits for its result. Ends with
@@ -22,4 +25,30 @@ public interface CommandProposal extends Proposal {
    * @param index index of the command's entry
    */
   void applied(long index, CommandResult result);
+
+  /**
+   * The proposal of a command. Neither of the two that are told its end may block.
+   *
+   * @param onApplied is given the result, and the index of the entry
+   */
+  static CommandProposal of(
+      Command command, ObjLongConsumer<CommandResult> onApplied, Consumer<LogFailure> onFailed) {
+    byte[] entry = command.encode();
+    return new CommandProposal() {
+      @Override
+      public byte[] command() {
+        return entry;
+      }
+
+      @Override
+      public void applied(long index, CommandResult result) {
+        onApplied.accept(result, index);
+      }
+
+      @Override
+      public void failed(LogFailure failure) {
+        onFailed.accept(failure);
+      }
+    };
+  }
 }

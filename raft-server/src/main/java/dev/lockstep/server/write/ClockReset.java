@@ -3,9 +3,7 @@ package dev.lockstep.server.write;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.command.CommandProposal;
-import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.SetClock;
-import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.request.DatabaseClock;
 import dev.lockstep.server.request.Failures;
@@ -55,27 +53,14 @@ public final class ClockReset {
   }
 
   private static void propose(ServedDatabase database, Request request, long term) {
-    byte[] entry = new SetClock(database.name(), database.clock().now()).encode();
-    database
-        .log()
-        .propose(
-            term,
-            new CommandProposal() {
-              @Override
-              public byte[] command() {
-                return entry;
-              }
-
-              @Override
-              public void applied(long index, CommandResult result) {
-                request.answer(new ServerMessage.Done(index));
-              }
-
-              @Override
-              public void failed(LogFailure failure) {
-                database.clock().resetFailed();
-                request.answer(Failures.of(failure, database.topology()));
-              }
+    CommandProposal proposal =
+        CommandProposal.of(
+            new SetClock(database.name(), database.clock().now()),
+            (result, index) -> request.answer(new ServerMessage.Done(index)),
+            failure -> {
+              database.clock().resetFailed();
+              request.answer(Failures.of(failure, database.topology()));
             });
+    database.log().propose(term, proposal);
   }
 }

@@ -10,12 +10,10 @@ import dev.lockstep.server.apply.ReplicaListener;
 import dev.lockstep.server.command.CloseSession;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandProposal;
-import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.command.RenewSession;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.query.ClientZone;
@@ -230,27 +228,12 @@ public final class Writes implements AutoCloseable {
     if (session.isNone() || !status.leads()) {
       return;
     }
-    byte[] entry = new CloseSession(database.name(), session, database.clockMillis()).encode();
-    database
-        .log()
-        .propose(
-            status.term(),
-            new CommandProposal() {
-              @Override
-              public byte[] command() {
-                return entry;
-              }
-
-              @Override
-              public void applied(long index, CommandResult result) {
-                // Nobody waits for it.
-              }
-
-              @Override
-              public void failed(LogFailure failure) {
-                LOG.info("session {} was not closed: {}", session, failure);
-              }
-            });
+    CommandProposal proposal =
+        CommandProposal.of(
+            new CloseSession(database.name(), session, database.clockMillis()),
+            (result, index) -> {},
+            failure -> LOG.info("session {} was not closed: {}", session, failure));
+    database.log().propose(status.term(), proposal);
   }
 
   /** Called now and then, by one thread. */
