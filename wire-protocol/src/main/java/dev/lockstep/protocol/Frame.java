@@ -44,13 +44,19 @@ public record Frame(int requestId, Message message) {
       out.writeInt(0);
       out.writeByte(message.type().code());
       out.writeInt(requestId);
-      message.encode(out);
+      inVersion(message, version).encode(out);
       checkFits(out.size() - start - LENGTH_BYTES, version);
     } catch (RuntimeException e) {
       out.truncate(start);
       throw e;
     }
     out.setInt(start, out.size() - start - LENGTH_BYTES);
+  }
+
+  private static Message inVersion(Message message, int version) {
+    return version == 1 && message instanceof ServerMessage.Stepped step
+        ? step.withoutNumbers()
+        : message;
   }
 
   private static void checkFits(int length, int version) {

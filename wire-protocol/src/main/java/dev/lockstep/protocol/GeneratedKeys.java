@@ -22,6 +22,11 @@ public record GeneratedKeys(boolean wanted, List<String> columns) {
 
   void encode(WireWriter out) {
     out.writeBoolean(wanted);
+    encodeColumns(out);
+  }
+
+  /** What follows the flag {@code wanted}. */
+  void encodeColumns(WireWriter out) {
     if (wanted) {
       out.writeVarInt(columns.size());
       columns.forEach(out::writeString);
@@ -29,7 +34,11 @@ public record GeneratedKeys(boolean wanted, List<String> columns) {
   }
 
   static GeneratedKeys decode(WireReader in) {
-    if (!in.readBoolean()) {
+    return decodeColumns(in, in.readBoolean());
+  }
+
+  static GeneratedKeys decodeColumns(WireReader in, boolean wanted) {
+    if (!wanted) {
       return NONE;
     }
     int count = in.readCount(Limits.COLUMNS_MAX, "key columns");

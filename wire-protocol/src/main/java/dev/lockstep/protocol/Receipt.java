@@ -1,5 +1,7 @@
 package dev.lockstep.protocol;
 
+import java.util.List;
+
 /**
  * What a client needs, besides its own request, to have a step of a transaction run again at
  * another node.
@@ -7,8 +9,23 @@ package dev.lockstep.protocol;
  * @param clockMillis the clock of all steps of the transaction
  * @param seed the seed of all its steps
  * @param seen what the step has shown
+ * @param numbers of sequences that it was given
  */
-public record Receipt(long clockMillis, long seed, Fingerprint seen) {
+public record Receipt(long clockMillis, long seed, Fingerprint seen, List<NumberRange> numbers) {
+  public Receipt {
+    numbers = List.copyOf(numbers);
+  }
+
+  /** Of a step without numbers. */
+  public Receipt(long clockMillis, long seed, Fingerprint seen) {
+    this(clockMillis, seed, seen, List.of());
+  }
+
+  public Receipt withNumbers(List<NumberRange> others) {
+    return new Receipt(clockMillis, seed, seen, others);
+  }
+
+  /** Without the numbers, which stand behind the flag that tells of them. */
   void encode(WireWriter out) {
     out.writeVarLong(clockMillis);
     out.writeLong(seed);

@@ -11,6 +11,7 @@ import java.util.List;
  * @param fetchSize as there
  * @param maxRows as there
  * @param seen from the {@link Receipt} of the step
+ * @param numbers from there too
  * @param fetched of a read-only transaction: the results of which more than the first batch was
  *     received
  */
@@ -20,7 +21,10 @@ public record ScriptStep(
     long maxRows,
     List<StatementCall> calls,
     Fingerprint seen,
+    List<NumberRange> numbers,
     List<Fetched> fetched) {
+  private static final int WANTS_KEYS = 1;
+  private static final int HAS_NUMBERS = 2;
 
   /**
    * How much of a result was received.
@@ -46,14 +50,30 @@ public record ScriptStep(
 
   public ScriptStep {
     calls = List.copyOf(calls);
+    numbers = List.copyOf(numbers);
     fetched = List.copyOf(fetched);
     if (calls.isEmpty()) {
       throw new IllegalArgumentException("a step without a statement");
     }
   }
 
+  /** A step without numbers. */
+  public ScriptStep(
+      GeneratedKeys keys,
+      int fetchSize,
+      long maxRows,
+      List<StatementCall> calls,
+      Fingerprint seen,
+      List<Fetched> fetched) {
+    this(keys, fetchSize, maxRows, calls, seen, List.of(), fetched);
+  }
+
   public void encode(WireWriter out) {
-    keys.encode(out);
+    out.writeByte((keys.wanted() ? WANTS_KEYS : 0) | (numbers.isEmpty() ? 0 : HAS_NUMBERS));
+    keys.encodeColumns(out);
+    if (!numbers.isEmpty()) {
+      NumberRange.encodeAll(out, numbers);
+    }
     out.writeVarInt(fetchSize);
     out.writeVarLong(maxRows);
     seen.encode(out);
@@ -63,7 +83,12 @@ public record ScriptStep(
   }
 
   public static ScriptStep decode(WireReader in) {
-    GeneratedKeys keys = GeneratedKeys.decode(in);
+    int flags = in.readByte();
+    if ((flags & ~(WANTS_KEYS | HAS_NUMBERS)) != 0) {
+      throw new ProtocolException("unknown flags of a step: " + flags);
+    }
+    GeneratedKeys keys = GeneratedKeys.decodeColumns(in, (flags & WANTS_KEYS) != 0);
+    List<NumberRange> numbers = (flags & HAS_NUMBERS) == 0 ? List.of() : NumberRange.decodeAll(in);
     int fetchSize = in.readNonNegativeInt(Integer.MAX_VALUE, "fetch size");
     long maxRows = in.readNonNegativeLong("row limit");
     Fingerprint seen = Fingerprint.decode(in);
@@ -72,6 +97,7 @@ public record ScriptStep(
     for (int i = 0; i < count; i++) {
       fetched.add(Fetched.decode(in));
     }
-    return new ScriptStep(keys, fetchSize, maxRows, StatementCall.decodeAll(in), seen, fetched);
+    return new ScriptStep(
+        keys, fetchSize, maxRows, StatementCall.decodeAll(in), seen, numbers, fetched);
   }
 }

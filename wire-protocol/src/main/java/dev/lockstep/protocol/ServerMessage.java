@@ -243,6 +243,9 @@ public sealed interface ServerMessage extends Message {
    * @param failure why they failed, of kind STATEMENT, or null
    */
   record Stepped(Receipt receipt, Executed executed, Failure failure) implements ServerMessage {
+    private static final int FAILED = 1;
+    private static final int HAS_NUMBERS = 2;
+
     public Stepped {
       if ((executed == null) == (failure == null)) {
         throw new IllegalArgumentException("a step either fails or does not");
@@ -256,8 +259,12 @@ public sealed interface ServerMessage extends Message {
 
     @Override
     public void encode(WireWriter out) {
+      boolean numbered = !receipt.numbers().isEmpty();
       receipt.encode(out);
-      out.writeBoolean(failure != null);
+      out.writeByte((failure == null ? 0 : FAILED) | (numbered ? HAS_NUMBERS : 0));
+      if (numbered) {
+        NumberRange.encodeAll(out, receipt.numbers());
+      }
       if (failure != null) {
         failure.encode(out);
       } else {
@@ -265,9 +272,21 @@ public sealed interface ServerMessage extends Message {
       }
     }
 
+    /** As version 1 of the protocol has it. */
+    Stepped withoutNumbers() {
+      return new Stepped(receipt.withNumbers(List.of()), executed, failure);
+    }
+
     static Stepped decode(WireReader in) {
       Receipt receipt = Receipt.decode(in);
-      return in.readBoolean()
+      int flags = in.readByte();
+      if ((flags & ~(FAILED | HAS_NUMBERS)) != 0) {
+        throw new ProtocolException("unknown flags of a step: " + flags);
+      }
+      if ((flags & HAS_NUMBERS) != 0) {
+        receipt = receipt.withNumbers(NumberRange.decodeAll(in));
+      }
+      return (flags & FAILED) != 0
           ? new Stepped(receipt, null, Failure.decode(in))
           : new Stepped(receipt, Executed.decode(in), null);
     }
