@@ -1,7 +1,7 @@
 package dev.lockstep.jdbc.client;
 
-import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.ScriptStep;
 import dev.lockstep.protocol.WireWriter;
 import java.util.ArrayList;
@@ -20,14 +20,15 @@ final class Script {
   private boolean kept = true;
 
   /** A step, and those of its results that did not come whole. */
-  private record Kept(Request request, Fingerprint seen, List<Cursor> cursors) {
+  private record Kept(Request request, Receipt receipt, List<Cursor> cursors) {
     ScriptStep step() {
       return new ScriptStep(
           request.keys(),
           request.fetchSize(),
           request.maxRows(),
           request.calls(),
-          seen,
+          receipt.seen(),
+          receipt.numbers(),
           cursors.stream().map(Cursor::fetched).toList());
     }
   }
@@ -36,11 +37,11 @@ final class Script {
     this.bytesMax = bytesMax;
   }
 
-  void add(Request request, Fingerprint seen, List<Cursor> cursors) {
+  void add(Request request, Receipt receipt, List<Cursor> cursors) {
     if (!kept) {
       return;
     }
-    Kept step = new Kept(request, seen, cursors);
+    Kept step = new Kept(request, receipt, cursors);
     measure.reset();
     try {
       step.step().encode(measure);

@@ -200,7 +200,7 @@ final class Transaction {
     seed = receipt.seed();
     onlyRead &= request.onlyReads();
     locksRows |= request.locksRows();
-    script.add(request, receipt.seen(), cursors);
+    script.add(request, receipt, cursors);
   }
 
   /**
