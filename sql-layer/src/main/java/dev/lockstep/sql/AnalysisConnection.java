@@ -134,10 +134,7 @@ final class AnalysisConnection implements AutoCloseable {
         rowAccesses = new RowAccesses(connection);
       }
       Program program = Program.explain(connection, statement.sql());
-      if (program.calls(NextValueFunction.NAME)) {
-        return rowAccesses.ofNumbered(statement.sql());
-      }
-      TableUse trees = program.tableUse(Set.of());
+      TableUse trees = program.tableUseBesideSequences(Set.of());
       return trees == null || !program.virtualTables().isEmpty()
           ? RowAccess.UNKNOWN
           : rowAccesses.of(statement.sql(), trees, statement.returnsRows());

@@ -1,5 +1,6 @@
 package dev.lockstep.sql;
 
+import dev.lockstep.sql.standard.SequenceUpdate;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -10,10 +11,10 @@ import java.util.Set;
 import org.sqlite.Function;
 
 /**
- * {@code nextval(name)}: takes the next number of a sequence, which is a table with one row, by a
- * statement inside the one that calls. So it works in VALUES, in defaults and in triggers, and is
- * undone with the statement. Only on the connection that writes; a SELECT that does nothing else is
- * translated to an UPDATE.
+ * {@code nextval(name)}: hands out the next of the {@link ReservedNumbers}. Without one it takes
+ * the next number of the sequence, which is a table with one row, by a statement inside the one
+ * that calls; that is undone with the statement. Works in VALUES, in defaults and in triggers, only
+ * on the connection that writes; a SELECT that does nothing else is translated to an UPDATE.
  */
 public final class NextValueFunction extends OwnFunction {
   static final String NAME = "nextval";
@@ -57,6 +58,16 @@ public final class NextValueFunction extends OwnFunction {
       }
     }
     return false;
+  }
+
+  /** The sequence if these tokens are {@code nextval('name')}, in lower case; else null. */
+  public static String calledAt(String sql, List<SqlToken> tokens, int from, int to) {
+    boolean calls =
+        to == from + 4
+            && isCall(sql, tokens, from)
+            && sql.charAt(tokens.get(from + 2).start()) == '\''
+            && tokens.get(from + 3).isSymbol(sql, ')');
+    return calls ? SqlNames.lower(sequence(tokens.get(from + 2).unquoted(sql))) : null;
   }
 
   /** Quick, for it is asked of every write. */
@@ -117,7 +128,6 @@ public final class NextValueFunction extends OwnFunction {
       return;
     }
     taking = true;
-    context.numberTaken();
     try {
       take(sequence(name));
     } finally {
@@ -127,7 +137,8 @@ public final class NextValueFunction extends OwnFunction {
 
   private void take(String sequence) throws SQLException {
     try {
-      Long next = next(sequence);
+      Long reserved = context.numbers().next(SqlNames.lower(sequence));
+      Long next = reserved != null ? reserved : next(sequence);
       if (next == null) {
         error(sequence + " is not a sequence");
       } else {
@@ -149,12 +160,7 @@ public final class NextValueFunction extends OwnFunction {
 
   /** Compiled anew each time, so that it counts alike on all nodes. */
   private Long next(String sequence) throws SQLException {
-    try (PreparedStatement statement =
-            writer.prepareStatement(
-                "UPDATE main."
-                    + SqlNames.quoted(sequence)
-                    + " SET next_val = next_val + increment_by"
-                    + " RETURNING next_val - increment_by");
+    try (PreparedStatement statement = writer.prepareStatement(SequenceUpdate.ofOne(sequence));
         ResultSet row = statement.executeQuery()) {
       Long next = row.next() ? row.getLong(1) : null;
       while (row.next()) {

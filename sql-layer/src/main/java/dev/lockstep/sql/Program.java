@@ -163,7 +163,12 @@ final class Program {
    * @return null if it cannot be told
    */
   TableUse tableUse(Set<Integer> own) {
-    if (writesVirtualTable || usesTemp || calls(NextValueFunction.NAME)) {
+    return calls(NextValueFunction.NAME) ? null : tableUseBesideSequences(own);
+  }
+
+  /** The same without the tables that {@code nextval()} may write. */
+  TableUse tableUseBesideSequences(Set<Integer> own) {
+    if (writesVirtualTable || usesTemp) {
       return null;
     }
     boolean repeatable =

@@ -238,9 +238,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     }
   }
 
-  /** How often {@code nextval()} was called so far. */
-  public long numbersTaken() {
-    return context.numbersTaken();
+  /** What {@code nextval()} hands out first; at first nothing. */
+  public void setNumbers(ReservedNumbers numbers) {
+    context.setNumbers(numbers);
   }
 
   /** What {@code lockstep_lock()} and {@code lockstep_unlock()} do; at first they fail. */

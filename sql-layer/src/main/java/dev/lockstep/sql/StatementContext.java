@@ -29,7 +29,7 @@ final class StatementContext {
   private long totalChanges;
   private NamedLocks locks = NamedLocks.NONE;
   private SQLException fault;
-  private long numbersTaken;
+  private ReservedNumbers numbers = ReservedNumbers.NONE;
   private LongToIntFunction zone;
 
   /** From what the following statements draw; null for the generator of format 1. */
@@ -64,12 +64,12 @@ final class StatementContext {
     this.totalChanges = totalChanges;
   }
 
-  void numberTaken() {
-    numbersTaken++;
+  void setNumbers(ReservedNumbers newNumbers) {
+    numbers = newNumbers;
   }
 
-  long numbersTaken() {
-    return numbersTaken;
+  ReservedNumbers numbers() {
+    return numbers;
   }
 
   /** A function fails for a reason that is not the statement's. */

@@ -23,6 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What becomes of texts that SQLite refuses. Their answers are compared in the test kit. */
 final class StandardSqlTest {
+  private static final String TAKES_ONE =
+      " SET next_val = iif(typeof(next_val + increment_by) = 'real', lockstep_error('the sequence"
+          + " has reached its end'), next_val + increment_by) RETURNING next_val - increment_by";
+
   @TempDir Path directory;
 
   private StatementAnalyzer analyzer;
@@ -85,12 +89,9 @@ final class StandardSqlTest {
             + " | CREATE TABLE n (id INTEGER PRIMARY KEY AUTOINCREMENT, x INT)",
         "CREATE TABLE n (x TIMESTAMP(9) WITH TIME ZONE, y time (3) without time zone NOT NULL)"
             + " | CREATE TABLE n (x TIMESTAMP WITH TIME ZONE, y time without time zone NOT NULL)",
-        "SELECT NEXT VALUE FOR s | UPDATE `s` SET next_val = next_val + increment_by RETURNING"
-            + " next_val - increment_by AS `NEXT VALUE FOR s`",
-        "select nextval('S'::regclass) as id | UPDATE `S` SET next_val = next_val + increment_by"
-            + " RETURNING next_val - increment_by AS `id`",
-        "SELECT s.nextval FROM dual | UPDATE `s` SET next_val = next_val + increment_by RETURNING"
-            + " next_val - increment_by AS `s.nextval`",
+        "SELECT NEXT VALUE FOR s | UPDATE `s`" + TAKES_ONE + " AS `NEXT VALUE FOR s`",
+        "select nextval('S'::regclass) as id | UPDATE `S`" + TAKES_ONE + " AS `id`",
+        "SELECT s.nextval FROM dual | UPDATE `s`" + TAKES_ONE + " AS `s.nextval`",
         "ALTER SEQUENCE s RESTART WITH -5 | UPDATE s SET next_val = -5",
         "DROP SEQUENCE IF EXISTS s | DROP TABLE IF EXISTS s",
       })

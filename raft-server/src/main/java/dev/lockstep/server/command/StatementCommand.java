@@ -1,11 +1,13 @@
 package dev.lockstep.server.command;
 
+import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.sql.NextValueFunction;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -17,14 +19,23 @@ import java.util.List;
  * @param rows what the rows are that it returns
  * @param maxRows rows of its result at most, 0 for no limit
  * @param zone what {@code localtime} means; null for UTC
+ * @param numbers of the first statement of a step: what {@code nextval()} hands out in the step
  */
 public record StatementCommand(
-    StatementCall call, Kind kind, Rows rows, long maxRows, ZoneOffsets zone) {
+    StatementCall call,
+    Kind kind,
+    Rows rows,
+    long maxRows,
+    ZoneOffsets zone,
+    List<NumberRange> numbers) {
   /** The first format in which {@code localtime} can be another time than UTC. */
   public static final int ZONE_FORMAT = 2;
 
   /** A bit beside the kind of the rows. */
   private static final int HAS_ZONE = 8;
+
+  /** Another one. */
+  private static final int HAS_NUMBERS = 4;
 
   /** What a statement does, as far as the replicas treat it differently. */
   public enum Kind {
@@ -74,15 +85,39 @@ public record StatementCommand(
     this(call, kind, rows, maxRows, null);
   }
 
+  /** A statement without numbers. */
+  public StatementCommand(
+      StatementCall call, Kind kind, Rows rows, long maxRows, ZoneOffsets zone) {
+    this(call, kind, rows, maxRows, zone, List.of());
+  }
+
+  /** The statements of a step, with these numbers. */
+  public static List<StatementCommand> withNumbers(
+      List<StatementCommand> step, List<NumberRange> numbers) {
+    if (numbers.isEmpty()) {
+      return step;
+    }
+    StatementCommand first = step.get(0);
+    List<StatementCommand> numbered = new ArrayList<>(step);
+    numbered.set(
+        0,
+        new StatementCommand(
+            first.call, first.kind, first.rows, first.maxRows, first.zone, List.copyOf(numbers)));
+    return numbered;
+  }
+
   /** The same with another text or other parameters. */
   public StatementCommand withCall(StatementCall other) {
-    return new StatementCommand(other, kind, rows, maxRows, zone);
+    return new StatementCommand(other, kind, rows, maxRows, zone, numbers);
   }
 
   /** The oldest format in which replicas can run it. */
   int format() {
     if (zone != null) {
       return ZONE_FORMAT;
+    }
+    if (!numbers.isEmpty()) {
+      return NextValueFunction.FORMAT;
     }
     boolean changes = kind == Kind.CHANGE || kind == Kind.DEFINITION;
     return changes && NextValueFunction.isCalledBy(call.sql()) ? NextValueFunction.FORMAT : 1;
@@ -98,10 +133,17 @@ public record StatementCommand(
   }
 
   public void encode(WireWriter out) {
-    out.writeByte(kind.code << 4 | rows.code | (zone == null ? 0 : HAS_ZONE));
+    out.writeByte(
+        kind.code << 4
+            | rows.code
+            | (zone == null ? 0 : HAS_ZONE)
+            | (numbers.isEmpty() ? 0 : HAS_NUMBERS));
     out.writeVarLong(maxRows);
     if (zone != null) {
       zone.encode(out);
+    }
+    if (!numbers.isEmpty()) {
+      NumberRange.encodeAll(out, numbers);
     }
     call.encode(out);
   }
@@ -109,13 +151,14 @@ public record StatementCommand(
   public static StatementCommand decode(WireReader in) {
     int shape = in.readByte();
     int kind = shape >>> 4;
-    int rows = shape & 0xF & ~HAS_ZONE;
+    int rows = shape & 0xF & ~(HAS_ZONE | HAS_NUMBERS);
     if (kind >= Kind.VALUES.length || rows >= Rows.VALUES.length) {
       throw new ProtocolException("unknown shape of a statement: " + shape);
     }
     long maxRows = in.readVarLong();
     ZoneOffsets zone = (shape & HAS_ZONE) == 0 ? null : ZoneOffsets.decode(in);
+    List<NumberRange> numbers = (shape & HAS_NUMBERS) == 0 ? List.of() : NumberRange.decodeAll(in);
     return new StatementCommand(
-        StatementCall.decode(in), Kind.VALUES[kind], Rows.VALUES[rows], maxRows, zone);
+        StatementCall.decode(in), Kind.VALUES[kind], Rows.VALUES[rows], maxRows, zone, numbers);
   }
 }

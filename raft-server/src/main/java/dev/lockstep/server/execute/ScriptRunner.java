@@ -14,13 +14,18 @@ import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.sql.AccessStatements;
+import dev.lockstep.sql.NextValueFunction;
+import dev.lockstep.sql.ReservedNumbers;
 import dev.lockstep.sql.SqlError;
 import dev.lockstep.sql.SqlErrors;
 import dev.lockstep.sql.SqlFailure;
+import dev.lockstep.sql.standard.SequenceUpdate;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Runs statements on the writing connection, inside a SQLite transaction that the caller has
@@ -28,11 +33,20 @@ import java.util.Locale;
  * before their commit, and the same steps when they are certified are executed.
  */
 public final class ScriptRunner {
+  /** Of no run. */
+  private static final StepNumbers NO_NUMBERS = new StepNumbers(List.of());
+
   private final StateConnection connection;
   private final DiskRoom room;
   private final StatementRunner statements;
   private final StepDigest digest = new StepDigest();
   private long stepOperations;
+
+  /** Of the run in progress, or the last one. */
+  private StepNumbers numbers = NO_NUMBERS;
+
+  /** The sequences of whose tables the next run may take numbers; null for all. */
+  private Predicate<String> nextMayTake;
 
   public ScriptRunner(StateConnection connection, DiskRoom room) {
     this.connection = connection;
@@ -61,7 +75,7 @@ public final class ScriptRunner {
             || list.get(0).rows() != Rows.NONE
             // It may be refused when it has been executed.
             || list.get(0).kind() == Kind.DEFINITION;
-    return run(list, script, savepoint, resultBytesMax);
+    return run(list, script, savepoint, resultBytesMax, null);
   }
 
   /** Runs the statements of one step of a transaction; otherwise like {@link #runCommand}. */
@@ -76,6 +90,9 @@ public final class ScriptRunner {
    */
   public CommandResult runStep(List<StatementCommand> list, Script script, int resultBytesMax)
       throws Dissolved, Interrupted {
+    Predicate<String> mayTake = nextMayTake;
+    nextMayTake = null;
+    numbers = NO_NUMBERS;
     Kind kind = list.get(0).kind();
     boolean alone = list.size() == 1;
     if (!alone || kind != Kind.SAVEPOINT) {
@@ -90,10 +107,23 @@ public final class ScriptRunner {
     boolean savepoint = !alone || (kind != Kind.SAVEPOINT && kind != Kind.QUERY);
     long before = connection.writer().operations();
     try {
-      return run(list, script, savepoint, resultBytesMax);
+      return run(list, script, savepoint, resultBytesMax, mayTake);
     } finally {
       stepOperations = connection.writer().operations() - before;
     }
+  }
+
+  /**
+   * Makes the next step fail if it {@linkplain #lackingNumbers lacks numbers} of other sequences
+   * than these. It cannot be a step of a script then.
+   */
+  public void limitNextStep(Predicate<String> sequences) {
+    nextMayTake = sequences;
+  }
+
+  /** How many more numbers than it carries the last step has asked for, by sequence. */
+  public Map<String, Long> lackingNumbers() {
+    return numbers.lacking();
   }
 
   /** Operations of SQLite that the last step took, whatever came of it. */
@@ -178,7 +208,11 @@ public final class ScriptRunner {
   }
 
   private CommandResult run(
-      List<StatementCommand> list, Script script, boolean savepoint, int resultBytesMax)
+      List<StatementCommand> list,
+      Script script,
+      boolean savepoint,
+      int resultBytesMax,
+      Predicate<String> mayTake)
       throws Dissolved, Interrupted {
     SessionValues before = script.values();
     int statementsRun = script.statementsRun();
@@ -188,6 +222,7 @@ public final class ScriptRunner {
             list,
             script,
             savepoint,
+            mayTake,
             statements.begin(script, resultBytesMax, connection.writer().totalChanges()));
       } catch (RowidDoubt doubt) {
         script.setValues(before);
@@ -197,6 +232,7 @@ public final class ScriptRunner {
           list,
           script,
           savepoint,
+          mayTake,
           statements.beginCarefully(script, resultBytesMax, connection.writer().totalChanges()));
     } catch (RowidDoubt impossible) {
       throw new ReplicaFault("a statement was run carefully, and is still in doubt", impossible);
@@ -209,15 +245,24 @@ public final class ScriptRunner {
    * @throws RowidDoubt if it is to be run again; all is undone
    */
   private CommandResult runOnce(
-      List<StatementCommand> list, Script script, boolean savepoint, StatementRunner.Run run)
+      List<StatementCommand> list,
+      Script script,
+      boolean savepoint,
+      Predicate<String> mayTake,
+      StatementRunner.Run run)
       throws SQLException, Dissolved, Interrupted, RowidDoubt {
     SessionValues before = script.values();
+    numbers = new StepNumbers(list.get(0).numbers());
+    connection.writer().setNumbers(numbers);
     if (savepoint) {
       connection.savepoint();
     }
     try {
       List<StatementResult> results = runAll(list, run);
       checkAdministrator(list);
+      if (mayTake != null && !numbers.lacking().isEmpty()) {
+        checkNumbers(mayTake);
+      }
       if (savepoint) {
         connection.releaseSavepoint();
       }
@@ -238,6 +283,16 @@ public final class ScriptRunner {
         throw new Dissolved(failed(doubt.failure(), run));
       }
       throw doubt;
+    } finally {
+      connection.writer().setNumbers(ReservedNumbers.NONE);
+    }
+  }
+
+  private void checkNumbers(Predicate<String> mayTake) throws StatementRefused {
+    for (String sequence : numbers.lacking().keySet()) {
+      if (!mayTake.test(sequence)) {
+        throw new StatementRefused("55000", "no numbers of " + sequence + " are set aside");
+      }
     }
   }
 
@@ -304,7 +359,7 @@ public final class ScriptRunner {
   private Failed failed(SQLException e, StatementRunner.Run run) throws Interrupted, SQLException {
     SqlFailure failure = SqlErrors.classify(e);
     return switch (failure.kind()) {
-      case STATEMENT -> failed(failure.error(), run);
+      case STATEMENT -> failed(withStateOfSequences(failure.error()), run);
       case INTERRUPTED -> throw new Interrupted();
       case DISK_FULL -> {
         // SQLite says the same when an AUTOINCREMENT table has used up its last rowid, which is
@@ -317,6 +372,14 @@ public final class ScriptRunner {
       }
       case FAULT -> throw e;
     };
+  }
+
+  /** Replicas that read only the first format do not know these words. */
+  private SqlError withStateOfSequences(SqlError error) {
+    return error.message().equals(SequenceUpdate.AT_ITS_END)
+            && connection.hasAgreedOn(NextValueFunction.FORMAT)
+        ? new SqlError("2200H", error.vendorCode(), error.message())
+        : error;
   }
 
   public static Failed failed(StatementRefused e, StatementRunner.Run run) {

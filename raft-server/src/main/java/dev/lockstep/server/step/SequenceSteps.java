@@ -1,160 +1,168 @@
 package dev.lockstep.server.step;
 
-import dev.lockstep.protocol.ClientMessage.Execute;
-import dev.lockstep.protocol.RowReader;
+import dev.lockstep.protocol.Column;
+import dev.lockstep.protocol.NumberRange;
+import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.StatementCall;
-import dev.lockstep.server.command.CommandResult;
-import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.command.StatementCommand.Kind;
-import dev.lockstep.server.command.StatementCommand.Rows;
-import dev.lockstep.server.query.ClientZone;
-import dev.lockstep.server.query.Permissions;
-import dev.lockstep.server.query.Plan;
+import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.protocol.Values;
+import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.server.transaction.DrawnKeys;
-import dev.lockstep.server.transaction.ProvisionalTransaction;
+import dev.lockstep.server.transaction.DrawnNumbers;
 import dev.lockstep.server.write.SequenceDraws;
-import dev.lockstep.server.write.Writes;
-import dev.lockstep.sql.Analysis;
 import dev.lockstep.sql.AnalyzedStatement;
+import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.SqlTokens;
 import dev.lockstep.sql.StatementException;
-import dev.lockstep.sql.rows.NumberedInsert;
+import dev.lockstep.sql.rows.RowAccess;
+import dev.lockstep.sql.rows.RowAccesses;
 import dev.lockstep.sql.standard.SequenceUpdate;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
- * Takes the numbers of sequences out of a transaction, so that it waits for no other one: that of a
- * query which asks for nothing else, and that of a {@link NumberedInsert}. All other statements
- * take their numbers as a part of the transaction, like rows. Safe for use by several threads.
+ * Gets one request of a transaction its numbers of sequences. The log takes them outside of the
+ * transaction, so that it waits for no other one. For the thread that works on the request.
  */
 final class SequenceSteps {
+  /** A longer name may not fit a receipt. */
+  private static final int NAME_CHARACTERS_MAX = 1_000;
+
   private final ServedDatabase database;
-  private final Writes writes;
-  private final Permissions permissions;
-  private final ClientZone zone;
-  private final SequenceDraws draws;
+  private final Request request;
+  private final List<StatementCall> calls;
+  private final DrawnNumbers drawn;
+  private final List<NumberRange> ranges = new ArrayList<>(0);
 
-  SequenceSteps(ServedDatabase database, Writes writes, Permissions permissions, ClientZone zone) {
+  /** How often the request has run and lacked numbers. */
+  private int failures;
+
+  SequenceSteps(
+      ServedDatabase database, Request request, List<StatementCall> calls, DrawnNumbers drawn) {
     this.database = database;
-    this.writes = writes;
-    this.permissions = permissions;
-    this.zone = zone;
-    this.draws = new SequenceDraws(database);
+    this.request = request;
+    this.calls = calls;
+    this.drawn = drawn;
+    drawn.reserveFromNowOn();
+  }
+
+  /** What the request has got so far. */
+  List<NumberRange> ranges() {
+    return List.copyOf(ranges);
   }
 
   /**
-   * What is left of a request once it has its numbers.
+   * Answers a query that asks for nothing but a number, which is no step. Blocks.
    *
-   * @param answer the whole answer, or null
-   * @param execute else the step to take, with the numbers as parameters
-   * @param first the first of them, for the receipt
+   * @return null if the transaction takes the sequence like a row
    */
-  record Numbered(ServerMessage answer, Execute execute, long first) {}
-
-  /**
-   * Blocks until the log has the numbers.
-   *
-   * @param analysis of the request's one statement
-   * @return null if the statement takes none, or takes them in the transaction
-   */
-  Numbered take(
-      Request request,
-      Execute execute,
-      Analysis analysis,
-      Plan plan,
-      ProvisionalTransaction transaction)
-      throws RefusedException, SQLException {
-    if (!plan.writes() || !transaction.isShort()) {
+  ServerMessage answer(SequenceUpdate.Query query) throws RefusedException, SQLException {
+    if (drawn.takesAsRow(query.sequence(), this::mayUse) || !take(query.sequence(), 1)) {
       return null;
     }
-    AnalyzedStatement statement = analysis.statements().get(0);
-    NumberedInsert insert = plan.soleInsert() == null ? null : insertOf(statement);
-    String sequence =
-        insert == null ? SequenceUpdate.sequenceOf(statement.sql()) : insert.sequence();
-    if (sequence == null || transaction.mayHaveUsed(sequence)) {
-      return null;
-    }
-    permissions.check(List.of(analysis));
-    writes.check(plan, zone);
-    if (insert == null) {
-      CommandResult result = draws.draw(request, plan.commands(0, null).get(0));
-      return result instanceof CommandResult.Executed executed
-          ? new Numbered(
-              new ServerMessage.Executed(
-                  database.replica().appliedIndex(), false, executed.results()),
-              null,
-              0)
-          : null;
-    }
-    long first = reserve(request, sequence, execute.calls().get(0).parameterRows().size());
-    return first == 0 ? null : new Numbered(null, withNumbers(execute, insert, first), first);
+    WireWriter row = new WireWriter();
+    Values.writeInteger(row, ranges.get(0).first());
+    StatementResult.RowSet rows =
+        new StatementResult.RowSet(
+            false,
+            List.of(new Column(query.label(), "", "")),
+            new RowBatch(1, row.buffer(), 0, row.size()),
+            0);
+    return new ServerMessage.Executed(
+        database.replica().appliedIndex(),
+        false,
+        List.of(new StatementResult(new long[] {1}, rows)));
   }
 
-  /** The first of so many numbers in a row; 0 if a receipt cannot tell them. */
-  private long reserve(Request request, String sequence, int count) throws RefusedException {
-    StatementCall update =
-        new StatementCall(
-            SequenceUpdate.ofRange(sequence),
-            List.<Object[]>of(new Object[] {(long) count, 1L << DrawnKeys.KEY_BITS}));
-    CommandResult result =
-        draws.draw(request, new StatementCommand(update, Kind.CHANGE, Rows.RESULT, 0));
-    if (!(result instanceof CommandResult.Executed executed)) {
+  /** Gets so many more numbers of each sequence, so many times. Blocks. */
+  void reserve(Map<String, Long> counts, long times) throws RefusedException, SQLException {
+    for (Map.Entry<String, Long> count : counts.entrySet()) {
+      String sequence = count.getKey();
+      if (isRow(sequence) || !take(sequence, count.getValue() * times)) {
+        drawn.takeAsRow(sequence);
+      }
+    }
+  }
+
+  /**
+   * Gets the numbers that the step has lacked. If it lacks some again and again, it gets twice as
+   * many each time. Blocks.
+   *
+   * @return whether it has lacked any, and is to be run again
+   */
+  boolean reserveLacking() throws RefusedException, SQLException {
+    Map<String, Long> lacking = drawn.takeLacking();
+    if (lacking.isEmpty()) {
+      return false;
+    }
+    reserve(lacking, 1L << Math.min(failures++, 20));
+    return true;
+  }
+
+  private boolean isRow(String sequence) throws SQLException {
+    for (StatementCall call : calls) {
+      if (mayUse(call.sql(), sequence)) {
+        return true;
+      }
+    }
+    return sequence.length() > NAME_CHARACTERS_MAX
+        || ranges.size() + 2 > NumberRange.RANGES_MAX
+        || drawn.takesAsRow(sequence, this::mayUse);
+  }
+
+  /** Returns false if the log cannot take them: the step itself then says why. */
+  private boolean take(String sequence, long count) throws RefusedException {
+    long missing = count - takeLeft(sequence, count);
+    if (missing > 0) {
+      SequenceDraws draws = new SequenceDraws(database);
+      long besides = drawn.beforeDraw(sequence, missing);
+      NumberRange range = draws.draw(request, sequence, missing + besides);
+      if (range == null && besides > 0) {
+        range = draws.draw(request, sequence, missing);
+      }
+      if (range == null) {
+        return false;
+      }
+      drawn.add(range);
+      takeLeft(sequence, missing);
+    }
+    return true;
+  }
+
+  private long takeLeft(String sequence, long countMax) {
+    NumberRange range = drawn.takeLeft(sequence, countMax);
+    if (range == null) {
       return 0;
     }
-    RowReader row = new RowReader(executed.results().get(0).rows().batch(), 1);
-    return row.next() && row.value(0) instanceof Long first ? first : 0;
+    ranges.add(range);
+    return range.count();
   }
 
-  /**
-   * The step as another leader has taken it.
-   *
-   * @param first what its receipt says; 0 for nothing
-   * @return null if that is no number of a sequence
-   */
-  Execute again(Execute execute, long first) throws SQLException {
-    if (first == 0 || execute.calls().size() > 1) {
-      return null;
+  /** Where the tables of a text are not known, the names in it tell what they can. */
+  private boolean mayUse(String sql, String table) throws SQLException {
+    RowAccess access = accessOf(sql);
+    return access.isKnown()
+        ? access.touches(table)
+        : SqlTokens.of(sql).stream()
+            .anyMatch(token -> token.isName() && SqlNames.same(token.unquoted(sql), table));
+  }
+
+  private RowAccess accessOf(String sql) throws SQLException {
+    if (sql.length() > RowAccesses.CHARACTERS_MAX) {
+      return RowAccess.UNKNOWN;
     }
     try {
-      Analysis analysis = database.analyzer().analyze(execute.calls().get(0).sql());
-      NumberedInsert insert =
-          analysis.statements().size() == 1 ? insertOf(analysis.statements().get(0)) : null;
-      if (insert == null) {
-        return null;
-      }
-      // The step itself is refused if the client's parameters do not fit.
-      Plan.of(execute, List.of(analysis), Plan.Purpose.TRANSACTION);
-      return withNumbers(execute, insert, first);
-    } catch (StatementException | RefusedException e) {
-      return null;
+      List<AnalyzedStatement> statements = database.analyzer().analyze(sql).statements();
+      return statements.size() == 1
+          ? database.analyzer().rowAccess(statements.get(0))
+          : RowAccess.UNKNOWN;
+    } catch (StatementException e) {
+      return RowAccess.UNKNOWN;
     }
-  }
-
-  private NumberedInsert insertOf(AnalyzedStatement statement) throws SQLException {
-    return database.analyzer().rowAccess(statement).numberedInsert();
-  }
-
-  private static Execute withNumbers(Execute execute, NumberedInsert insert, long first) {
-    List<Object[]> rows = insert.withNumbers(execute.calls().get(0).parameterRows(), first);
-    return new Execute(
-        execute.session(),
-        execute.sequence(),
-        execute.transaction(),
-        execute.begin(),
-        execute.readOnly(),
-        execute.expectation(),
-        execute.keys(),
-        execute.fetchSize(),
-        execute.maxRows(),
-        execute.timeoutMillis(),
-        execute.consistency(),
-        execute.appliedIndexMin(),
-        execute.maxStalenessMillis(),
-        execute.seen(),
-        List.of(new StatementCall(insert.sql(), rows)));
   }
 }

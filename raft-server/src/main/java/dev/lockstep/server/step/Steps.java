@@ -6,6 +6,8 @@ import dev.lockstep.protocol.ClientMessage.Resume;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.NumberRange;
+import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ScriptStep;
 import dev.lockstep.protocol.ServerMessage;
@@ -33,6 +35,7 @@ import dev.lockstep.server.transaction.RowTakenException;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.write.Writes;
 import dev.lockstep.sql.Analysis;
+import dev.lockstep.sql.NextValueFunction;
 import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.StatementAnalyzer;
 import dev.lockstep.sql.StatementException;
@@ -40,6 +43,7 @@ import dev.lockstep.sql.SystemContent;
 import dev.lockstep.sql.rows.KeyedInsert;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
+import dev.lockstep.sql.standard.SequenceUpdate;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -58,7 +62,6 @@ public final class Steps {
   private final Writes writes;
   private final Permissions permissions;
   private final ClientZone zone;
-  private final SequenceSteps sequences;
 
   public Steps(
       ServedDatabase database,
@@ -71,7 +74,6 @@ public final class Steps {
     this.writes = writes;
     this.permissions = permissions;
     this.zone = zone;
-    this.sequences = new SequenceSteps(database, writes, permissions, zone);
   }
 
   /** Work in a transaction whose turn has come. */
@@ -87,31 +89,60 @@ public final class Steps {
       throws RefusedException {
     ProvisionalTransaction provisional = transaction.provisional();
     Foreseen foreseen = foresee(request, execute, provisional);
-    SequenceSteps.Numbered numbered;
+    SequenceSteps sequences =
+        new SequenceSteps(database, request, execute.calls(), provisional.numbers());
     try {
-      numbered =
-          foreseen == null
-              ? null
-              : sequences.take(request, execute, foreseen.analysis(), foreseen.plan(), provisional);
+      ServerMessage answer =
+          foreseen == null ? null : reserve(foreseen, sequences, provisional.isLong());
+      if (answer != null) {
+        return answer;
+      }
+      do {
+        List<NumberRange> numbers = sequences.ranges();
+        Intent intent = intentOf(execute, foreseen, provisional, numbers);
+        answer = run(request, execute, intent, numbers, transaction);
+      } while (sequences.reserveLacking());
+      return answer;
     } catch (SQLException e) {
       return analysisFailed(e);
     }
-    if (numbered == null) {
-      return run(request, execute, intentOf(execute, foreseen, provisional, false), 0, transaction);
-    }
-    if (numbered.answer() != null) {
-      return numbered.answer();
-    }
-    Execute insert = numbered.execute();
-    Intent intent = intentOf(insert, foresee(request, insert, provisional), provisional, true);
-    return run(request, insert, intent, numbered.first(), transaction);
   }
 
   /**
-   * @param number the first one that was taken of a sequence for it; else 0
+   * Gets the numbers of sequences that a statement is known to take, which spares it a run.
+   *
+   * @return the answer, if it asks for nothing else; or null
    */
+  private ServerMessage reserve(Foreseen foreseen, SequenceSteps sequences, boolean isLong)
+      throws RefusedException, SQLException {
+    Plan plan = foreseen.plan();
+    if (!plan.writes()) {
+      return null;
+    }
+    Plan.Statement only = plan.statements().get(0);
+    SequenceUpdate.Query query = SequenceUpdate.queryOf(only.call().sql());
+    // The steps of a long transaction are not looked at for their rows.
+    StatementAnalyzer analyzer = database.analyzer();
+    RowAccess access =
+        isLong ? analyzer.rowAccessIfKnown(only.analyzed()) : analyzer.rowAccess(only.analyzed());
+    if (query == null && (access == null || access.numbers().isEmpty())) {
+      return null;
+    }
+    permissions.check(List.of(foreseen.analysis()));
+    writes.check(plan, zone);
+    if (query != null) {
+      return sequences.answer(query);
+    }
+    sequences.reserve(access.numbers(), only.call().parameterRows().size());
+    return null;
+  }
+
   private ServerMessage run(
-      Request request, Execute execute, Intent intent, long number, OpenTransaction transaction)
+      Request request,
+      Execute execute,
+      Intent intent,
+      List<NumberRange> numbers,
+      OpenTransaction transaction)
       throws RefusedException {
     SystemQuery query = new SystemQuery(database, system, zone);
     Runnable interrupt =
@@ -124,7 +155,7 @@ public final class Steps {
         intent,
         transaction,
         interrupt,
-        () -> step(execute, intent, number, transaction, query));
+        () -> step(execute, intent, numbers, transaction, query));
   }
 
   /** Null if it is not that simple. Whatever is wrong with it is found again in its turn. */
@@ -147,13 +178,12 @@ public final class Steps {
     }
   }
 
-  /**
-   * What a step is going to touch.
-   *
-   * @param numbered whether it has numbers of a sequence: its receipt has no room for a drawn key
-   */
+  /** What a step is going to touch. */
   private Intent intentOf(
-      Execute execute, Foreseen foreseen, ProvisionalTransaction provisional, boolean numbered) {
+      Execute execute,
+      Foreseen foreseen,
+      ProvisionalTransaction provisional,
+      List<NumberRange> numbers) {
     String text = execute.calls().get(0).sql();
     if (foreseen == null) {
       return Intent.unknown(text);
@@ -172,11 +202,13 @@ public final class Steps {
     try {
       RowAccess access = database.analyzer().rowAccess(only.analyzed());
       KeyedInsert insert = mayDraw ? access.keyedInsert() : null;
-      boolean draws =
-          numbered
-              ? access.keyedInsert() == null
-              : insert != null && (access.returnsRows() || keys.has(insert.table()));
-      return new Intent(text, access, only.call().parameterRows(), draws);
+      boolean draws = insert != null && (access.returnsRows() || keys.has(insert.table()));
+      return new Intent(
+          text,
+          provisional.numbers().takesAnyAsRow() ? RowAccess.UNKNOWN : access,
+          only.call().parameterRows(),
+          draws,
+          numbers);
     } catch (SQLException e) {
       return Intent.unknown(text);
     }
@@ -264,7 +296,11 @@ public final class Steps {
   }
 
   private ServerMessage step(
-      Execute execute, Intent intent, long number, OpenTransaction transaction, SystemQuery query)
+      Execute execute,
+      Intent intent,
+      List<NumberRange> numbers,
+      OpenTransaction transaction,
+      SystemQuery query)
       throws TransactionLostException, RefusedException, SQLException {
     long index = database.replica().appliedIndex();
     Plan plan;
@@ -294,7 +330,8 @@ public final class Steps {
           transaction.provisional());
     }
     writes.check(plan, zone);
-    List<StatementCommand> commands = plan.commands(execute.maxRows(), zone.offsets());
+    List<StatementCommand> commands =
+        StatementCommand.withNumbers(plan.commands(execute.maxRows(), zone.offsets()), numbers);
     if (StatementCommand.format(commands) > database.replica().format()) {
       return Failures.formatNotAgreed(
           "nextval() is available when all members run a version that has it");
@@ -303,24 +340,23 @@ public final class Steps {
       return answer(index, transaction.provisional().ask(commands));
     }
     transaction.provisional().allow(execute.timeoutMillis());
-    KeyedStep keyed = intent.drawsKeys() && number == 0 ? keyed(plan, commands, 0) : null;
+    KeyedStep keyed = intent.drawsKeys() ? keyed(plan, commands, 0) : null;
     StepResult result = run(plan, commands, keyed, transaction.provisional());
-    long firstKey = keyed == null ? number : keyed.firstKey();
     if (result.result() == ProvisionalTransaction.NO_ROOM) {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
     }
     if (result.seen() == null) {
       return answer(index, result.result());
     }
+    Receipt receipt =
+        transaction
+            .receipt(result.seen(), keyed == null ? 0 : keyed.firstKey())
+            .withNumbers(numbers);
     return result.result() instanceof CommandResult.Executed executed
         ? new ServerMessage.Stepped(
-            transaction.receipt(result.seen(), firstKey),
-            new ServerMessage.Executed(index, false, executed.results()),
-            null)
+            receipt, new ServerMessage.Executed(index, false, executed.results()), null)
         : new ServerMessage.Stepped(
-            transaction.receipt(result.seen(), firstKey),
-            null,
-            Failures.failure((CommandResult.Failed) result.result()));
+            receipt, null, Failures.failure((CommandResult.Failed) result.result()));
   }
 
   /**
@@ -378,14 +414,18 @@ public final class Steps {
     long firstKey = 0;
     try {
       long given = OpenTransaction.firstKeyOf(step.seen());
-      Execute numbered = sequences.again(execute, given);
-      Plan plan = plan(numbered == null ? execute : numbered, provisional);
+      Plan plan = plan(execute, provisional);
       if (plan.statements().isEmpty() || plan.isOfTheNode()) {
         return false;
       }
-      List<StatementCommand> commands = plan.commands(step.maxRows(), zone.offsets());
-      KeyedStep keyed = given == 0 || numbered != null ? null : keyed(plan, commands, given);
-      firstKey = keyed == null && numbered == null ? 0 : given;
+      List<StatementCommand> commands =
+          StatementCommand.withNumbers(
+              plan.commands(step.maxRows(), zone.offsets()), step.numbers());
+      if (!step.numbers().isEmpty() && database.replica().format() < NextValueFunction.FORMAT) {
+        return false;
+      }
+      KeyedStep keyed = given == 0 ? null : keyed(plan, commands, given);
+      firstKey = keyed == null ? 0 : given;
       result = run(plan, commands, keyed, provisional);
     } catch (RefusedException e) {
       // Was it refused then, and for the same reason? Or is a table gone, or another one now?

@@ -39,7 +39,8 @@ final class Habit {
             .footprint(
                 intent.parameters(),
                 intent.drawsKeys(),
-                table -> previous == null || changedTables.contains(table));
+                table -> previous == null || changedTables.contains(table),
+                intent::numbersOf);
     reads |= intent.reads() || footprint.isWide();
     return footprint;
   }

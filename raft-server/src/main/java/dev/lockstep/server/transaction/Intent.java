@@ -1,7 +1,9 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.sql.rows.RowAccess;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * What a request of a transaction is going to do, told before it waits for its turn.
@@ -9,11 +11,21 @@ import java.util.List;
  * @param text its SQL, or null
  * @param access which rows that touches; null if it touches none, as a commit
  * @param parameters its rows of parameters
- * @param drawsKeys whether the leader draws the keys of the rows that it inserts, or has taken them
- *     of a sequence
+ * @param drawsKeys whether the leader draws the keys of the rows that it inserts
+ * @param numbers of sequences that it is given
  */
-public record Intent(String text, RowAccess access, List<Object[]> parameters, boolean drawsKeys) {
+public record Intent(
+    String text,
+    RowAccess access,
+    List<Object[]> parameters,
+    boolean drawsKeys,
+    List<NumberRange> numbers) {
   public static final Intent COMMIT = new Intent(null, null, List.of(), false);
+
+  /** Of a request without numbers. */
+  public Intent(String text, RowAccess access, List<Object[]> parameters, boolean drawsKeys) {
+    this(text, access, parameters, drawsKeys, List.of());
+  }
 
   /** Of a request that may touch anything. */
   public static Intent unknown(String text) {
@@ -22,6 +34,12 @@ public record Intent(String text, RowAccess access, List<Object[]> parameters, b
 
   /** Whether the client is shown what others could change. */
   boolean reads() {
-    return access != null && access.returnsRows() && !drawsKeys;
+    return access != null && access.returnsRows() && !drawsKeys && access.numbers().isEmpty();
+  }
+
+  LongStream numbersOf(String sequence) {
+    return numbers.stream()
+        .filter(range -> range.sequence().equals(sequence))
+        .flatMapToLong(range -> LongStream.range(0, range.count()).map(range::number));
   }
 }

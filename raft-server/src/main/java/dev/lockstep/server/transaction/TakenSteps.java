@@ -9,9 +9,6 @@ import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Script;
 import dev.lockstep.server.execute.StatementRunner;
 import dev.lockstep.server.execute.TransactionLimits;
-import dev.lockstep.sql.SqlNames;
-import dev.lockstep.sql.SqlTokens;
-import dev.lockstep.sql.rows.Footprint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -40,7 +37,6 @@ final class TakenSteps {
   private volatile boolean wrote;
   private volatile boolean onlyPlainReads = true;
   private volatile boolean definesSchema;
-  private boolean tookNumbers;
   private boolean locksRows;
   private boolean mayHaveInserted;
 
@@ -115,32 +111,6 @@ final class TakenSteps {
 
   boolean locksRows() {
     return locksRows;
-  }
-
-  /** A statement has called {@code nextval()}, perhaps by a default or a trigger. */
-  void noteNumbers() {
-    tookNumbers = true;
-  }
-
-  /**
-   * Whether one may have read or changed the sequence.
-   *
-   * @param touched by all of them. Where that may be anything, their texts tell what they can
-   */
-  boolean mayHaveUsed(String sequence, Footprint touched) {
-    if (!touched.isEverything()) {
-      return touched.hasTable(SqlNames.lower(sequence));
-    }
-    return tookNumbers
-        || definesSchema
-        || steps.stream()
-            .flatMap(step -> step.statements().stream())
-            .anyMatch(statement -> names(statement.call().sql(), sequence));
-  }
-
-  private static boolean names(String sql, String table) {
-    return SqlTokens.of(sql).stream()
-        .anyMatch(token -> token.isName() && SqlNames.same(token.unquoted(sql), table));
   }
 
   /** Gives their memory back. */

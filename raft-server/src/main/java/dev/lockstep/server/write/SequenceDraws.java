@@ -1,6 +1,9 @@
 package dev.lockstep.server.write;
 
+import dev.lockstep.protocol.NumberRange;
+import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.CloseSession;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandProposal;
@@ -8,11 +11,14 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.StatementCommand.Kind;
+import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.standard.SequenceUpdate;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -31,8 +37,28 @@ public final class SequenceDraws {
   /** What came of a proposal: one of the two is null. */
   private record Outcome(CommandResult result, LogFailure failure) {}
 
-  /** Runs the UPDATE of a sequence, and waits for its result. */
-  public CommandResult draw(Request request, StatementCommand update) throws RefusedException {
+  /**
+   * Takes so many numbers, and waits until the log has that.
+   *
+   * @return null if it is no sequence, or has not so many left
+   */
+  public NumberRange draw(Request request, String sequence, long count) throws RefusedException {
+    StatementCall call =
+        new StatementCall(
+            SequenceUpdate.ofRange(sequence), List.<Object[]>of(new Object[] {count}));
+    CommandResult result = run(request, new StatementCommand(call, Kind.CHANGE, Rows.RESULT, 0));
+    if (!(result instanceof CommandResult.Executed executed)) {
+      return null;
+    }
+    RowReader row = new RowReader(executed.results().get(0).rows().batch(), 2);
+    return row.next()
+            && row.value(0) instanceof Long first
+            && row.value(1) instanceof Long increment
+        ? new NumberRange(sequence, first, increment, count)
+        : null;
+  }
+
+  private CommandResult run(Request request, StatementCommand update) throws RefusedException {
     database.requireLeader();
     long term = database.log().status().term();
     SessionId session = SessionId.random();
@@ -57,26 +83,11 @@ public final class SequenceDraws {
   }
 
   private void propose(long term, Command command, CompletableFuture<Outcome> outcome) {
-    byte[] entry = command.encode();
-    database
-        .log()
-        .propose(
-            term,
-            new CommandProposal() {
-              @Override
-              public byte[] command() {
-                return entry;
-              }
-
-              @Override
-              public void applied(long index, CommandResult result) {
-                outcome.complete(new Outcome(result, null));
-              }
-
-              @Override
-              public void failed(LogFailure failure) {
-                outcome.complete(new Outcome(null, failure));
-              }
-            });
+    CommandProposal proposal =
+        CommandProposal.of(
+            command,
+            (result, index) -> outcome.complete(new Outcome(result, null)),
+            failure -> outcome.complete(new Outcome(null, failure)));
+    database.log().propose(term, proposal);
   }
 }

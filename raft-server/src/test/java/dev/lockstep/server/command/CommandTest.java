@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.Column;
+import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.SessionId;
@@ -128,6 +129,22 @@ final class CommandTest {
             new StatementCommand(
                 new StatementCall("I"), Kind.CHANGE, Rows.NONE, 0, ZoneOffsets.LEFT_OUT)),
         "02 03 04 73686f70 " + SESSION_HEX + "05 e807 fffffffffffffffe 01 01 18 00 00 01 49 00 01");
+  }
+
+  @Test
+  void aStepWithNumbersHasFixedBytes() {
+    List<StatementCommand> step =
+        StatementCommand.withNumbers(
+            List.of(new StatementCommand(new StatementCall("I"), Kind.CHANGE)),
+            List.of(new NumberRange("s", 10, -1, 300)));
+
+    check(
+        new TransactionCommand(
+            "shop", SESSION, 6, 1_000, 3, 300, List.of(new Step(step, new Digest(2, 3)))),
+        "02 04 04 73686f70 "
+            + SESSION_HEX
+            + "06 e807 0000000000000003 ac02 00 01 0000000000000002 0000000000000003"
+            + " 01 14 00 01 01 73 14 01 ac02 01 49 00 01");
   }
 
   private static ExecuteCommand executing(StatementCommand statement) {

@@ -71,14 +71,14 @@ public final class Footprint {
     return wide || everything;
   }
 
-  /** Whether it names a table, in lower case, or one of its rows. */
-  public boolean hasTable(String table) {
-    return claims.containsKey(new Place(table, 0, List.of()));
+  /** Whether it has more rows than are worth comparing. */
+  boolean isFull() {
+    return claims.size() > CLAIMS_MAX;
   }
 
   public void add(Footprint other) {
     wide |= other.wide;
-    everything |= other.everything || claims.size() > CLAIMS_MAX;
+    everything |= other.everything || isFull();
     if (everything) {
       claims.clear();
     } else {

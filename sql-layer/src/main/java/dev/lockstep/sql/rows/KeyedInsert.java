@@ -92,11 +92,6 @@ public final class KeyedInsert {
 
   /** Rows of parameters for either, with keys from the first one on. */
   public List<Object[]> withKeys(List<Object[]> rows, long first) {
-    return counting(rows, parameter, first);
-  }
-
-  /** The rows with one more parameter, which counts from the first number on. */
-  static List<Object[]> counting(List<Object[]> rows, int parameter, long first) {
     List<Object[]> keyed = new ArrayList<>(rows.size());
     for (Object[] row : rows) {
       Object[] longer = Arrays.copyOf(row, row.length + 1);

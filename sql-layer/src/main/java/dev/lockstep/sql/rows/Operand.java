@@ -4,17 +4,31 @@ import dev.lockstep.sql.SqlNames;
 import java.util.Arrays;
 
 /**
- * A parameter or a literal.
+ * A parameter, a literal, or the next number of a sequence.
  *
  * @param parameter its number from 0; -1 for a literal
  * @param literal null for NULL
  * @param token its place in the text
+ * @param sequence whose number it is, in lower case; else null
  */
-record Operand(int parameter, String literal, int token) {
+record Operand(int parameter, String literal, int token, String sequence) {
   private static final int CHARACTERS_MAX = 100;
 
+  Operand(int parameter, String literal, int token) {
+    this(parameter, literal, token, null);
+  }
+
+  /** Null for no sequence. */
+  static Operand nextOf(String sequence) {
+    return sequence == null ? null : new Operand(-1, null, -1, sequence);
+  }
+
+  boolean isNumbered() {
+    return sequence != null;
+  }
+
   boolean isNull() {
-    return parameter < 0 && literal == null;
+    return parameter < 0 && literal == null && sequence == null;
   }
 
   /**

@@ -1,17 +1,22 @@
 package dev.lockstep.sql.rows;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /** What a statement touches, given its parameters. Immutable; a fact about one schema. */
 public final class RowAccess {
   /** Of a statement that may touch anything. */
-  public static final RowAccess UNKNOWN = new RowAccess(null, null, null, true);
+  public static final RowAccess UNKNOWN = new RowAccess(null, null, Map.of(), true);
 
   /** Of a query with SKIP LOCKED: it waits for no rows, and has locks for those that it takes. */
-  public static final RowAccess SKIPPING = new RowAccess(List.of(), null, null, false);
+  public static final RowAccess SKIPPING = new RowAccess(List.of(), null, Map.of(), false);
 
   /**
    * A row, or any row of a table.
@@ -23,19 +28,28 @@ public final class RowAccess {
     static Touch ofTable(String table, Use use) {
       return new Touch(table, 0, List.of(), use, false);
     }
+
+    /** The place of the value that is the next number of a sequence, or -1. */
+    int numbered() {
+      int place = values.size() - 1;
+      while (place >= 0 && !values.get(place).isNumbered()) {
+        place--;
+      }
+      return place;
+    }
   }
 
   private final List<Touch> touches;
   private final KeyedInsert keyedInsert;
-  private final NumberedInsert numberedInsert;
+  private final Map<String, Long> numbers;
   private final boolean returnsRows;
 
   RowAccess(
       List<Touch> touches,
       KeyedInsert keyedInsert,
-      NumberedInsert numberedInsert,
+      Map<String, Long> numbers,
       boolean returnsRows) {
-    this.numberedInsert = numberedInsert;
+    this.numbers = numbers;
     this.touches = touches;
     this.keyedInsert = keyedInsert;
     this.returnsRows = returnsRows;
@@ -46,9 +60,22 @@ public final class RowAccess {
     return keyedInsert;
   }
 
-  /** The statement with the number of a sequence as a parameter; null if it does not allow that. */
-  public NumberedInsert numberedInsert() {
-    return numberedInsert;
+  /**
+   * How many numbers an execution takes of each sequence, as far as the text and the defaults of an
+   * INSERT … VALUES tell. It may take more.
+   */
+  public Map<String, Long> numbers() {
+    return numbers;
+  }
+
+  /** Whether it is known which tables it touches. {@code nextval()} counts as touching none. */
+  public boolean isKnown() {
+    return touches != null;
+  }
+
+  /** Whether it is known to touch a table, in lower case. */
+  public boolean touches(String table) {
+    return isKnown() && touches.stream().anyMatch(touch -> touch.table().equals(table));
   }
 
   public boolean returnsRows() {
@@ -69,19 +96,30 @@ public final class RowAccess {
    *
    * @param drawsKeys whether it runs as its {@link #keyedInsert}
    * @param forUpdate whether what is read in a table is to count as changed
+   * @param reserved the numbers that it is given of a sequence
    */
-  public Footprint footprint(List<Object[]> rows, boolean drawsKeys, Predicate<String> forUpdate) {
+  public Footprint footprint(
+      List<Object[]> rows,
+      boolean drawsKeys,
+      Predicate<String> forUpdate,
+      Function<String, LongStream> reserved) {
     if (touches == null || (long) rows.size() * touches.size() > Footprint.CLAIMS_MAX) {
       return Footprint.everything();
     }
     Footprint footprint = new Footprint();
+    Set<List<Object>> numberedKeys = new HashSet<>(0);
     for (Object[] parameters : rows) {
       for (Touch touch : touches) {
         Use use =
             touch.use() == Use.READ && forUpdate.test(touch.table()) ? Use.UPDATE : touch.use();
         List<Object> values = new ArrayList<>(touch.values().size());
         touch.values().forEach(operand -> values.add(operand.value(parameters)));
-        if (touch.isNewRowid() && (values.isEmpty() || values.contains(null))) {
+        if (touch.numbered() >= 0) {
+          if (numberedKeys.add(List.of(touch, values))
+              && !addNumbered(footprint, touch, values, reserved)) {
+            return Footprint.everything();
+          }
+        } else if (touch.isNewRowid() && (values.isEmpty() || values.contains(null))) {
           addNewRowid(footprint, touch, drawsKeys);
         } else if (touch.key() == 0) {
           footprint.addTable(touch.table(), use);
@@ -93,10 +131,33 @@ public final class RowAccess {
     return footprint;
   }
 
+  /**
+   * Claims the row under each of the numbers: the order of the calls is SQLite's affair.
+   *
+   * @return false if these are too many
+   */
+  private static boolean addNumbered(
+      Footprint footprint,
+      Touch touch,
+      List<Object> values,
+      Function<String, LongStream> reserved) {
+    int place = touch.numbered();
+    return reserved
+        .apply(touch.values().get(place).sequence())
+        .allMatch(
+            number -> {
+              List<Object> key = new ArrayList<>(values);
+              key.set(place, number);
+              footprint.addRow(touch.table(), touch.key(), key, touch.use());
+              return !footprint.isFull();
+            });
+  }
+
   private void addNewRowid(Footprint footprint, Touch touch, boolean drawn) {
     if (drawn) {
       footprint.addDrawing(touch.table(), touch.key());
-    } else if (returnsRows) {
+    } else if (returnsRows && touch.key() != 0) {
+      // Only a rowid that is a column can be among what a simple statement returns.
       footprint.addTable(touch.table(), Use.INSERT);
     } else {
       footprint.addAppended(touch.table(), touch.key());

@@ -51,10 +51,12 @@ public final class RowAccesses {
         simple != null && whole.containsKey(simple.table) ? keysOf(simple.table) : null;
     List<Touch> touches = new ArrayList<>();
     KeyedInsert keyed = null;
+    Map<String, Long> numbers = Map.of();
     if (table != null && staysWithItsRows(simple, table)) {
       if (simple.use == Use.INSERT) {
         addInsert(simple, table, touches);
         keyed = KeyedInsert.of(sql, simple, table, row(simple, table, 0));
+        numbers = numbers(simple, table);
       } else {
         touches.add(byAnyKey(table, simple.compared, simple.use));
       }
@@ -63,17 +65,20 @@ public final class RowAccesses {
       whole.keySet().removeIf(name -> name.equals(table.name()) || !mayDelete(simple));
     }
     whole.forEach((name, use) -> touches.add(Touch.ofTable(name, use)));
-    return new RowAccess(touches, keyed, null, returnsRows);
+    return new RowAccess(touches, keyed, numbers, returnsRows);
   }
 
-  /** Of a statement that takes numbers of sequences, and so may touch anything. */
-  public RowAccess ofNumbered(String sql) throws SQLException {
-    SimpleStatement simple = SimpleStatement.of(sql);
-    TableKeys table = simple != null && simple.use == Use.INSERT ? keysOf(simple.table) : null;
-    return table == null
-        ? RowAccess.UNKNOWN
-        : new RowAccess(
-            null, null, NumberedInsert.of(sql, simple, table.defaults(connection)), true);
+  /** How many of its values are the next number of each sequence. */
+  private static Map<String, Long> numbers(SimpleStatement insert, TableKeys table) {
+    Map<String, Long> numbers = new HashMap<>();
+    for (int i = 0; i < insert.rows.size(); i++) {
+      for (Operand value : row(insert, table, i).values()) {
+        if (value != null && value.isNumbered()) {
+          numbers.merge(value.sequence(), 1L, Long::sum);
+        }
+      }
+    }
+    return numbers;
   }
 
   private static boolean mayDelete(SimpleStatement simple) {
@@ -115,6 +120,11 @@ public final class RowAccesses {
       String column = columns.get(i);
       row.put(column, row.containsKey(column) ? null : insert.rows.get(number).get(i));
     }
+    for (Map.Entry<String, Operand> column : table.numbered().entrySet()) {
+      if (!row.containsKey(column.getKey())) {
+        row.put(column.getKey(), column.getValue());
+      }
+    }
     return row;
   }
 
@@ -150,10 +160,12 @@ public final class RowAccesses {
     return Touch.ofTable(table.name(), use);
   }
 
-  /** Null unless all columns of the key are known. */
+  /** Null unless all columns of the key are known, and at most one is numbered. */
   private static List<Operand> values(TableKeys table, int key, Map<String, Operand> known) {
     List<Operand> values = table.keys().get(key - 1).stream().map(known::get).toList();
-    return values.contains(null) ? null : values;
+    return values.contains(null) || values.stream().filter(Operand::isNumbered).count() > 1
+        ? null
+        : values;
   }
 
   private TableKeys keysOf(String table) throws SQLException {

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.rows;
 
+import dev.lockstep.sql.NextValueFunction;
 import dev.lockstep.sql.SqlNames;
 import dev.lockstep.sql.SqlToken;
 import dev.lockstep.sql.SqlTokens;
@@ -45,9 +46,6 @@ final class SimpleStatement {
   /** The rows behind VALUES; null where a value is computed. */
   final List<List<Operand>> rows = new ArrayList<>();
 
-  /** The first token of each value in those rows. */
-  final List<Integer> values = new ArrayList<>();
-
   /** Whether it says what happens to a row that is in the way. */
   boolean resolvesConflicts;
 
@@ -55,6 +53,9 @@ final class SimpleStatement {
   int endOfColumns;
 
   int endOfRows;
+
+  /** Whether it says DEFAULT VALUES, whose second word ends its one row. */
+  private boolean allDefaults;
 
   private SimpleStatement(String sql) {
     this.sql = sql;
@@ -176,6 +177,13 @@ final class SimpleStatement {
         columns.add(name(i));
       }
     }
+    if (is(i, "default")) {
+      allDefaults = true;
+      columns = List.of();
+      rows.add(List.of());
+      endOfRows = i + 1;
+      return true;
+    }
     if (!is(i, "values")) {
       return false;
     }
@@ -198,8 +206,8 @@ final class SimpleStatement {
     int i = parenthesis + 1;
     while (i < after[parenthesis]) {
       int end = find(i, Set.of(",", ")"));
-      values.add(i);
-      row.add(operand(i, end));
+      Operand next = Operand.nextOf(NextValueFunction.calledAt(sql, tokens, i, end));
+      row.add(next != null ? next : operand(i, end));
       i = end + 1;
     }
     rows.add(row);
@@ -246,6 +254,12 @@ final class SimpleStatement {
 
   /** The text of an INSERT of one row with one more column, up to the place of its value. */
   String upToValueOf(String column) {
+    if (allDefaults) {
+      return sql.substring(0, start(endOfRows - 1))
+          + "("
+          + KeyedInsert.quoted(column)
+          + ") VALUES (";
+    }
     int columnsEnd = start(endOfColumns);
     return sql.substring(0, columnsEnd)
         + ", "
@@ -256,7 +270,9 @@ final class SimpleStatement {
 
   /** The rest of that text. */
   String afterValues() {
-    return sql.substring(start(endOfRows));
+    return allDefaults
+        ? ")" + sql.substring(tokens.get(endOfRows).end())
+        : sql.substring(start(endOfRows));
   }
 
   /** Where a token begins in the text. */

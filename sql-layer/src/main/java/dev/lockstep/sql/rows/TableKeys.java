@@ -1,13 +1,15 @@
 package dev.lockstep.sql.rows;
 
+import dev.lockstep.sql.NextValueFunction;
 import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.SqlToken;
 import dev.lockstep.sql.SqlTokens;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -17,6 +19,7 @@ import java.util.Map;
  * @param columns in the order in which an INSERT without names fills them
  * @param keys the columns of each unique key, the primary one first
  * @param rowid the column that is the INTEGER PRIMARY KEY, or null
+ * @param numbered the columns whose default is the next number of a sequence
  * @param plain whether a change of a row does only what its statement says: there is no trigger, no
  *     generated column, no ON CONFLICT, and no unique index that is missing in {@code keys}
  */
@@ -27,6 +30,7 @@ record TableKeys(
     String rowid,
     boolean autoincrement,
     List<ForeignKey> foreignKeys,
+    Map<String, Operand> numbered,
     boolean plain) {
   /** The number of the key that {@link #rowid} is. */
   static final int ROWID_KEY = 1;
@@ -77,6 +81,7 @@ record TableKeys(
         rowid.isEmpty() ? null : rowid.get(0),
         hasWord(definition.get(0), "autoincrement"),
         foreignKeys(connection, name),
+        numbered(connection, name, rowid),
         plain);
   }
 
@@ -122,17 +127,21 @@ record TableKeys(
     }
   }
 
-  /** The expressions by column. SQLite ignores that of an INTEGER PRIMARY KEY. */
-  Map<String, String> defaults(Connection connection) throws SQLException {
+  /** SQLite ignores the default of an INTEGER PRIMARY KEY. */
+  private static Map<String, Operand> numbered(
+      Connection connection, String name, List<String> rowid) throws SQLException {
     String rest = " FROM pragma_table_info(?) WHERE dflt_value IS NOT NULL ORDER BY cid";
-    List<String> names = column(connection, "SELECT name" + rest, name);
-    List<String> expressions = column(connection, "SELECT dflt_value" + rest, name);
-    Map<String, String> defaults = new LinkedHashMap<>();
-    for (int i = 0; i < names.size(); i++) {
-      defaults.put(names.get(i), expressions.get(i));
+    List<String> columns = column(connection, "SELECT name" + rest, name);
+    List<String> defaults = column(connection, "SELECT dflt_value" + rest, name);
+    Map<String, Operand> numbered = new HashMap<>();
+    for (int i = 0; i < columns.size(); i++) {
+      List<SqlToken> tokens = SqlTokens.of(defaults.get(i));
+      String sequence = NextValueFunction.calledAt(defaults.get(i), tokens, 0, tokens.size());
+      if (sequence != null && !rowid.contains(columns.get(i))) {
+        numbered.put(columns.get(i), Operand.nextOf(sequence));
+      }
     }
-    defaults.remove(rowid);
-    return defaults;
+    return numbered;
   }
 
   boolean isInKey(String column) {

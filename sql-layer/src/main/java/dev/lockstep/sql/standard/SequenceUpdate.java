@@ -1,43 +1,63 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.SqlNames;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The UPDATEs that take numbers of a sequence. */
 public final class SequenceUpdate {
-  private static final String TAKES_ONE =
-      " SET next_val = next_val + increment_by RETURNING next_val - increment_by AS ";
+  /** What they fail with where the next number would not fit 64 bits. */
+  public static final String AT_ITS_END = "the sequence has reached its end";
 
-  private static final String NAME = "((?:`[^`]*+`)++)";
-  private static final Pattern OF_ONE =
-      Pattern.compile("UPDATE " + NAME + Pattern.quote(TAKES_ONE) + NAME);
+  /** SQLite goes on with a REAL where a sum overflows. */
+  private static final String TAKES_ONE =
+      " SET next_val = iif(typeof(next_val + increment_by) = 'real', lockstep_error('"
+          + AT_ITS_END
+          + "'), next_val + increment_by) RETURNING next_val - increment_by";
+
+  private static final String NAME = "`((?:[^`]++|``)*+)`";
+
+  private static final Pattern OF_QUERY =
+      Pattern.compile("UPDATE " + NAME + Pattern.quote(TAKES_ONE) + " AS " + NAME);
 
   private SequenceUpdate() {}
 
-  /** What a query for the next number is translated to. */
-  static String ofOne(String sequence, String label) {
-    return "UPDATE " + Words.name(sequence) + TAKES_ONE + Words.name(label);
+  /**
+   * A query for the next number.
+   *
+   * @param sequence in lower case
+   * @param label of its column
+   */
+  public record Query(String sequence, String label) {}
+
+  /** Takes the next number, and returns it. */
+  public static String ofOne(String sequence) {
+    return "UPDATE " + Words.name(sequence) + TAKES_ONE;
   }
 
-  /** The sequence of such a translation; null for any other statement. */
-  public static String sequenceOf(String sql) {
-    Matcher update = OF_ONE.matcher(sql);
-    if (!update.matches()) {
-      return null;
-    }
-    String quoted = update.group(1);
-    return quoted.substring(1, quoted.length() - 1).replace("``", "`");
+  /** What a query for the next number is translated to. */
+  static String ofQuery(String sequence, String label) {
+    return ofOne(sequence) + " AS " + Words.name(label);
+  }
+
+  /** The query of such a translation; null for any other statement. */
+  public static Query queryOf(String sql) {
+    Matcher update = OF_QUERY.matcher(sql);
+    return update.matches()
+        ? new Query(
+            SqlNames.lower(update.group(1).replace("``", "`")), update.group(2).replace("``", "`"))
+        : null;
   }
 
   /**
-   * Takes as many numbers as its first parameter says, and returns the first. It takes none unless
-   * they are consecutive, positive and less than its second parameter.
+   * Takes as many numbers as its parameter says, and returns the first and the increment. It takes
+   * none if the sequence has not so many left.
    */
   public static String ofRange(String sequence) {
     return "UPDATE "
         + Words.name(sequence)
         + " SET next_val = next_val + increment_by * ?1"
-        + " WHERE (?1 = 1 OR increment_by = 1) AND next_val BETWEEN 1 AND ?2 - ?1"
-        + " RETURNING next_val - increment_by * ?1";
+        + " WHERE typeof(next_val + increment_by * ?1) = 'integer'"
+        + " RETURNING next_val - increment_by * ?1, increment_by";
   }
 }

@@ -136,7 +136,7 @@ final class Sequences {
       return null;
     }
     check(call.sequence(), schema);
-    return SequenceUpdate.ofOne(call.sequence(), label);
+    return SequenceUpdate.ofQuery(call.sequence(), label);
   }
 
   /**

@@ -54,6 +54,9 @@ final class FootprintPropertyTest {
       INSERT INTO sale (note, id, buyer) VALUES (?, NULL, ?)
       INSERT INTO line VALUES (?, ?, ?)
       INSERT INTO journal VALUES (?)
+      INSERT INTO journal VALUES (?) RETURNING note
+      INSERT INTO sale DEFAULT VALUES RETURNING id
+      INSERT INTO tag DEFAULT VALUES
       INSERT INTO refund (product) VALUES (?)
       """
           .lines()

@@ -25,6 +25,11 @@ final class FootprintTest {
           INSERT INTO line VALUES (2, 2, 1) | INSERT INTO line VALUES (2, 1, 1) |
           INSERT INTO journal VALUES (1) | INSERT INTO journal VALUES (1) |
           INSERT INTO tag (name) VALUES ('x') | INSERT INTO tag (name) VALUES ('y') |
+          INSERT INTO ticket DEFAULT VALUES | SELECT note FROM ticket WHERE id = 8 | ticket [8]
+          INSERT INTO ticket (note) VALUES (1), (2) | DELETE FROM ticket WHERE id = 9 |
+          INSERT INTO product VALUES (nextval('s'), 1) | INSERT INTO product VALUES (7, 1) | product [7]
+          INSERT INTO product VALUES (nextval('s') + 1, 1) | INSERT INTO product VALUES (1, 1) | product
+          UPDATE product SET stock = nextval('s') WHERE id = 1 | DELETE FROM product WHERE id = 2 |
           SELECT last_insert_rowid() | SELECT count(*) FROM sale | the database
           """)
   void statementsMeetOnlyWhereTheyMust(String one, String other, String where) throws Exception {

@@ -8,6 +8,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.LongStream;
 
 /** A small database with many kinds of keys, and what statements touch in it. */
 final class Shop implements AutoCloseable {
@@ -22,6 +23,7 @@ final class Shop implements AutoCloseable {
       CREATE TABLE refund (id INTEGER PRIMARY KEY, product)
       CREATE TRIGGER back AFTER INSERT ON refund BEGIN UPDATE product SET stock = stock + 1 WHERE id = new.product; END
       CREATE VIEW stocked AS SELECT 1 AS id, sum(stock) FROM product
+      CREATE TABLE ticket (id BIGINT PRIMARY KEY DEFAULT (nextval('s')), note)
       INSERT INTO product VALUES (1, 1), (2, 5)
       INSERT INTO person VALUES (1, 'a', 0, NULL), (2, '1', 0, 1)
       INSERT INTO sale VALUES (1, 'x', NULL), (2, 'y', NULL)
@@ -45,7 +47,9 @@ final class Shop implements AutoCloseable {
   }
 
   Footprint footprint(String sql, Object... parameters) throws Exception {
-    return access(sql).footprint(List.<Object[]>of(parameters), false, table -> false);
+    return access(sql)
+        .footprint(
+            List.<Object[]>of(parameters), false, table -> false, sequence -> LongStream.of(7, 8));
   }
 
   /** What a client sees of the statement. */

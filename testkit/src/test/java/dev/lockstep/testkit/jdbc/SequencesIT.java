@@ -1,6 +1,7 @@
 package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
@@ -92,7 +93,10 @@ final class SequencesIT {
         "SELECT NEXT VALUE FOR numbers",
         "INSERT INTO item (name) VALUES ('a') RETURNING id",
         "INSERT INTO item (id, name) VALUES (nextval('numbers'), 'a') RETURNING id",
-        "INSERT INTO item VALUES ('a', NEXT VALUE FOR numbers) RETURNING id"
+        "INSERT INTO item VALUES ('a', NEXT VALUE FOR numbers) RETURNING id",
+        "INSERT INTO item DEFAULT VALUES RETURNING id",
+        "INSERT INTO item (id) VALUES (0 + nextval('numbers')) RETURNING id",
+        "INSERT INTO item (name) SELECT 'a' RETURNING id"
       })
   void openTransactionsGetDifferentNumbersAndBothCommit(String sql) throws SQLException {
     assertThat(numbers(first, sql)).containsExactly(10L);
@@ -102,6 +106,128 @@ final class SequencesIT {
     second.commit();
     first.commit();
     assertThat(numbers(autocommit, NEXT)).containsExactly(14L);
+  }
+
+  /** A wait would end only when the idle holder lends its rows, which the node counts. */
+  private static String turnsLent() throws Exception {
+    return nodes.status(nodes.awaitLeader(PATIENCE)).values().get("transactions.turnsLent");
+  }
+
+  @Test
+  void numbersMakeNobodyWait() throws Exception {
+    execute(autocommit, "INSERT INTO item VALUES ('x', 1), ('y', 2)");
+    String rows = "INSERT INTO item (name) VALUES ('a'), ('b') RETURNING id";
+    String lent = turnsLent();
+
+    assertThat(numbers(first, rows)).containsExactly(10L, 11L);
+    assertThat(numbers(second, rows)).containsExactly(12L, 13L);
+    execute(first, "INSERT INTO item DEFAULT VALUES");
+    execute(second, "INSERT INTO item DEFAULT VALUES");
+    execute(first, "UPDATE item SET name = nextval('numbers') WHERE id = 1");
+    execute(second, "UPDATE item SET name = nextval('numbers') WHERE id = 2");
+    assertThat(numbers(first, "SELECT id FROM item WHERE id = 11")).containsExactly(11L);
+    second.commit();
+    first.commit();
+
+    assertThat(turnsLent()).isEqualTo(lent);
+    assertThat(numbers(autocommit, IDS)).containsExactly(1L, 2L, 10L, 11L, 12L, 13L, 14L, 15L);
+    assertThat(numbers(autocommit, "SELECT name FROM item WHERE id < 3 ORDER BY id"))
+        .containsExactly(16L, 17L);
+  }
+
+  @Test
+  void triggerTakesNumbersOfSeveralSequences() throws SQLException {
+    execute(autocommit, "CREATE SEQUENCE down START WITH -1 INCREMENT BY -2");
+    execute(
+        autocommit,
+        "CREATE TRIGGER named AFTER INSERT ON item BEGIN"
+            + " UPDATE item SET name = nextval('down') WHERE id = new.id; END");
+    String names = "SELECT name FROM item ORDER BY id";
+
+    execute(first, "INSERT INTO item (name) VALUES ('a'), ('b')");
+    assertThat(numbers(first, names)).containsExactly(-1L, -3L);
+    assertThat(numbers(autocommit, "SELECT nextval('down')")).containsExactly(-5L);
+    assertThat(numbers(autocommit, NEXT)).containsExactly(12L);
+    first.commit();
+
+    execute(autocommit, "DROP SEQUENCE down");
+    assertThat(numbers(autocommit, names)).containsExactly(-1L, -3L);
+    assertThat(numbers(autocommit, IDS)).containsExactly(10L, 11L);
+  }
+
+  @Test
+  void insertGetsBothANumberAndARowid() throws Exception {
+    withRowid();
+    String lent = turnsLent();
+
+    assertThat(generatedKey(first)).isEqualTo(1);
+    assertThat(generatedKey(second)).isEqualTo(2);
+    second.commit();
+    first.commit();
+
+    assertThat(turnsLent()).isEqualTo(lent);
+    assertThat(numbers(autocommit, "SELECT id FROM item ORDER BY k")).containsExactly(10L, 11L);
+  }
+
+  private void withRowid() throws SQLException {
+    execute(autocommit, "DROP TABLE item");
+    execute(
+        autocommit,
+        "CREATE TABLE item (k INTEGER PRIMARY KEY, name TEXT, id BIGINT DEFAULT"
+            + " nextval('numbers'))");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void longTransactionKeepsItsNumbersAndSeldomRunsAgain(boolean asksFirst) throws Exception {
+    String leader = nodes.awaitLeader(PATIENCE);
+    long replays = replays(leader);
+    List<Long> own = new ArrayList<>();
+    List<Long> all = new ArrayList<>();
+
+    for (int i = 0; i < 1_000; i++) {
+      String id = asksFirst ? numbers(first, NEXT).get(0).toString() : "nextval('numbers')";
+      own.addAll(numbers(first, "INSERT INTO item (id) VALUES (" + id + ") RETURNING id"));
+      if (i % 250 == 100) {
+        all.addAll(numbers(autocommit, NEXT));
+      }
+    }
+    first.commit();
+
+    all.addAll(own);
+    assertThat(all).doesNotHaveDuplicates();
+    assertThat(numbers(autocommit, IDS)).isEqualTo(own);
+    assertThat(replays(leader) - replays).isLessThan(250);
+  }
+
+  private static long replays(String leader) throws Exception {
+    return Long.parseLong(nodes.status(leader).values().get("transactions.replays"));
+  }
+
+  @Test
+  void numberOfAStatementThatFailsIsUsedUp() throws SQLException {
+    execute(autocommit, "INSERT INTO item VALUES ('x', 10)");
+    String insert = "INSERT INTO item (name) SELECT 'a' RETURNING id";
+
+    assertThat(stateOf(first, insert)).isEqualTo("23505");
+    assertThat(numbers(first, insert)).containsExactly(11L);
+    first.commit();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {NEXT, "INSERT INTO item (name) VALUES ('a') RETURNING id"})
+  void sequenceEndsWithAnError(String sql) throws SQLException {
+    execute(autocommit, "ALTER SEQUENCE numbers RESTART WITH " + (Long.MAX_VALUE - 2));
+
+    assertThat(numbers(autocommit, sql)).containsExactly(Long.MAX_VALUE - 2);
+    assertThat(numbers(first, sql)).containsExactly(Long.MAX_VALUE - 1);
+    assertThat(stateOf(first, sql)).isEqualTo("2200H");
+    assertThat(stateOf(autocommit, sql)).isEqualTo("2200H");
+    first.commit();
+  }
+
+  private static String stateOf(Connection connection, String sql) {
+    return catchThrowableOfType(SQLException.class, () -> execute(connection, sql)).getSQLState();
   }
 
   /** A new cluster has not agreed yet on the format that has the function. */
@@ -177,7 +303,7 @@ final class SequencesIT {
   }
 
   @Test
-  void numbersFollowThoseThatTheTransactionHasTakenItself() throws SQLException {
+  void numbersFollowWhatTheTransactionHasMadeOfTheSequence() throws SQLException {
     assertThat(numbers(first, "INSERT INTO item (name) VALUES ('a'), ('b') RETURNING id"))
         .containsExactly(10L, 11L);
     assertThat(numbers(first, NEXT)).containsExactly(12L);
@@ -188,6 +314,27 @@ final class SequencesIT {
     assertThat(numbers(first, "SELECT next_val FROM numbers")).containsExactly(101L);
     assertThat(numbers(first, NEXT)).containsExactly(101L);
     first.commit();
+  }
+
+  @Test
+  void rangesAndKeysStayTheSameAtTheNextLeader() throws Exception {
+    withRowid();
+    assertThat(generatedKey(first)).isEqualTo(1);
+    assertThat(numbers(first, "INSERT INTO item (name) VALUES ('b'), ('c') RETURNING id"))
+        .containsExactly(11L, 12L);
+    assertThat(numbers(first, "UPDATE item SET name = nextval('numbers') RETURNING name"))
+        .containsExactly(13L, 14L, 15L);
+    String leader = nodes.awaitLeader(PATIENCE);
+    nodes.kill(leader);
+    try {
+      assertThat(numbers(second, NEXT)).containsExactly(16L);
+      execute(first, "INSERT INTO item (name) SELECT 'd'");
+      first.commit();
+    } finally {
+      nodes.start(leader);
+    }
+
+    assertThat(numbers(autocommit, IDS)).containsExactly(10L, 11L, 12L, 17L);
   }
 
   @Test
