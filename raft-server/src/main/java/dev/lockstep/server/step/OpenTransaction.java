@@ -47,8 +47,8 @@ final class OpenTransaction {
   }
 
   /**
-   * What the client keeps of a step. A key or the number of a sequence that was drawn for it takes
-   * the place of half the digest: so any driver brings it to the next leader.
+   * What the client keeps of a step. A key that was drawn for it takes the place of half the
+   * digest: so any driver brings it to the next leader.
    *
    * @param firstKey 0 if none was drawn
    */

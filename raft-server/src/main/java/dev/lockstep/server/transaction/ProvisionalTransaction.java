@@ -86,6 +86,7 @@ public final class ProvisionalTransaction {
   private final WriterRun writer;
   private final TakenSteps steps;
   private final CertifiedReads reads;
+  private final DrawnNumbers numbers;
 
   // Guarded by the registry.
   final Claims claims = new Claims();
@@ -130,6 +131,7 @@ public final class ProvisionalTransaction {
     this.steps = new TakenSteps(limits, bytes -> registry.takeRoom(this, bytes));
     start.script().forEach(step -> steps.add(step, TakenSteps.bytesOf(step)));
     this.reads = new CertifiedReads(registry, this, steps);
+    this.numbers = new DrawnNumbers(this, writer);
   }
 
   TransactionStart start() {
@@ -156,9 +158,13 @@ public final class ProvisionalTransaction {
     return steps.count() < SHORT_STEPS_MAX && operations <= SHORT_OPERATIONS_MAX && !hasLog();
   }
 
-  /** Whether its steps may show something else once a number of the sequence is taken. */
-  public boolean mayHaveUsed(String sequence) {
-    return steps.mayHaveUsed(sequence, footprint());
+  public DrawnNumbers numbers() {
+    return numbers;
+  }
+
+  /** Whether a step has tried to change something. From then on, all are added on the writer. */
+  boolean hasChanged() {
+    return steps.wrote();
   }
 
   boolean mayHaveInserted() {
@@ -453,24 +459,22 @@ public final class ProvisionalTransaction {
       boolean ifFailing)
       throws Dissolved, Interrupted {
     int before = script.statementsRun();
-    SqliteWriter connection = registry.access().connection().writer();
-    long numbers = connection.numbersTaken();
+    numbers.beforeStep(runner, statements);
     CommandResult result;
     try {
       result = runner.runStep(statements, script, limits.resultBytesMax());
     } finally {
       operations += runner.stepOperations();
     }
-    if (limits.refuse(result) || ifFailing && result instanceof CommandResult.Executed) {
+    if (numbers.lacked(runner)
+        || limits.refuse(result)
+        || ifFailing && result instanceof CommandResult.Executed) {
       script.setStatementsRun(before);
       return new StepResult(result, null);
     }
     Step step = new Step(statements, runner.digestOf(result));
     if (Script.containsDefinition(statements)) {
       registry.access().speculation().noteDefinition();
-    }
-    if (connection.numbersTaken() > numbers) {
-      steps.noteNumbers();
     }
     steps.add(step, bytes);
     writer.stepTook(runner.stepOperations());
