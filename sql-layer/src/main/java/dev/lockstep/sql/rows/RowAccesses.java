@@ -58,7 +58,7 @@ public final class RowAccesses {
         keyed = KeyedInsert.of(sql, simple, table, row(simple, table, 0));
         numbers = numbers(simple, table);
       } else {
-        touches.add(byAnyKey(table, simple.compared, simple.use));
+        touches.addAll(byCondition(table, simple));
       }
       addParents(table, simple.assigned, false, touches);
       // What is left are the tables with children of a row that may go.
@@ -148,6 +148,26 @@ public final class RowAccesses {
       }
       touches.add(byAnyKey(parent, values, Use.EXISTS));
     }
+  }
+
+  /** One row, else a row for each value of a list, else the table. */
+  private static List<Touch> byCondition(TableKeys table, SimpleStatement simple) {
+    Touch one = byAnyKey(table, simple.compared, simple.use);
+    if (one.key() != 0) {
+      return List.of(one);
+    }
+    for (Map.Entry<String, List<Operand>> list : simple.listed.entrySet()) {
+      Map<String, Operand> known = new HashMap<>(simple.compared);
+      List<Touch> rows = new ArrayList<>();
+      for (Operand value : list.getValue()) {
+        known.put(list.getKey(), value);
+        rows.add(byAnyKey(table, known, simple.use));
+      }
+      if (rows.get(0).key() != 0) {
+        return rows;
+      }
+    }
+    return List.of(one);
   }
 
   private static Touch byAnyKey(TableKeys table, Map<String, Operand> known, Use use) {

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,9 @@ final class SimpleStatement {
       Set.of("select", "join", "union", "intersect", "except", "rowid", "oid", "_rowid_");
   private static final Set<String> AFTER_WHERE =
       Set.of("", "group", "order", "limit", "returning", "having", "window");
+
+  /** A longer list behind IN claims its table, which is less than everything. */
+  private static final int LISTED_MAX = Footprint.CLAIMS_MAX / 2;
 
   private final String sql;
   private final List<SqlToken> tokens;
@@ -36,6 +40,9 @@ final class SimpleStatement {
 
   /** The columns that WHERE says are equal to something. */
   final Map<String, Operand> compared = new HashMap<>();
+
+  /** The columns that it says are IN a list of parameters and literals. */
+  final Map<String, List<Operand>> listed = new LinkedHashMap<>();
 
   /** The columns behind SET; null where the value is computed. */
   final Map<String, Operand> assigned = new HashMap<>();
@@ -164,6 +171,22 @@ final class SimpleStatement {
     Operand value = is(column + 1, "=") ? operand(column + 2, to) : null;
     if (value != null && tokens.get(column).isName()) {
       compared.put(name(column), value);
+    }
+    if (is(column + 1, "in") && after[column + 2] == to && tokens.get(column).isName()) {
+      list(name(column), column + 3, to);
+    }
+  }
+
+  private void list(String column, int from, int to) {
+    List<Operand> values = new ArrayList<>();
+    int i = from;
+    while (i < to) {
+      int end = find(i, Set.of(",", ")"));
+      values.add(operand(i, end));
+      i = end + 1;
+    }
+    if (!values.contains(null) && values.size() <= LISTED_MAX) {
+      listed.put(column, values);
     }
   }
 

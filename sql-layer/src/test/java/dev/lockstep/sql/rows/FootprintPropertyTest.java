@@ -30,6 +30,14 @@ final class FootprintPropertyTest {
       SELECT * FROM sale WHERE id = 3
       SELECT * FROM tag WHERE name = ?
       SELECT count(*) FROM journal
+      SELECT stock FROM product WHERE id IN (?, ?)
+      SELECT stock FROM product WHERE id NOT IN (?, ?)
+      SELECT stock FROM product WHERE id IN (?, ?) = 0
+      SELECT stock FROM product WHERE id IN (?, stock)
+      SELECT stock FROM product WHERE id IN ()
+      SELECT * FROM line WHERE n IN (?, 1) AND sale = ?
+      UPDATE person SET n = n + 1 WHERE mail IN (?, ?) RETURNING n
+      DELETE FROM tag WHERE id IN (?, ?)
       UPDATE product SET stock = stock - 1 WHERE id = ?
       UPDATE product SET stock = (SELECT max(stock) FROM product) WHERE id = ? RETURNING stock
       UPDATE product SET id = ? WHERE id = ?

@@ -30,6 +30,9 @@ final class FootprintTest {
           INSERT INTO product VALUES (nextval('s'), 1) | INSERT INTO product VALUES (7, 1) | product [7]
           INSERT INTO product VALUES (nextval('s') + 1, 1) | INSERT INTO product VALUES (1, 1) | product
           UPDATE product SET stock = nextval('s') WHERE id = 1 | DELETE FROM product WHERE id = 2 |
+          UPDATE product SET stock = 0 WHERE id IN (1, 2) | DELETE FROM product WHERE id IN (3, 4) |
+          UPDATE product SET stock = 0 WHERE id IN (1, 2) | SELECT * FROM product WHERE id IN (2, 3) | product [2]
+          DELETE FROM line WHERE sale = 1 AND n IN (1, 2) | DELETE FROM line WHERE sale = 2 AND n = 1 |
           SELECT last_insert_rowid() | SELECT count(*) FROM sale | the database
           """)
   void statementsMeetOnlyWhereTheyMust(String one, String other, String where) throws Exception {
