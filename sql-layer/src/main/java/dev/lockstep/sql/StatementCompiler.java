@@ -106,7 +106,9 @@ final class StatementCompiler {
     TextRules.check(shape);
     TextRules.checkShadow(shape, shadowNames);
     try {
-      return List.of(compile(shape));
+      String dropped =
+          shape.word(0).equals("ALTER") ? StandardSql.droppedConstraint(sql, connection) : null;
+      return List.of(compile(dropped == null ? shape : StatementShape.of(dropped)));
     } catch (SQLException failure) {
       SqlFailure classified = SqlErrors.classify(failure);
       if (classified.isStatementError()) {

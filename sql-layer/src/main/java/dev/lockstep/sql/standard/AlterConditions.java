@@ -45,7 +45,7 @@ final class AlterConditions {
   }
 
   /** A definition without effect: no index has the name of a table, or a name that is unused. */
-  private static String nothing(String table) {
+  static String nothing(String table) {
     return "DROP INDEX IF EXISTS " + Words.name(table);
   }
 }

@@ -2,11 +2,13 @@ package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.SqlNames;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * {@code GENERATED … AS IDENTITY} in CREATE TABLE: an {@code INTEGER PRIMARY KEY AUTOINCREMENT}.
- * The rest of the statement stays as it is written.
+ * That cannot begin below 1: such a column has a sequence as its default. The rest of the statement
+ * stays as it is written.
  */
 final class IdentityColumn {
   private static final String[] CONSTRAINTS = {
@@ -54,7 +56,8 @@ final class IdentityColumn {
       Words.Range identity = identity(words, item);
       if (identity != null) {
         String table = words.unquoted(open - 1);
-        List<String> statements = new IdentityColumn(words, item, identity).translate(items, table);
+        List<String> statements =
+            new IdentityColumn(words, item, identity).translate(items, table, schema);
         // IF NOT EXISTS leaves the numbers of a table that is there as they are.
         return statements != null && name > 2 && schema.isUsed(table)
             ? statements.subList(0, 1)
@@ -80,8 +83,8 @@ final class IdentityColumn {
     return null;
   }
 
-  private List<String> translate(List<Words.Range> items, String table)
-      throws UntranslatableException {
+  private List<String> translate(List<Words.Range> items, String table, SchemaReader schema)
+      throws UntranslatableException, SQLException {
     SequenceOptions options = SequenceOptions.parse(words, optionsBegin(), identity.end() - 1);
     if (options == null) {
       return null;
@@ -89,21 +92,41 @@ final class IdentityColumn {
     if (options.increment() != 1) {
       throw new UntranslatableException("an identity column that does not count by one");
     }
-    String sql = rewritten(keyEnd(items));
-    return options.start() <= 1 ? List.of(sql) : List.of(sql, beginsWith(options.start(), table));
+    int key = keyEnd(items);
+    if (options.start() < 1) {
+      return withSequence(options, key, table, schema);
+    }
+    String sql =
+        rewritten(
+            key < 0 ? " INTEGER PRIMARY KEY AUTOINCREMENT" : " INTEGER", key, " AUTOINCREMENT");
+    return options.start() == 1 ? List.of(sql) : List.of(sql, beginsWith(options.start(), table));
+  }
+
+  /** Not an INTEGER: SQLite would ignore the default. */
+  private List<String> withSequence(
+      SequenceOptions options, int key, String table, SchemaReader schema) throws SQLException {
+    String sequence =
+        Words.name(schema.unusedName(table + "_" + words.unquoted(column.begin()) + "_seq"));
+    String declaration =
+        " BIGINT NOT NULL DEFAULT (nextval(%s))%s"
+            .formatted(Words.string(sequence), key < 0 ? " PRIMARY KEY" : "");
+    List<String> statements = new ArrayList<>(List.of(rewritten(declaration, key, "")));
+    statements.addAll(Sequences.statements(sequence, true, options));
+    return statements;
   }
 
   /**
    * The statement in SQLite's words.
    *
+   * @param newType what takes the place of the column's type
    * @param key the last token of the declaration that the column is the key; -1 if there is none
    */
-  private String rewritten(int key) {
+  private String rewritten(String newType, int key, String behindKey) {
     StringBuilder out = new StringBuilder();
     int written = 0;
     for (int i = 0; i < words.size(); i++) {
       if (i == type.begin()) {
-        out.append(key < 0 ? " INTEGER PRIMARY KEY AUTOINCREMENT" : " INTEGER");
+        out.append(newType);
       }
       int end = words.tokens().get(i).end();
       if (!type.contains(i) && !identity.contains(i)) {
@@ -111,7 +134,7 @@ final class IdentityColumn {
       }
       written = end;
       if (i == key) {
-        out.append(" AUTOINCREMENT");
+        out.append(behindKey);
       }
     }
     return out.toString();

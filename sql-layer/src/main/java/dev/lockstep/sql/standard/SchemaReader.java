@@ -217,9 +217,20 @@ public final class SchemaReader {
     return exists("SELECT 1 FROM pragma_index_list(?) WHERE origin = 'pk'", table);
   }
 
-  private boolean exists(String query, String name) throws SQLException {
+  /** Whether CREATE UNIQUE INDEX has made it, for all rows of this table. */
+  boolean hasUniqueIndex(String table, String index) throws SQLException {
+    return exists(
+        "SELECT 1 FROM pragma_index_list(?) WHERE name = ? COLLATE NOCASE AND origin = 'c'"
+            + " AND \"unique\" AND NOT partial",
+        table,
+        index);
+  }
+
+  private boolean exists(String query, String... names) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(query)) {
-      statement.setString(1, name);
+      for (int i = 0; i < names.length; i++) {
+        statement.setString(i + 1, names[i]);
+      }
       try (ResultSet row = statement.executeQuery()) {
         return row.next();
       }

@@ -27,22 +27,21 @@ final class Sequences {
     if (end == name || options == null) {
       return null;
     }
-    String sequence = words.text(name, end);
-    String definition =
-        "CREATE TABLE "
-            + words.text(2, name)
-            + (name > 2 ? " " : "")
-            + sequence
-            + " ("
-            + NEXT
-            + " BIGINT NOT NULL, "
-            + INCREMENT
-            + " BIGINT NOT NULL)";
-    if (name > 2 && schema.isUsed(words.unquoted(end - 1))) {
-      return List.of(definition);
-    }
+    List<String> statements = statements(words.text(name, end), name > 2, options);
+    return name > 2 && schema.isUsed(words.unquoted(end - 1))
+        ? statements.subList(0, 1)
+        : statements;
+  }
+
+  /**
+   * Those that make the table and its row.
+   *
+   * @param sequence its name as SQL
+   */
+  static List<String> statements(String sequence, boolean ifNotExists, SequenceOptions options) {
     return List.of(
-        definition,
+        "CREATE TABLE %s%s (%s BIGINT NOT NULL, %s BIGINT NOT NULL)"
+            .formatted(ifNotExists ? "IF NOT EXISTS " : "", sequence, NEXT, INCREMENT),
         "INSERT INTO %s (%s, %s) SELECT %d, %d WHERE NOT EXISTS (SELECT 1 FROM %s)"
             .formatted(sequence, NEXT, INCREMENT, options.start(), options.increment(), sequence));
   }

@@ -110,6 +110,16 @@ public final class StandardSql {
     }
   }
 
+  /**
+   * What drops a unique key that {@code ALTER TABLE} has added. SQLite compiles DROP CONSTRAINT
+   * whatever the name is, and fails only when it runs.
+   *
+   * @return null if the statement is to be left as it is
+   */
+  public static String droppedConstraint(String sql, Connection connection) throws SQLException {
+    return DroppedConstraint.translate(Words.of(sql), new SchemaReader(connection));
+  }
+
   /** What SQLite cannot cut into tokens is no standard SQL either, but for PostgreSQL's casts. */
   private static boolean isNoToken(SqlError error) {
     return error.message().startsWith("unrecognized token") && !error.message().contains("\":\"");
