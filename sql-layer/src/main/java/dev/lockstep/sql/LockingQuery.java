@@ -218,8 +218,12 @@ record LockingQuery(
               || SqlNames.same(wanted, table)
               || !namesTable(shape, wanted) && hasColumn(table, wanted, connection);
     }
-    String key = meant ? key(table, "`" + alias.replace("`", "``") + "`.", connection) : null;
-    return key == null ? null : new RowLock.Key(SqlNames.lower(table), key);
+    InsertTarget target = meant ? InsertTarget.ofTable(connection, table) : null;
+    if (target == null || target.keyColumns().isEmpty()) {
+      return null;
+    }
+    return new RowLock.Key(
+        SqlNames.lower(table), key(target, "`" + alias.replace("`", "``") + "`."), key(target, ""));
   }
 
   /** Whether a name after OF is used as that of a table, which goes before a column's. */
@@ -247,13 +251,7 @@ record LockingQuery(
     }
   }
 
-  /** Null for what is no table. */
-  private static String key(String table, String prefix, Connection connection)
-      throws SQLException {
-    InsertTarget target = InsertTarget.ofTable(connection, table);
-    if (target == null || target.keyColumns().isEmpty()) {
-      return null;
-    }
+  private static String key(InsertTarget target, String prefix) {
     List<String> columns =
         target.keyColumns().stream()
             .map(column -> prefix + "`" + column.label().replace("`", "``") + "`")

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 
 /**
  * What {@code SELECT … FOR UPDATE} asks for beside its rows: that no other transaction that asks
- * for the same has one of them. The query stands here in pieces, between which its rows are told
- * apart.
+ * for the same has one of them, or has changed it. The query stands here in pieces, between which
+ * its rows are told apart.
  *
  * @param whenTaken what to do about rows that others have
  * @param keys of the tables whose rows are meant
@@ -37,8 +37,9 @@ public record RowLock(
    *
    * @param table in lower case
    * @param expression a number or text that each row has for itself
+   * @param unqualified the same for a query of this table alone, whatever it calls it
    */
-  public record Key(String table, String expression) {}
+  public record Key(String table, String expression, String unqualified) {}
 
   public RowLock {
     keys = List.copyOf(keys);

@@ -190,8 +190,8 @@ public final class Steps {
     }
     Plan.Statement only = foreseen.plan().statements().get(0);
     RowLock lock = foreseen.plan().rowLock();
-    if (lock != null && lock.whenTaken() == RowLock.WhenTaken.SKIP) {
-      return new Intent(text, RowAccess.SKIPPING, List.of(), false);
+    if (lock != null && lock.whenTaken() != RowLock.WhenTaken.WAIT) {
+      return new Intent(text, RowAccess.NOT_WAITING, List.of(), false);
     }
     DrawnKeys keys = database.replica().transactions().keys();
     boolean mayDraw =

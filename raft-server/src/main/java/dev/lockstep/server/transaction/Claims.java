@@ -9,6 +9,9 @@ final class Claims {
   /** Of all its requests that have had their turn; it keeps them while they are lent. */
   final Footprint held = new Footprint();
 
+  /** Guarded by the writer's lock instead. */
+  final ChangedRows changed = new ChangedRows();
+
   /** Of the present request. */
   Footprint wanted = Footprint.everything();
 

@@ -13,6 +13,7 @@ import dev.lockstep.server.execute.StatementRefused;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.RowLock.WhenTaken;
+import dev.lockstep.sql.rows.Footprint;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +50,7 @@ final class LockingStep {
 
   StepResult run(ScriptRunner runner, Script script, Step step)
       throws Dissolved, Interrupted, RowTakenException, TransactionLostException {
+    lockChangesOfOthers(runner, script);
     Map<String, List<Object>> skipped =
         lock.whenTaken() == WhenTaken.SKIP ? registry.rowsOfOthers(transaction) : Map.of();
     CommandResult keys = runner.runStep(List.of(withText(lock.withKeys(skipped))), script.aside());
@@ -73,12 +75,26 @@ final class LockingStep {
       if (taken != null) {
         throw taken;
       }
+      if (lock.whenTaken() == WhenTaken.FAIL) {
+        // It has waited for no rows, and keeps others off from now on like any FOR UPDATE.
+        registry.claimDrawn(transaction, Footprint.everything());
+      }
       String named = lock.whenTaken() == WhenTaken.SKIP ? queryOf(rows) : null;
       if (named != null) {
         return step.run(List.of(withText(named)));
       }
     }
     return step.run(List.of(skipped.isEmpty() ? query : withText(lock.query(skipped))));
+  }
+
+  private void lockChangesOfOthers(ScriptRunner runner, Script script)
+      throws Dissolved, Interrupted {
+    for (ProvisionalTransaction other : registry.changingBeside(transaction)) {
+      for (RowLock.Key key : lock.keys()) {
+        registry.takeChanged(
+            other, other.claims.changed.findNew(other.steps(), key, runner, script));
+      }
+    }
   }
 
   /**

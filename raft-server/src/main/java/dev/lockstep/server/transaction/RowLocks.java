@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The rows that open transactions have taken with FOR UPDATE, in the memory of the leader. They
- * keep out others that ask in the same way, so that what is done about a row outside of the
- * database is done by one at a time. That no change is lost does not depend on them: commits are
- * certified. Of use with the registry's monitor held.
+ * The rows that open transactions have taken with FOR UPDATE, or are found to have changed, in the
+ * memory of the leader. They keep out others that ask with FOR UPDATE, so that what is done about a
+ * row outside of the database is done by one at a time. That no change is lost does not depend on
+ * them: commits are certified. Of use with the registry's monitor held.
  */
 final class RowLocks {
   /** Of one transaction. */
@@ -42,15 +42,20 @@ final class RowLocks {
         return holder;
       }
     }
+    takeFree(transaction, rows);
+    return null;
+  }
+
+  /** Takes those of the rows that nobody has. */
+  void takeFree(ProvisionalTransaction transaction, List<Row> rows) {
     if (!rows.isEmpty()) {
       List<Row> own = taken.computeIfAbsent(transaction, first -> new ArrayList<>());
       for (Row row : rows) {
-        if (holders.put(row, transaction) == null) {
+        if (holders.putIfAbsent(row, transaction) == null) {
           own.add(row);
         }
       }
     }
-    return null;
   }
 
   /**

@@ -298,7 +298,7 @@ public final class TransactionRegistry implements AutoCloseable {
     return keys;
   }
 
-  /** A step has found out which rows it inserts. With the writer's lock held. */
+  /** A step has found out what it touches. With the writer's lock held. */
   synchronized void claimDrawn(ProvisionalTransaction transaction, Footprint rows) {
     transaction.claims.wanted.add(rows);
     transaction.claims.held.add(rows);
@@ -505,6 +505,21 @@ public final class TransactionRegistry implements AutoCloseable {
       completion.completed(lost);
     } catch (RuntimeException e) {
       LOG.error("reporting a transaction's turn threw an exception", e);
+    }
+  }
+
+  /** The other transactions that have changed something, and are not given to the log. */
+  synchronized List<ProvisionalTransaction> changingBeside(ProvisionalTransaction transaction) {
+    return open.stream()
+        .filter(other -> other != transaction && other.state != State.COMMITTING)
+        .filter(ProvisionalTransaction::hasChanged)
+        .toList();
+  }
+
+  /** A transaction has these rows because it has changed them, unless another one has them. */
+  synchronized void takeChanged(ProvisionalTransaction transaction, List<RowLocks.Row> rows) {
+    if (transaction.state != State.ENDED) {
+      rowLocks.takeFree(transaction, rows);
     }
   }
 

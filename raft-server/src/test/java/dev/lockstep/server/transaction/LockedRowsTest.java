@@ -46,7 +46,7 @@ final class LockedRowsTest {
   private static RowLock lock(WhenTaken whenTaken, String condition, String rest) {
     return new RowLock(
         whenTaken,
-        List.of(new RowLock.Key("job", "`job`.`id`")),
+        List.of(new RowLock.Key("job", "`job`.`id`", "`id`")),
         "SELECT state",
         "FROM job",
         condition,
@@ -152,7 +152,7 @@ final class LockedRowsTest {
     RowLock large =
         new RowLock(
             WhenTaken.WAIT,
-            List.of(new RowLock.Key("job", "`job`.`id`")),
+            List.of(new RowLock.Key("job", "`job`.`id`", "`id`")),
             "SELECT zeroblob(" + (TransactionLimits.RESULT_BYTES_MAX - 6) + ")",
             "FROM job",
             "id = 1",

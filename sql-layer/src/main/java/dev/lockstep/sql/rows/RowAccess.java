@@ -15,8 +15,8 @@ public final class RowAccess {
   /** Of a statement that may touch anything. */
   public static final RowAccess UNKNOWN = new RowAccess(null, null, Map.of(), true);
 
-  /** Of a query with SKIP LOCKED: it waits for no rows, and has locks for those that it takes. */
-  public static final RowAccess SKIPPING = new RowAccess(List.of(), null, Map.of(), false);
+  /** Of SKIP LOCKED and NOWAIT: it waits for no rows, and has locks for those that it takes. */
+  public static final RowAccess NOT_WAITING = new RowAccess(List.of(), null, Map.of(), false);
 
   /**
    * A row, or any row of a table.

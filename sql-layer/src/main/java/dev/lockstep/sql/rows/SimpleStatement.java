@@ -53,6 +53,15 @@ final class SimpleStatement {
   /** The rows behind VALUES; null where a value is computed. */
   final List<List<Operand>> rows = new ArrayList<>();
 
+  /**
+   * The tokens from the table's name to behind its alias, and from WHERE to behind the condition.
+   */
+  int beginOfTable;
+
+  int endOfTable;
+  int beginOfWhere;
+  int endOfWhere;
+
   /** Whether it says what happens to a row that is in the way. */
   boolean resolvesConflicts;
 
@@ -120,13 +129,17 @@ final class SimpleStatement {
   private boolean byCondition(Use what, int name) {
     use = what;
     int i = table(name);
+    beginOfTable = name;
+    endOfTable = i;
     if (use == Use.UPDATE) {
       i = is(i, "set") ? assignments(i) : -1;
     }
     if (!is(i, "where")) {
       return false;
     }
-    conjunction(i + 1, find(i, AFTER_WHERE));
+    beginOfWhere = i;
+    endOfWhere = find(i, AFTER_WHERE);
+    conjunction(i + 1, endOfWhere);
     return true;
   }
 
@@ -296,6 +309,11 @@ final class SimpleStatement {
     return allDefaults
         ? ")" + sql.substring(tokens.get(endOfRows).end())
         : sql.substring(start(endOfRows));
+  }
+
+  /** The text of some tokens, at least one. */
+  String text(int from, int to) {
+    return sql.substring(start(from), tokens.get(to - 1).end());
   }
 
   /** Where a token begins in the text. */

@@ -131,6 +131,90 @@ final class ForUpdateIT {
     assertThat(nodes.status(leader).values()).containsEntry("transactions.turnsLent", lent);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "UPDATE job SET state = 'done' WHERE id = 1",
+        "UPDATE job AS j SET state = 'done' WHERE j.id IN (0, 1) RETURNING state",
+        "UPDATE job SET state = 'done' WHERE id < 2",
+        "DELETE FROM job WHERE id = 1"
+      })
+  void rowThatAnotherTransactionHasChangedCountsAsLocked(String change) throws Exception {
+    String first = "SELECT id FROM job k ORDER BY id LIMIT 1 FOR UPDATE ";
+    String leader = nodes.awaitLeader(PATIENCE);
+    String lent = nodes.status(leader).values().get("transactions.turnsLent");
+    try (Connection holder = transaction();
+        Connection other = transaction();
+        Statement statement = holder.createStatement()) {
+      statement.execute(change);
+      statement.execute("UPDATE job SET state = 'done' WHERE id = 2 AND state = 'old'");
+
+      assertThat(stateOfFailure(other, first + "NOWAIT")).isEqualTo("55P03");
+      assertThat(state(other, first + "SKIP LOCKED")).isEqualTo("2");
+      assertThat(nodes.status(leader).values()).containsEntry("transactions.turnsLent", lent);
+
+      holder.rollback();
+      assertThat(state(holder, "SELECT 1")).isEqualTo("1");
+      assertThat(state(other, first + "NOWAIT")).isEqualTo("1");
+      other.commit();
+    }
+  }
+
+  private static String stateOfFailure(Connection connection, String sql) {
+    return catchThrowableOfType(SQLException.class, () -> state(connection, sql)).getSQLState();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "WITHOUT ROWID"})
+  void changesOfABatchAreFoundByAnyKey(String option) throws Exception {
+    try (Connection holder = transaction();
+        Connection other = transaction();
+        Statement statement = holder.createStatement()) {
+      statement.execute("DROP TABLE IF EXISTS task");
+      statement.execute("CREATE TABLE task (name TEXT PRIMARY KEY, n INT UNIQUE, state) " + option);
+      statement.execute("INSERT INTO task (name, n) VALUES ('a', 1), ('b', 2), ('c', 3)");
+      holder.commit();
+      try (PreparedStatement update =
+          holder.prepareStatement("UPDATE task SET state = ? WHERE n = ?")) {
+        for (int n = 1; n <= 2; n++) {
+          update.setString(1, "done");
+          update.setInt(2, n);
+          update.addBatch();
+        }
+        update.executeBatch();
+      }
+
+      assertThat(state(other, "SELECT name FROM task ORDER BY n LIMIT 1 FOR UPDATE SKIP LOCKED"))
+          .isEqualTo("c");
+      holder.commit();
+      other.commit();
+    }
+  }
+
+  @Test
+  void consumersThatFinishTheirJobsWithAListDoNotWaitForEachOther() throws Exception {
+    String leader = nodes.awaitLeader(PATIENCE);
+    String lent = nodes.status(leader).values().get("transactions.turnsLent");
+    try (Connection first = transaction();
+        Connection second = transaction()) {
+      for (Connection consumer : List.of(first, second, first, second)) {
+        try (Statement statement = consumer.createStatement();
+            PreparedStatement update =
+                consumer.prepareStatement("UPDATE job SET state = 'done' WHERE id IN (?, ?)")) {
+          List<Integer> jobs = take(statement, 2);
+          update.setInt(1, jobs.get(0));
+          update.setInt(2, jobs.get(1));
+          assertThat(update.executeUpdate()).isEqualTo(2);
+        }
+      }
+      second.commit();
+      first.commit();
+
+      assertThat(state(first, "SELECT count(*) FROM job WHERE state = 'done'")).isEqualTo("8");
+    }
+    assertThat(nodes.status(leader).values()).containsEntry("transactions.turnsLent", lent);
+  }
+
   @Test
   void ownRowIsFoundAgainUnderAnotherRowid() throws SQLException {
     try (Connection consumer = transaction();
