@@ -62,7 +62,7 @@ final class SequenceSteps {
    * @return null if the transaction takes the sequence like a row
    */
   ServerMessage answer(SequenceUpdate.Query query) throws RefusedException, SQLException {
-    if (drawn.takesAsRow(query.sequence(), this::mayUse) || !take(query.sequence(), 1)) {
+    if (drawn.takesAsRow(query.sequence(), this::stepMayUse) || !take(query.sequence(), 1)) {
       return null;
     }
     WireWriter row = new WireWriter();
@@ -112,7 +112,7 @@ final class SequenceSteps {
     }
     return sequence.length() > NAME_CHARACTERS_MAX
         || ranges.size() + 2 > NumberRange.RANGES_MAX
-        || drawn.takesAsRow(sequence, this::mayUse);
+        || drawn.takesAsRow(sequence, this::stepMayUse);
   }
 
   /** Returns false if the log cannot take them: the step itself then says why. */
@@ -143,26 +143,30 @@ final class SequenceSteps {
     return range.count();
   }
 
-  /** Where the tables of a text are not known, the names in it tell what they can. */
-  private boolean mayUse(String sql, String table) throws SQLException {
-    RowAccess access = accessOf(sql);
-    return access.isKnown()
-        ? access.touches(table)
-        : SqlTokens.of(sql).stream()
-            .anyMatch(token -> token.isName() && SqlNames.same(token.unquoted(sql), table));
+  /** Whether a statement of a step may read or change a table. */
+  private boolean stepMayUse(String sql, String table) throws SQLException {
+    return sql.length() > RowAccesses.CHARACTERS_MAX ? names(sql, table) : mayUse(sql, table);
   }
 
-  private RowAccess accessOf(String sql) throws SQLException {
-    if (sql.length() > RowAccesses.CHARACTERS_MAX) {
-      return RowAccess.UNKNOWN;
-    }
+  /**
+   * The same of a client's text, whose {@code NEXT VALUE FOR} names a table that it leaves alone.
+   */
+  private boolean mayUse(String text, String table) throws SQLException {
     try {
-      List<AnalyzedStatement> statements = database.analyzer().analyze(sql).statements();
-      return statements.size() == 1
-          ? database.analyzer().rowAccess(statements.get(0))
-          : RowAccess.UNKNOWN;
+      for (AnalyzedStatement statement : database.analyzer().analyze(text).statements()) {
+        RowAccess access = database.analyzer().rowAccess(statement);
+        if (access.isKnown() ? access.touches(table) : names(statement.sql(), table)) {
+          return true;
+        }
+      }
+      return false;
     } catch (StatementException e) {
-      return RowAccess.UNKNOWN;
+      return names(text, table);
     }
+  }
+
+  private static boolean names(String sql, String table) {
+    return SqlTokens.of(sql).stream()
+        .anyMatch(token -> token.isName() && SqlNames.same(token.unquoted(sql), table));
   }
 }

@@ -14,6 +14,13 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -202,6 +209,76 @@ final class SequencesIT {
 
   private static long replays(String leader) throws Exception {
     return Long.parseLong(nodes.status(leader).values().get("transactions.replays"));
+  }
+
+  @Test
+  void nobodySeesANumberTwiceWhileTheLeaderDies() throws Exception {
+    Queue<Long> seen = new ConcurrentLinkedQueue<>();
+    Queue<Long> committed = new ConcurrentLinkedQueue<>();
+    CountDownLatch commits = new CountDownLatch(20);
+    ExecutorService threads = Executors.newCachedThreadPool();
+    String leader = nodes.awaitLeader(PATIENCE);
+    try {
+      List<Future<Void>> clients = new ArrayList<>();
+      for (Connection connection : List.of(first, second, autocommit)) {
+        clients.add(threads.submit(() -> insertInAllWays(connection, seen, committed, commits)));
+      }
+      assertThat(commits.await(1, TimeUnit.MINUTES)).isTrue();
+      nodes.kill(leader);
+      try {
+        for (Future<Void> client : clients) {
+          client.get(1, TimeUnit.MINUTES);
+        }
+      } finally {
+        nodes.start(leader);
+      }
+    } finally {
+      threads.shutdownNow();
+    }
+
+    assertThat(seen).doesNotHaveDuplicates();
+    assertThat(numbers(autocommit, IDS)).isEqualTo(committed.stream().sorted().toList());
+  }
+
+  /** Fails with any 40001: nothing but numbers is shared. */
+  private static Void insertInAllWays(
+      Connection connection, Queue<Long> seen, Queue<Long> committed, CountDownLatch commits)
+      throws SQLException {
+    for (int i = 0; i < 30; i++) {
+      seen.addAll(numbers(connection, NEXT));
+      List<Long> stored = new ArrayList<>();
+      for (String rows : List.of("DEFAULT VALUES", "(name) VALUES (1), (2)", "(name) SELECT 3")) {
+        stored.addAll(numbers(connection, "INSERT INTO item " + rows + " RETURNING id"));
+      }
+      seen.addAll(stored);
+      if (!connection.getAutoCommit()) {
+        connection.commit();
+      }
+      committed.addAll(stored);
+      commits.countDown();
+    }
+    return null;
+  }
+
+  @Test
+  void textOfSeveralStatementsGetsItsNumbersToo() throws SQLException {
+    execute(first, "INSERT INTO item (id) VALUES (NEXT VALUE FOR numbers);".repeat(2));
+    assertThat(numbers(first, IDS)).containsExactly(10L, 11L);
+    assertThat(numbers(autocommit, NEXT)).containsExactly(12L);
+    first.commit();
+  }
+
+  @Test
+  void largeStatementGetsAsManyNumbersAsItNeeds() throws SQLException {
+    execute(
+        first,
+        "WITH RECURSIVE n (i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n WHERE i < 20000)"
+            + " INSERT INTO item (name) SELECT i FROM n");
+    assertThat(numbers(first, "SELECT max(id) FROM item")).containsExactly(20_009L);
+    assertThat(numbers(autocommit, NEXT)).containsExactly(20_010L);
+    first.commit();
+
+    assertThat(numbers(autocommit, "SELECT count(*) FROM item")).containsExactly(20_000L);
   }
 
   @Test
