@@ -51,29 +51,34 @@ public final class RowAccesses {
         simple != null && whole.containsKey(simple.table) ? keysOf(simple.table) : null;
     List<Touch> touches = new ArrayList<>();
     KeyedInsert keyed = null;
+    Map<String, Long> numbers = Map.of();
     if (table != null && staysWithItsRows(simple, table)) {
       if (simple.use == Use.INSERT) {
         addInsert(simple, table, touches);
         keyed = KeyedInsert.of(sql, simple, table, row(simple, table, 0));
+        numbers = numbers(simple, table);
       } else {
-        touches.add(byAnyKey(table, simple.compared, simple.use));
+        touches.addAll(byCondition(table, simple));
       }
       addParents(table, simple.assigned, false, touches);
       // What is left are the tables with children of a row that may go.
       whole.keySet().removeIf(name -> name.equals(table.name()) || !mayDelete(simple));
     }
     whole.forEach((name, use) -> touches.add(Touch.ofTable(name, use)));
-    return new RowAccess(touches, keyed, null, returnsRows);
+    return new RowAccess(touches, keyed, numbers, returnsRows);
   }
 
-  /** Of a statement that takes numbers of sequences, and so may touch anything. */
-  public RowAccess ofNumbered(String sql) throws SQLException {
-    SimpleStatement simple = SimpleStatement.of(sql);
-    TableKeys table = simple != null && simple.use == Use.INSERT ? keysOf(simple.table) : null;
-    return table == null
-        ? RowAccess.UNKNOWN
-        : new RowAccess(
-            null, null, NumberedInsert.of(sql, simple, table.defaults(connection)), true);
+  /** How many of its values are the next number of each sequence. */
+  private static Map<String, Long> numbers(SimpleStatement insert, TableKeys table) {
+    Map<String, Long> numbers = new HashMap<>();
+    for (int i = 0; i < insert.rows.size(); i++) {
+      for (Operand value : row(insert, table, i).values()) {
+        if (value != null && value.isNumbered()) {
+          numbers.merge(value.sequence(), 1L, Long::sum);
+        }
+      }
+    }
+    return numbers;
   }
 
   private static boolean mayDelete(SimpleStatement simple) {
@@ -115,6 +120,11 @@ public final class RowAccesses {
       String column = columns.get(i);
       row.put(column, row.containsKey(column) ? null : insert.rows.get(number).get(i));
     }
+    for (Map.Entry<String, Operand> column : table.numbered().entrySet()) {
+      if (!row.containsKey(column.getKey())) {
+        row.put(column.getKey(), column.getValue());
+      }
+    }
     return row;
   }
 
@@ -140,6 +150,26 @@ public final class RowAccesses {
     }
   }
 
+  /** One row, else a row for each value of a list, else the table. */
+  private static List<Touch> byCondition(TableKeys table, SimpleStatement simple) {
+    Touch one = byAnyKey(table, simple.compared, simple.use);
+    if (one.key() != 0) {
+      return List.of(one);
+    }
+    for (Map.Entry<String, List<Operand>> list : simple.listed.entrySet()) {
+      Map<String, Operand> known = new HashMap<>(simple.compared);
+      List<Touch> rows = new ArrayList<>();
+      for (Operand value : list.getValue()) {
+        known.put(list.getKey(), value);
+        rows.add(byAnyKey(table, known, simple.use));
+      }
+      if (rows.get(0).key() != 0) {
+        return rows;
+      }
+    }
+    return List.of(one);
+  }
+
   private static Touch byAnyKey(TableKeys table, Map<String, Operand> known, Use use) {
     for (int key = 1; key <= table.keys().size(); key++) {
       List<Operand> values = values(table, key, known);
@@ -150,10 +180,12 @@ public final class RowAccesses {
     return Touch.ofTable(table.name(), use);
   }
 
-  /** Null unless all columns of the key are known. */
+  /** Null unless all columns of the key are known, and at most one is numbered. */
   private static List<Operand> values(TableKeys table, int key, Map<String, Operand> known) {
     List<Operand> values = table.keys().get(key - 1).stream().map(known::get).toList();
-    return values.contains(null) ? null : values;
+    return values.contains(null) || values.stream().filter(Operand::isNumbered).count() > 1
+        ? null
+        : values;
   }
 
   private TableKeys keysOf(String table) throws SQLException {

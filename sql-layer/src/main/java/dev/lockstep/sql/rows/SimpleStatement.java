@@ -1,5 +1,6 @@
 package dev.lockstep.sql.rows;
 
+import dev.lockstep.sql.NextValueFunction;
 import dev.lockstep.sql.SqlNames;
 import dev.lockstep.sql.SqlToken;
 import dev.lockstep.sql.SqlTokens;
@@ -7,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +22,9 @@ final class SimpleStatement {
       Set.of("select", "join", "union", "intersect", "except", "rowid", "oid", "_rowid_");
   private static final Set<String> AFTER_WHERE =
       Set.of("", "group", "order", "limit", "returning", "having", "window");
+
+  /** A longer list behind IN claims its table, which is less than everything. */
+  private static final int LISTED_MAX = Footprint.CLAIMS_MAX / 2;
 
   private final String sql;
   private final List<SqlToken> tokens;
@@ -36,6 +41,9 @@ final class SimpleStatement {
   /** The columns that WHERE says are equal to something. */
   final Map<String, Operand> compared = new HashMap<>();
 
+  /** The columns that it says are IN a list of parameters and literals. */
+  final Map<String, List<Operand>> listed = new LinkedHashMap<>();
+
   /** The columns behind SET; null where the value is computed. */
   final Map<String, Operand> assigned = new HashMap<>();
 
@@ -45,8 +53,14 @@ final class SimpleStatement {
   /** The rows behind VALUES; null where a value is computed. */
   final List<List<Operand>> rows = new ArrayList<>();
 
-  /** The first token of each value in those rows. */
-  final List<Integer> values = new ArrayList<>();
+  /**
+   * The tokens from the table's name to behind its alias, and from WHERE to behind the condition.
+   */
+  int beginOfTable;
+
+  int endOfTable;
+  int beginOfWhere;
+  int endOfWhere;
 
   /** Whether it says what happens to a row that is in the way. */
   boolean resolvesConflicts;
@@ -55,6 +69,9 @@ final class SimpleStatement {
   int endOfColumns;
 
   int endOfRows;
+
+  /** Whether it says DEFAULT VALUES, whose second word ends its one row. */
+  private boolean allDefaults;
 
   private SimpleStatement(String sql) {
     this.sql = sql;
@@ -112,13 +129,17 @@ final class SimpleStatement {
   private boolean byCondition(Use what, int name) {
     use = what;
     int i = table(name);
+    beginOfTable = name;
+    endOfTable = i;
     if (use == Use.UPDATE) {
       i = is(i, "set") ? assignments(i) : -1;
     }
     if (!is(i, "where")) {
       return false;
     }
-    conjunction(i + 1, find(i, AFTER_WHERE));
+    beginOfWhere = i;
+    endOfWhere = find(i, AFTER_WHERE);
+    conjunction(i + 1, endOfWhere);
     return true;
   }
 
@@ -164,6 +185,22 @@ final class SimpleStatement {
     if (value != null && tokens.get(column).isName()) {
       compared.put(name(column), value);
     }
+    if (is(column + 1, "in") && after[column + 2] == to && tokens.get(column).isName()) {
+      list(name(column), column + 3, to);
+    }
+  }
+
+  private void list(String column, int from, int to) {
+    List<Operand> values = new ArrayList<>();
+    int i = from;
+    while (i < to) {
+      int end = find(i, Set.of(",", ")"));
+      values.add(operand(i, end));
+      i = end + 1;
+    }
+    if (!values.contains(null) && values.size() <= LISTED_MAX) {
+      listed.put(column, values);
+    }
   }
 
   private boolean insert(int name) {
@@ -175,6 +212,13 @@ final class SimpleStatement {
       for (i++; i < endOfColumns; i += 2) {
         columns.add(name(i));
       }
+    }
+    if (is(i, "default")) {
+      allDefaults = true;
+      columns = List.of();
+      rows.add(List.of());
+      endOfRows = i + 1;
+      return true;
     }
     if (!is(i, "values")) {
       return false;
@@ -198,8 +242,8 @@ final class SimpleStatement {
     int i = parenthesis + 1;
     while (i < after[parenthesis]) {
       int end = find(i, Set.of(",", ")"));
-      values.add(i);
-      row.add(operand(i, end));
+      Operand next = Operand.nextOf(NextValueFunction.calledAt(sql, tokens, i, end));
+      row.add(next != null ? next : operand(i, end));
       i = end + 1;
     }
     rows.add(row);
@@ -246,6 +290,12 @@ final class SimpleStatement {
 
   /** The text of an INSERT of one row with one more column, up to the place of its value. */
   String upToValueOf(String column) {
+    if (allDefaults) {
+      return sql.substring(0, start(endOfRows - 1))
+          + "("
+          + KeyedInsert.quoted(column)
+          + ") VALUES (";
+    }
     int columnsEnd = start(endOfColumns);
     return sql.substring(0, columnsEnd)
         + ", "
@@ -256,7 +306,14 @@ final class SimpleStatement {
 
   /** The rest of that text. */
   String afterValues() {
-    return sql.substring(start(endOfRows));
+    return allDefaults
+        ? ")" + sql.substring(tokens.get(endOfRows).end())
+        : sql.substring(start(endOfRows));
+  }
+
+  /** The text of some tokens, at least one. */
+  String text(int from, int to) {
+    return sql.substring(start(from), tokens.get(to - 1).end());
   }
 
   /** Where a token begins in the text. */
