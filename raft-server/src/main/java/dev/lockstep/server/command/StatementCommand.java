@@ -23,6 +23,9 @@ public record StatementCommand(
   /** The first format in which {@code localtime} can be another time than UTC. */
   public static final int ZONE_FORMAT = 2;
 
+  /** The first format with {@link Rows#ANY_SIZE}. */
+  public static final int ANY_SIZE_FORMAT = 2;
+
   /** A bit beside the kind of the rows. */
   private static final int HAS_ZONE = 8;
 
@@ -54,7 +57,9 @@ public record StatementCommand(
     /** The statement's own result, of SELECT, RETURNING or PRAGMA. */
     RESULT(1),
     /** Keys that the application asked for besides the update count. */
-    GENERATED_KEYS(2);
+    GENERATED_KEYS(2),
+    /** As {@link #RESULT}, of a step: only their number and digest are kept in memory. */
+    ANY_SIZE(3);
 
     private static final Rows[] VALUES = values();
     private final int code;
@@ -79,8 +84,16 @@ public record StatementCommand(
     return new StatementCommand(other, kind, rows, maxRows, zone);
   }
 
+  /** The same with another kind of rows. */
+  public StatementCommand withRows(Rows other) {
+    return new StatementCommand(call, kind, other, maxRows, zone);
+  }
+
   /** The oldest format in which replicas can run it. */
   int format() {
+    if (rows == Rows.ANY_SIZE) {
+      return ANY_SIZE_FORMAT;
+    }
     if (zone != null) {
       return ZONE_FORMAT;
     }
