@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * The rows of a query, as far as they were not sent yet. Holds its reader until it is closed. For
  * one thread at a time.
  */
-public final class Cursor implements AutoCloseable {
+public final class Cursor implements OpenRows {
   private static final Logger LOG = LoggerFactory.getLogger(Cursor.class);
 
   /** A batch ends with the row that makes it as large as this. */
