@@ -1,7 +1,10 @@
 package dev.lockstep.server.execute;
 
+import dev.lockstep.protocol.Limits;
 import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.state.NoRoomException;
 import dev.lockstep.sql.GreatestRowid;
+import java.io.IOException;
 import org.sqlite.SQLiteErrorCode;
 
 /** A statement does not run, or not to its end, for a reason that is not SQLite's. */
@@ -81,6 +84,24 @@ public final class StatementRefused extends Exception {
         ROWS_TAKE
             + bytesMax
             + " bytes: return less, or read them with a query outside the transaction");
+  }
+
+  static StatementRefused rowTooLarge(int bytesMax) {
+    return new StatementRefused(TOO_LARGE, "a row is too large: more than " + bytesMax + " bytes");
+  }
+
+  static StatementRefused noRoomForRows(long bytes) {
+    return new StatementRefused(
+        NoRoomException.SQL_STATE,
+        Limits.RESULT_TOO_LARGE,
+        "the leader's disk has no room to keep a result of more than "
+            + bytes
+            + " bytes: return less, or read it in a read-only transaction or outside of one");
+  }
+
+  static StatementRefused rowsNotKept(IOException cause) {
+    return new StatementRefused(
+        "58030", "the leader cannot keep the result in a temporary file: " + cause);
   }
 
   String sqlState() {

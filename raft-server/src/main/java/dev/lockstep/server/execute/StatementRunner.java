@@ -4,6 +4,8 @@ import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.RowsDigest;
+import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.Values;
 import dev.lockstep.protocol.WireWriter;
@@ -39,6 +41,9 @@ public final class StatementRunner {
   /** Parameters from this size on are not left bound to a statement that stays open. */
   private static final int LARGE_BYTES = 16 << 10;
 
+  /** Of a row in a result of any size, which must fit an answer. A part of the log's format. */
+  private static final int ROW_BYTES_MAX = 33 << 20;
+
   private final SchemaAccess schema;
   private final ScriptConnection connection;
 
@@ -47,6 +52,8 @@ public final class StatementRunner {
 
   /** The same for tables of full-text search. */
   private final FullTextSettings fullText;
+
+  private RowSink sink = RowSink.NOWHERE;
 
   /** Whether any statement may come to a function of the session; null if not known. */
   private Boolean schemaUsesSession;
@@ -127,6 +134,11 @@ public final class StatementRunner {
   /** The same again after a {@link RowidDoubt}: slower, and without doubts. */
   Run beginCarefully(Script script, int resultBytesMax, long totalChanges) {
     return new Run(script, resultBytesMax, totalChanges, true);
+  }
+
+  /** Where the rows of {@link Rows#ANY_SIZE} go from now on. */
+  public void sendRowsTo(RowSink newSink) {
+    sink = newSink;
   }
 
   public StatementResult run(StatementCommand command, Run run)
@@ -342,17 +354,25 @@ public final class StatementRunner {
     private final Run run;
     private final WireWriter out;
     private List<Column> columns = List.of();
-    private int count;
+    private long count;
+
+    /** Of rows that go to the sink one by one; null if all are kept. */
+    private final RowsDigest digest;
 
     ReturnedRows(StatementCommand command, Run run) {
       this.command = command;
       this.run = run;
-      this.out = new WireWriter(64, run.resultBytesMax - run.bytes);
+      this.digest = command.rows() == Rows.ANY_SIZE ? new RowsDigest() : null;
+      this.out =
+          new WireWriter(64, digest == null ? run.resultBytesMax - run.bytes : ROW_BYTES_MAX);
     }
 
     void add(PreparedStatement statement, ResultSet rows) throws SQLException, StatementRefused {
       columns = columns(statement, command.call().sql());
       int width = columns.size();
+      if (digest != null) {
+        sink.begin(columns);
+      }
       try {
         while (rows.next()) {
           if (command.maxRows() > 0 && count >= command.maxRows()) {
@@ -362,17 +382,28 @@ public final class StatementRunner {
             }
             continue;
           }
-          if (count == Limits.ROWS_MAX) {
+          if (count == Limits.ROWS_MAX && digest == null) {
             throw StatementRefused.resultTooLarge(run.resultBytesMax);
           }
           for (int i = 1; i <= width; i++) {
             write(rows.getObject(i));
           }
           count++;
+          if (digest != null) {
+            passOn();
+          }
         }
       } catch (ProtocolException e) {
-        throw StatementRefused.resultTooLarge(run.resultBytesMax);
+        throw digest == null
+            ? StatementRefused.resultTooLarge(run.resultBytesMax)
+            : StatementRefused.rowTooLarge(ROW_BYTES_MAX);
       }
+    }
+
+    private void passOn() throws StatementRefused {
+      digest.add(new RowBatch(1, out.buffer(), 0, out.size()));
+      sink.add(out.buffer(), out.size());
+      out.reset();
     }
 
     private void write(Object value) {
@@ -383,12 +414,20 @@ public final class StatementRunner {
       }
     }
 
-    StatementResult.RowSet toRowSet() {
+    /** In place of rows that went to the sink it has their number and digest, as no row. */
+    StatementResult.RowSet toRowSet() throws StatementRefused {
+      if (digest != null) {
+        sink.end();
+        RowsSeen seen = digest.seen();
+        out.writeLong(seen.count());
+        out.writeLong(seen.digest().high());
+        out.writeLong(seen.digest().low());
+      }
       run.bytes += out.size();
       return new StatementResult.RowSet(
           command.rows() == Rows.GENERATED_KEYS,
           columns,
-          new RowBatch(count, out.buffer(), 0, out.size()),
+          new RowBatch(digest == null ? (int) count : 0, out.buffer(), 0, out.size()),
           0);
     }
   }

@@ -1,0 +1,191 @@
+package dev.lockstep.server.execute;
+
+import dev.lockstep.protocol.Column;
+import dev.lockstep.server.state.Disk;
+import dev.lockstep.server.state.DiskRoom;
+import dev.lockstep.server.state.NoRoomException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Rows in a temporary file, each behind its length: written to the end, then read once. The file
+ * loses its name as soon as it is open, so not even a crash leaves it behind. For one thread at a
+ * time.
+ */
+public final class RowSpool implements RowSink, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RowSpool.class);
+
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  /** So much is written between two looks at the disk. */
+  private static final int LOOK_BYTES = 4 << 20;
+
+  private final Path directory;
+  private final Disk disk;
+  private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+  private FileChannel file;
+  private List<Column> columns;
+  private boolean refused;
+  private long bytes;
+  private long allowedBytes;
+  private long rowsLeft;
+
+  /** Makes no file yet. */
+  public RowSpool(Path directory, Disk disk) {
+    this.directory = directory;
+    this.disk = disk;
+  }
+
+  @Override
+  public void begin(List<Column> newColumns) throws StatementRefused {
+    close();
+    columns = newColumns;
+    buffer.clear();
+    bytes = 0;
+    allowedBytes = 0;
+    rowsLeft = 0;
+    try {
+      file =
+          FileChannel.open(
+              directory.resolve("rows-" + UUID.randomUUID()),
+              StandardOpenOption.CREATE_NEW,
+              StandardOpenOption.READ,
+              StandardOpenOption.WRITE,
+              StandardOpenOption.DELETE_ON_CLOSE);
+    } catch (IOException e) {
+      throw refusal(e);
+    }
+  }
+
+  @Override
+  public void add(byte[] row, int length) throws StatementRefused {
+    try {
+      takeRoom(Integer.BYTES + length);
+      if (buffer.remaining() < Integer.BYTES) {
+        flush();
+      }
+      buffer.putInt(length);
+      for (int done = 0; done < length; ) {
+        if (!buffer.hasRemaining()) {
+          flush();
+        }
+        int part = Math.min(length - done, buffer.remaining());
+        buffer.put(row, done, part);
+        done += part;
+      }
+      rowsLeft++;
+    } catch (IOException e) {
+      throw refusal(e);
+    }
+  }
+
+  /** As much stays free as the file takes, so that an endless query keeps nobody from writing. */
+  private void takeRoom(int more) throws IOException {
+    bytes += more;
+    if (bytes > allowedBytes) {
+      allowedBytes = bytes + LOOK_BYTES;
+      DiskRoom.require(disk, directory, allowedBytes + LOOK_BYTES + more, "a result");
+    }
+  }
+
+  private void flush() throws IOException {
+    buffer.flip();
+    while (buffer.hasRemaining()) {
+      file.write(buffer);
+    }
+    buffer.clear();
+  }
+
+  @Override
+  public void end() throws StatementRefused {
+    try {
+      flush();
+      file.position(0);
+      buffer.limit(0);
+    } catch (IOException e) {
+      throw refusal(e);
+    }
+  }
+
+  private StatementRefused refusal(IOException cause) {
+    refused = true;
+    close();
+    if (cause instanceof NoRoomException) {
+      return StatementRefused.noRoomForRows(bytes);
+    }
+    LOG.warn("a result was not written to a temporary file in {}", directory, cause);
+    return StatementRefused.rowsNotKept(cause);
+  }
+
+  @Override
+  public boolean hasRefused() {
+    return refused;
+  }
+
+  public List<Column> columns() {
+    return columns;
+  }
+
+  /** Whether all rows were read. */
+  public boolean exhausted() {
+    return rowsLeft == 0;
+  }
+
+  /** The size of the row that is read next. */
+  public int nextRowBytes() throws IOException {
+    fill(Integer.BYTES);
+    return buffer.getInt(buffer.position());
+  }
+
+  /**
+   * Reads the next row.
+   *
+   * @param target has room for {@link #nextRowBytes} from the offset on; null to pass over the row
+   */
+  public void read(byte[] target, int offset) throws IOException {
+    fill(Integer.BYTES);
+    int length = buffer.getInt();
+    for (int done = 0; done < length; ) {
+      fill(1);
+      int part = Math.min(length - done, buffer.remaining());
+      if (target == null) {
+        buffer.position(buffer.position() + part);
+      } else {
+        buffer.get(target, offset + done, part);
+      }
+      done += part;
+    }
+    rowsLeft--;
+  }
+
+  private void fill(int bytesMin) throws IOException {
+    while (buffer.remaining() < bytesMin) {
+      buffer.compact();
+      int read = file.read(buffer);
+      buffer.flip();
+      if (read < 0) {
+        throw new EOFException("the file ends " + rowsLeft + " rows too early");
+      }
+    }
+  }
+
+  /** Gives the room on the disk back. Idempotent. */
+  @Override
+  public void close() {
+    try {
+      if (file != null) {
+        file.close();
+      }
+    } catch (IOException e) {
+      LOG.warn("the temporary file of a result did not close", e);
+    }
+  }
+}
