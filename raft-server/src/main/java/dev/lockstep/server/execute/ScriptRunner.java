@@ -96,6 +96,11 @@ public final class ScriptRunner {
     }
   }
 
+  /** Where the rows of results of any size go from now on. */
+  public void sendRowsTo(RowSink sink) {
+    statements.sendRowsTo(sink);
+  }
+
   /** Operations of SQLite that the last step took, whatever came of it. */
   public long stepOperations() {
     return stepOperations;
