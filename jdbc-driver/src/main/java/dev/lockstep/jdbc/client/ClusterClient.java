@@ -154,11 +154,7 @@ public final class ClusterClient implements AutoCloseable {
       throw e;
     }
     Execution execution =
-        new Execution(
-            request,
-            executed(answer).results(),
-            transaction.isReadOnly() ? transaction : null,
-            answer.link());
+        new Execution(request, executed(answer).results(), transaction, answer.link());
     if (answer.message() instanceof Stepped step) {
       transaction.took(request, step, execution.cursors());
     }
@@ -440,6 +436,9 @@ public final class ClusterClient implements AutoCloseable {
     boolean inTransaction = transaction != null && transaction == state.transaction;
     if (inTransaction) {
       transaction.checkNotEnded();
+    } else if (cursor.needsTransaction()) {
+      throw SqlState.NO_CURRENT_ROW.exception(
+          "the node with the rest of the result was lost after its transaction had ended");
     }
     Exchange.Answer answer =
         exchange(
@@ -462,6 +461,7 @@ public final class ClusterClient implements AutoCloseable {
   public void closeCursor(Cursor cursor) {
     lock.lock();
     try {
+      cursor.closed();
       Link link = cursor.link();
       if (link.isOpen()) {
         try {

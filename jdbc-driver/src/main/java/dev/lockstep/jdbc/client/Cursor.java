@@ -1,6 +1,7 @@
 package dev.lockstep.jdbc.client;
 
 import dev.lockstep.protocol.Column;
+import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowsDigest;
 import dev.lockstep.protocol.RowsSeen;
@@ -19,8 +20,11 @@ public final class Cursor {
   private final RowsDigest received = new RowsDigest();
   private final boolean alone;
 
-  /** The read-only transaction it belongs to, or null. */
+  /** The transaction it belongs to, or null. */
   private final Transaction transaction;
+
+  /** Of its step, if that covers all rows, as in a transaction that may write; else null. */
+  private Fingerprint whole;
 
   private Link link;
   private long id;
@@ -81,8 +85,24 @@ public final class Cursor {
     return bytesRead;
   }
 
+  void isCoveredBy(Fingerprint step) {
+    whole = step;
+  }
+
+  /** Whether it may show its transaction's own writes, and so can move only together with that. */
+  boolean needsTransaction() {
+    return whole != null;
+  }
+
+  /** The application wants no more rows, so the next leader need not keep them. */
+  void closed() {
+    complete |= whole != null;
+  }
+
+  /** What tells another node where to go on. */
   RowsSeen seen() {
-    return received.seen();
+    RowsSeen seen = received.seen();
+    return whole == null ? seen : new RowsSeen(seen.count(), whole);
   }
 
   ScriptStep.Fetched fetched() {

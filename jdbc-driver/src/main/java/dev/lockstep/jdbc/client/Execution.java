@@ -18,7 +18,7 @@ public final class Execution {
   private final Map<Long, Cursor> cursors = new LinkedHashMap<>(2);
 
   /**
-   * @param transaction the read-only one it belongs to, or null
+   * @param transaction the one it belongs to, or null
    */
   Execution(Request request, List<StatementResult> results, Transaction transaction, Link link) {
     this.results = results;

@@ -75,6 +75,11 @@ final class Script {
         .orElse(0);
   }
 
+  /** Whether a result did not come whole. */
+  boolean hasCursors() {
+    return steps.stream().anyMatch(step -> !step.cursors().isEmpty());
+  }
+
   /** Whether no step was taken. */
   boolean isEmpty() {
     return kept && steps.isEmpty();

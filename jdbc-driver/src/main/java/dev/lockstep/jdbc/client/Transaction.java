@@ -11,7 +11,7 @@ import java.util.List;
  * by its script. Guarded by the client's lock.
  */
 final class Transaction {
-  /** Bytes of a result that a transaction which may write can show. */
+  /** Bytes of a result that a transaction which may write gets in one answer. */
   static final int RESULT_BYTES_MAX = 15 << 20;
 
   private final ClientState state;
@@ -86,6 +86,7 @@ final class Transaction {
         || !refused.onlyReads()
         || refused.locksRows()
         || !script.isKept()
+        || script.hasCursors()
         || !state.mayStream(options)) {
       return false;
     }
@@ -200,6 +201,9 @@ final class Transaction {
     seed = receipt.seed();
     onlyRead &= request.onlyReads();
     locksRows |= request.locksRows();
+    if (!readOnly) {
+      cursors.forEach(cursor -> cursor.isCoveredBy(receipt.seen()));
+    }
     script.add(request, receipt.seen(), cursors);
   }
 
