@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 final class ConnectionProperty<T> {
   private static final Pattern SIZE = Pattern.compile("([0-9]{1,9})([kKmM]?)");
 
-  /** What every node refuses a statement's rows beyond. */
+  /** Of the rows that a node sends in one answer to a step. */
   private static final int RESULT_SIZE_MAX = 15 << 20;
 
   static final ConnectionProperty<String> USER =
@@ -193,10 +193,10 @@ final class ConnectionProperty<T> {
   static final ConnectionProperty<Integer> TRANSACTION_RESULT_SIZE_MAX =
       new ConnectionProperty<>(
           "transactionResultSizeMax",
-          "15m",
-          size(1, RESULT_SIZE_MAX),
-          "Size of the rows that one statement of a transaction returns. A statement that returns"
-              + " more is undone and fails with 54000."
+          "0",
+          size(0, RESULT_SIZE_MAX),
+          "Size of the rows that one statement of a transaction returns, 0 for any size. A"
+              + " statement that returns more is undone and fails with 54000."
               + sizeUnit());
 
   static final ConnectionProperty<Integer> FAILOVER_SCRIPT_SIZE_MAX =

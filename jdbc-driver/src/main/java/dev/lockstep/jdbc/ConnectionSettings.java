@@ -192,9 +192,14 @@ final class ConnectionSettings {
             get(ConnectionProperty.TRANSACTION_TURN_TIMEOUT),
             get(ConnectionProperty.TRANSACTION_STEPS_MAX),
             get(ConnectionProperty.TRANSACTION_SCRIPT_SIZE_MAX),
-            get(ConnectionProperty.TRANSACTION_RESULT_SIZE_MAX)),
+            resultBytesMax()),
         get(ConnectionProperty.REQUIRE_ROLLBACK),
         get(ConnectionProperty.FAILOVER_SCRIPT_SIZE_MAX));
+  }
+
+  private int resultBytesMax() {
+    int bytes = get(ConnectionProperty.TRANSACTION_RESULT_SIZE_MAX);
+    return bytes == 0 ? TransactionOptions.ANY_SIZE : bytes;
   }
 
   private Credentials credentials(ScramPassword nodeSecret) throws SQLException {

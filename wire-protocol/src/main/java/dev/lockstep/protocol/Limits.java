@@ -79,8 +79,8 @@ public final class Limits {
   public static final int ENTRY_TOO_LARGE = 540_001;
 
   /**
-   * Vendor code of the failure 54000 that says: the rows are more than a transaction that may write
-   * can keep. A read-only one has results of any size.
+   * Vendor code of a failure 54000 or 53100 that says: the rows are more than a transaction that
+   * may write can keep. A read-only one has results of any size.
    */
   public static final int RESULT_TOO_LARGE = 540_002;
 

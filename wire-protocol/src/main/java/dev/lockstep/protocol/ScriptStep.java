@@ -11,8 +11,7 @@ import java.util.List;
  * @param fetchSize as there
  * @param maxRows as there
  * @param seen from the {@link Receipt} of the step
- * @param fetched of a read-only transaction: the results of which more than the first batch was
- *     received
+ * @param fetched the results that came with a cursor
  */
 public record ScriptStep(
     GeneratedKeys keys,
@@ -27,7 +26,8 @@ public record ScriptStep(
    *
    * @param result the result's place among those of the step, from 0
    * @param rows the rows received, those of the first batch included
-   * @param complete whether these were all
+   * @param complete whether these were all. In a transaction that may write also if the client has
+   *     closed the result
    */
   public record Fetched(int result, RowsSeen rows, boolean complete) {
     void encode(WireWriter out) {

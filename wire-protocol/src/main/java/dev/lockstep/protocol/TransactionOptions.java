@@ -9,7 +9,7 @@ package dev.lockstep.protocol;
  * @param turnMillisMax time that one request may wait for the transaction's turn
  * @param stepsMax requests
  * @param scriptBytesMax bytes of the statements with their parameters
- * @param resultBytesMax bytes of the rows that one request shows
+ * @param resultBytesMax bytes of the rows that one request shows, or {@link #ANY_SIZE}
  */
 public record TransactionOptions(
     TransactionMode mode,
@@ -19,6 +19,9 @@ public record TransactionOptions(
     int stepsMax,
     int scriptBytesMax,
     int resultBytesMax) {
+  /** As {@code resultBytesMax}: a result that is too large for an answer may have a cursor. */
+  public static final int ANY_SIZE = Integer.MAX_VALUE;
+
   /** Takes turns, within the limits of the node. */
   public static final TransactionOptions DEFAULT =
       new TransactionOptions(TransactionMode.QUEUED, 0, 0, 0, 0, 0, 0);

@@ -82,7 +82,8 @@ final class TransactionFlags {
       defaultValue = "15360",
       paramLabel = "KIB",
       description =
-          "Size of the rows that one request of a transaction returns (54000). Default:"
+          "Size of the rows that one request of a transaction returns (54000). With the default, a"
+              + " single statement may return more, through a temporary file. Default:"
               + " ${DEFAULT-VALUE}.")
   private int resultKibMax;
 

@@ -23,14 +23,15 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.ServerMessage.StatusReport;
 import dev.lockstep.server.command.FixContent;
 import dev.lockstep.server.query.ClientZone;
-import dev.lockstep.server.query.Cursor;
 import dev.lockstep.server.query.Cursors;
 import dev.lockstep.server.query.Freshness;
+import dev.lockstep.server.query.OpenRows;
 import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.query.QueryRunner;
 import dev.lockstep.server.query.ReaderPool;
 import dev.lockstep.server.query.Reads;
+import dev.lockstep.server.query.SpooledResults;
 import dev.lockstep.server.query.Statements;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.MemberChangeException;
@@ -89,6 +90,7 @@ final class Calls {
   private final Cursors cursors;
   private final Statements statements;
   private final Reads reads;
+  private final SpooledResults spooled;
   private final Transactions transactions;
   private final StateSource stateSource;
 
@@ -120,6 +122,8 @@ final class Calls {
     this.reads =
         new Reads(
             database, freshness, readers, shared.results(), shared.statistics(), runner, cursors);
+    this.spooled =
+        new SpooledResults(cursors, shared.results(), shared.statistics(), shared.workers());
     Steps steps = new Steps(database, shared.system(), writes, permissions, zone);
     this.transactions =
         new Transactions(
@@ -128,7 +132,7 @@ final class Calls {
             statements,
             new ReadOnlyTransactions(
                 database, shared.workers(), freshness, readers, statements, runner, reads),
-            new WritingTransactions(database, freshness, writes.proposals(), steps));
+            new WritingTransactions(database, freshness, writes.proposals(), steps, spooled));
     this.stateSource = new StateSource(database, shared.stateCopies(), connection);
   }
 
@@ -189,7 +193,10 @@ final class Calls {
       case EXECUTE -> execute(request, (Execute) message, known);
       case FETCH -> {
         transactions.used();
-        yield reads.fetch(request, (Fetch) message);
+        Fetch fetch = (Fetch) message;
+        yield spooled.has(fetch.cursor())
+            ? spooled.fetch(request, fetch)
+            : reads.fetch(request, fetch);
       }
       case CLOSE_CURSOR -> close((CloseCursor) message);
       case DESCRIBE -> transactions.describe(request, (Describe) message);
@@ -291,7 +298,7 @@ final class Calls {
   }
 
   private ServerMessage close(CloseCursor close) {
-    Cursor cursor = cursors.remove(close.cursor());
+    OpenRows cursor = cursors.remove(close.cursor());
     if (cursor != null) {
       closeLater(List.of(cursor));
     }
@@ -386,9 +393,9 @@ final class Calls {
     }
   }
 
-  private void closeLater(List<Cursor> unwanted) {
+  private void closeLater(List<OpenRows> unwanted) {
     if (!unwanted.isEmpty()) {
-      shared.workers().release(() -> unwanted.forEach(Cursor::close));
+      shared.workers().release(() -> unwanted.forEach(OpenRows::close));
     }
   }
 }

@@ -35,11 +35,11 @@ public final class Cursors {
   private boolean closed;
 
   private static final class Entry {
-    private final Cursor cursor;
+    private final OpenRows cursor;
     private boolean taken;
     private long idleSinceNanos;
 
-    Entry(Cursor cursor, long idleSinceNanos) {
+    Entry(OpenRows cursor, long idleSinceNanos) {
       this.cursor = cursor;
       this.idleSinceNanos = idleSinceNanos;
     }
@@ -54,7 +54,7 @@ public final class Cursors {
    *
    * @return its number, or 0 if there are too many or the connection is gone: it stays the caller's
    */
-  synchronized long add(Cursor cursor) {
+  synchronized long add(OpenRows cursor) {
     if (closed || open.size() >= cursorsMax) {
       return 0;
     }
@@ -63,18 +63,37 @@ public final class Cursors {
   }
 
   /** The cursor for use until {@link #giveBack}; null if there is no such one, or it is in use. */
-  synchronized Cursor take(long id) {
+  Cursor take(long id) {
+    return take(id, Cursor.class);
+  }
+
+  /** The same for one that is served from a file. */
+  SpooledRows takeSpooled(long id) {
+    return take(id, SpooledRows.class);
+  }
+
+  private synchronized <T extends OpenRows> T take(long id, Class<T> kind) {
     Entry entry = open.get(id);
-    if (entry == null || entry.taken) {
+    if (entry == null || entry.taken || !kind.isInstance(entry.cursor)) {
       return null;
     }
     entry.taken = true;
-    return entry.cursor;
+    return kind.cast(entry.cursor);
+  }
+
+  synchronized boolean isSpooled(long id) {
+    Entry entry = open.get(id);
+    return entry != null && entry.cursor instanceof SpooledRows;
+  }
+
+  /** How many more can be added. */
+  synchronized int room() {
+    return cursorsMax - open.size();
   }
 
   /** Ends the use of a taken cursor; closes it if it is exhausted or the connection is gone. */
   void giveBack(long id, boolean keep) {
-    Cursor unwanted = null;
+    OpenRows unwanted = null;
     synchronized (this) {
       Entry entry = open.get(id);
       entry.taken = false;
@@ -99,7 +118,7 @@ public final class Cursors {
    *
    * @return the cursor, for the caller to close, or null
    */
-  public synchronized Cursor remove(long id) {
+  public synchronized OpenRows remove(long id) {
     expired.remove(id);
     Entry entry = open.get(id);
     if (entry == null || entry.taken) {
@@ -113,7 +132,7 @@ public final class Cursors {
    * Removes the cursors whose rows are in an answer that cannot be sent: a further fetch would skip
    * those rows. They are the caller's to close.
    */
-  public List<Cursor> removeUnanswered(ClientMessage request, ServerMessage answer) {
+  public List<OpenRows> removeUnanswered(ClientMessage request, ServerMessage answer) {
     List<Long> ids = new ArrayList<>();
     ServerMessage results = answer instanceof ServerMessage.Stepped step ? step.executed() : answer;
     if (request instanceof ClientMessage.Fetch fetch) {
@@ -127,8 +146,8 @@ public final class Cursors {
   }
 
   /** Removes the cursors that were idle too long; they are the caller's to close. */
-  public synchronized List<Cursor> expire(long nanoTime, long idleNanosMax) {
-    List<Cursor> removed = new ArrayList<>();
+  public synchronized List<OpenRows> expire(long nanoTime, long idleNanosMax) {
+    List<OpenRows> removed = new ArrayList<>();
     for (Iterator<Map.Entry<Long, Entry>> each = open.entrySet().iterator(); each.hasNext(); ) {
       Map.Entry<Long, Entry> candidate = each.next();
       Entry entry = candidate.getValue();
@@ -150,9 +169,9 @@ public final class Cursors {
    *
    * @return the others, for the caller to close
    */
-  public synchronized List<Cursor> close() {
+  public synchronized List<OpenRows> close() {
     closed = true;
-    List<Cursor> removed = new ArrayList<>();
+    List<OpenRows> removed = new ArrayList<>();
     open.values().removeIf(entry -> !entry.taken && removed.add(entry.cursor));
     return removed;
   }

@@ -142,7 +142,7 @@ public final class OpenResults implements AutoCloseable {
       }
       long id = open.add(cursor);
       if (id == 0) {
-        kept.stream().map(open::remove).filter(Objects::nonNull).forEach(Cursor::close);
+        kept.stream().map(open::remove).filter(Objects::nonNull).forEach(OpenRows::close);
         throw new RefusedException(
             Failures.statement("54000", "too many open results on this connection"));
       }

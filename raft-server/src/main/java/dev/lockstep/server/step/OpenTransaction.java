@@ -23,14 +23,20 @@ final class OpenTransaction {
   private final long number;
   private final TransactionStart start;
   private final ProvisionalTransaction provisional;
+  private final LargeResults results;
   private boolean over;
   private boolean committing;
   private boolean rollbackWanted;
 
-  OpenTransaction(long number, TransactionStart start, ProvisionalTransaction provisional) {
+  OpenTransaction(
+      long number,
+      TransactionStart start,
+      ProvisionalTransaction provisional,
+      LargeResults results) {
     this.number = number;
     this.start = start;
     this.provisional = provisional;
+    this.results = results;
   }
 
   long number() {
@@ -39,6 +45,10 @@ final class OpenTransaction {
 
   ProvisionalTransaction provisional() {
     return provisional;
+  }
+
+  LargeResults results() {
+    return results;
   }
 
   /** The time of all its steps. */
@@ -109,6 +119,8 @@ final class OpenTransaction {
     }
     if (unwanted) {
       rollback();
+    } else if (over()) {
+      results.closeUnclaimed();
     }
   }
 
@@ -120,6 +132,7 @@ final class OpenTransaction {
 
   /** Gives the transaction up, unless it is over or being committed. */
   void rollback() {
+    results.closeUnclaimed();
     synchronized (this) {
       rollbackWanted = true;
       if (over || committing) {

@@ -45,7 +45,7 @@ public final class Transactions {
   public ServerMessage step(Request request, Execute execute, boolean foreignKeys)
       throws RefusedException {
     long number = execute.transaction();
-    if (execute.seen().count() > 0 && !execute.readOnly()) {
+    if (execute.seen().count() > 0 && !execute.readOnly() && !writing.has(number)) {
       return Failures.protocol("rows to skip in a transaction that may write");
     }
     if (!begin(execute, foreignKeys)) {
@@ -129,6 +129,7 @@ public final class Transactions {
       readOnly.end();
     } else if (writing.has(number)) {
       writing.rollback();
+      writing.closeResults();
     }
     return database.done();
   }
@@ -142,6 +143,7 @@ public final class Transactions {
   /** The application reads on in a result, so its transaction is not idle. */
   public void used() {
     readOnly.used();
+    writing.used();
   }
 
   /** The read-only transaction that is open, as others see it, or null. */

@@ -8,13 +8,17 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.TransactionOptions;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.RowSpool;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.query.Freshness;
+import dev.lockstep.server.query.SpooledResults;
 import dev.lockstep.server.request.DatabaseClock;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.state.Disk;
 import dev.lockstep.server.transaction.Intent;
 import dev.lockstep.server.transaction.ProvisionalTransaction;
 import dev.lockstep.server.transaction.TransactionLostException;
@@ -22,6 +26,7 @@ import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.server.write.PendingWrite;
 import dev.lockstep.server.write.Proposals;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -41,16 +46,22 @@ public final class WritingTransactions {
   private final Freshness freshness;
   private final Proposals proposals;
   private final Steps steps;
+  private final SpooledResults spooled;
 
   /** The latest one, also when it is over; null before the first. */
   private volatile OpenTransaction latest;
 
   public WritingTransactions(
-      ServedDatabase database, Freshness freshness, Proposals proposals, Steps steps) {
+      ServedDatabase database,
+      Freshness freshness,
+      Proposals proposals,
+      Steps steps,
+      SpooledResults spooled) {
     this.database = database;
     this.freshness = freshness;
     this.proposals = proposals;
     this.steps = steps;
+    this.spooled = spooled;
   }
 
   /** Begins the one whose first step this is. */
@@ -64,11 +75,16 @@ public final class WritingTransactions {
         foreignKeys);
   }
 
-  /** Runs a step. */
+  /** Runs a step, or goes on with a result that was begun at another node. */
   ServerMessage execute(Request request, Execute execute) throws RefusedException {
-    return has(execute.transaction()) && !latest.over()
-        ? steps.run(request, execute, latest)
-        : Failures.transactionLost(OVER);
+    OpenTransaction transaction = latest;
+    if (!has(execute.transaction()) || transaction.over()) {
+      return Failures.transactionLost(OVER);
+    }
+    if (execute.seen().count() > 0) {
+      return transaction.results().claim(request, execute, database.replica().appliedIndex());
+    }
+    return transaction.results().step(execute, () -> steps.run(request, execute, transaction));
   }
 
   /** Whether one is open that has changed the schema. */
@@ -95,7 +111,8 @@ public final class WritingTransactions {
         resume.clockMillis(),
         resume.seed(),
         foreignKeys);
-    return steps.replay(request, resume, latest);
+    OpenTransaction transaction = latest;
+    return transaction.results().replay(resume, () -> steps.replay(request, resume, transaction));
   }
 
   private void begin(
@@ -117,7 +134,19 @@ public final class WritingTransactions {
             foreignKeys,
             limits(options).inFormat(database.replica().format()),
             List.of());
-    latest = new OpenTransaction(number, start, database.replica().transactions().begin(start));
+    ProvisionalTransaction provisional = database.replica().transactions().begin(start);
+    LargeResults results = new LargeResults(spooled, this::newSpool);
+    if (options.resultBytesMax() == TransactionOptions.ANY_SIZE
+        && database.replica().format() >= StatementCommand.ANY_SIZE_FORMAT) {
+      provisional.allowAnySize(results::sinkOf);
+    }
+    latest = new OpenTransaction(number, start, provisional, results);
+  }
+
+  /** Beside the generations of the state, where a node that starts removes whatever else is. */
+  private RowSpool newSpool() {
+    Path generation = database.replica().currentFile().getParent();
+    return new RowSpool(generation.getParent(), new Disk());
   }
 
   /** Those asked for; the registry cuts them to the node's own. */
@@ -215,6 +244,19 @@ public final class WritingTransactions {
   /** Whether a transaction with this number came, or one after it. */
   boolean isPast(long number) {
     return latest != null && latest.number() >= number;
+  }
+
+  /** The application reads on in a result. Never blocks. */
+  void used() {
+    OpenTransaction transaction = latest;
+    if (transaction != null && !transaction.results().isEmpty()) {
+      transaction.provisional().used();
+    }
+  }
+
+  /** Closes the results of the latest one, which would outlive a commit. Never blocks. */
+  void closeResults() {
+    latest.results().closeAll();
   }
 
   /** Rolls back what is open; never blocks. */

@@ -88,10 +88,10 @@ final class CertifiedReads {
   }
 
   /**
-   * Reads without holding up anybody, from the first read on that took too long until the first
-   * write. The turn is for others meanwhile.
+   * Reads without holding up anybody, from the first read on that took too long or had a large
+   * result, until the first write. The turn is for others meanwhile.
    */
-  StepResult stepOnSnapshot(List<StatementCommand> statements, int bytes)
+  StepResult stepOnSnapshot(List<StatementCommand> statements, int bytes, LargeResult large)
       throws TransactionLostException, Interrupted {
     registry.passTurn(transaction);
     if (snapshot == null) {
@@ -107,9 +107,9 @@ final class CertifiedReads {
       throw transaction.conflict();
     }
     certainIndex = snapshotIndex;
-    StepResult result = reads.run(statements, transaction.limits());
+    StepResult result = reads.run(statements, transaction.limits(), large);
     if (result.seen() != null) {
-      steps.add(new Step(statements, result.seen()), bytes);
+      steps.add(new Step(large.form(statements), result.seen()), bytes);
     }
     certain = true;
     return result;

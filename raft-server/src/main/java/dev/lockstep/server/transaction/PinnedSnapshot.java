@@ -4,6 +4,7 @@ import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.RowSink;
 import dev.lockstep.server.execute.RowidDoubt;
 import dev.lockstep.server.execute.Script;
 import dev.lockstep.server.execute.ScriptRunner;
@@ -102,10 +103,11 @@ final class PinnedSnapshot implements AutoCloseable {
    * Runs a step.
    *
    * @param resultBytesMax bytes of the rows that it may show
+   * @param sink takes those of a result of any size
    * @throws Interrupted if {@link #interrupt} or {@link #close} came between
    * @throws ReplicaFault if it failed for a reason that is this node's own
    */
-  StepResult runStep(List<StatementCommand> step, Script script, int resultBytesMax)
+  StepResult runStep(List<StatementCommand> step, Script script, int resultBytesMax, RowSink sink)
       throws Interrupted {
     synchronized (this) {
       if (closed) {
@@ -114,6 +116,7 @@ final class PinnedSnapshot implements AutoCloseable {
       running = true;
     }
     try {
+      statements.sendRowsTo(sink);
       CommandResult result = run(step, script, resultBytesMax);
       return new StepResult(result, digest.of(result));
     } catch (SQLException e) {

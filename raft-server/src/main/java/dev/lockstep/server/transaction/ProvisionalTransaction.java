@@ -12,6 +12,7 @@ import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Dissolved;
 import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.RowSink;
 import dev.lockstep.server.execute.Script;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.StepResult;
@@ -32,6 +33,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * A transaction before its commit. Its steps run on the writer, on top of those that are proposed,
@@ -110,6 +113,9 @@ public final class ProvisionalTransaction {
 
   /** Operations of SQLite that its steps have taken on the writer; of the thread that works. */
   private long operations;
+
+  /** For the rows of the next step; null if it has no results of any size. */
+  private Supplier<RowSink> sinks;
 
   /** Work for a request that can be cancelled, and is begun again when others come between. */
   private final WriterRun.Wish again = wish(() -> cancelled, true);
@@ -205,6 +211,25 @@ public final class ProvisionalTransaction {
   /** Bytes of the rows that a statement may return. */
   public int resultBytesMax() {
     return limits.resultBytesMax();
+  }
+
+  /**
+   * Lets a step of one statement return more than fits an answer, unless a lower limit is set. Its
+   * result then has the columns only. To be called before the first step.
+   *
+   * @param sinkOfStep where the rows go, by the number of the step; asked once in each such step
+   */
+  public void allowAnySize(IntFunction<RowSink> sinkOfStep) {
+    if (limits.resultBytesMax() == TransactionLimits.RESULT_BYTES_MAX) {
+      sinks = () -> sinkOfStep.apply(steps.count());
+    }
+  }
+
+  /** The client reads on in a result, so the transaction is not idle. Never blocks. */
+  public void used() {
+    synchronized (registry) {
+      activeNanos = registry.nanoTime();
+    }
   }
 
   int stepCount() {
@@ -309,7 +334,8 @@ public final class ProvisionalTransaction {
                             Failed refusal = steps.admit(bytes);
                             return refusal != null
                                 ? new StepResult(refusal, null)
-                                : runStep(runner, script, step, bytes, false);
+                                : runStep(
+                                    runner, script, step, bytes, false, new LargeResult(null));
                           });
                 } catch (RowTakenException e) {
                   taken[0] = e;
@@ -385,6 +411,7 @@ public final class ProvisionalTransaction {
     if (onlyReads && steps.count() == 0) {
       reads.begin();
     }
+    LargeResult large = new LargeResult(sinks);
     if (!reads.areOnSnapshot()) {
       try {
         return writer.run(
@@ -394,7 +421,8 @@ public final class ProvisionalTransaction {
                     script,
                     keyed == null ? statements : keyed.draw(registry, this, !writer.isPartial()),
                     size,
-                    ifFailing),
+                    ifFailing,
+                    large),
             onlyReads ? once : again);
       } catch (WriterRun.GivenUp e) {
         registry.counters().interrupted();
@@ -402,7 +430,7 @@ public final class ProvisionalTransaction {
     }
     if (!cancelled && onlyReads) {
       try {
-        return reads.stepOnSnapshot(statements, bytes);
+        return reads.stepOnSnapshot(statements, bytes, large);
       } catch (Interrupted e) {
         registry.check(this);
       } catch (ReplicaFault e) {
@@ -448,20 +476,34 @@ public final class ProvisionalTransaction {
   private StepResult runStep(
       ScriptRunner runner,
       Script script,
-      List<StatementCommand> statements,
+      List<StatementCommand> wanted,
       int bytes,
-      boolean ifFailing)
+      boolean ifFailing,
+      LargeResult large)
       throws Dissolved, Interrupted {
+    List<StatementCommand> statements = large.form(wanted);
     int before = script.statementsRun();
     SqliteWriter connection = registry.access().connection().writer();
     long numbers = connection.numbersTaken();
     CommandResult result;
+    runner.sendRowsTo(large.sink());
     try {
       result = runner.runStep(statements, script, limits.resultBytesMax());
     } finally {
+      runner.sendRowsTo(RowSink.NOWHERE);
       operations += runner.stepOperations();
     }
-    if (limits.refuse(result) || ifFailing && result instanceof CommandResult.Executed) {
+    if (large.turnsOutLarge(statements, result)) {
+      if (steps.onlyPlainReads() && PinnedSnapshot.canRun(statements)) {
+        // It goes to a snapshot like any long read, where what others write does it no harm.
+        throw new Interrupted();
+      }
+      script.setStatementsRun(before);
+      return runStep(runner, script, wanted, bytes, ifFailing, large);
+    }
+    if (limits.refuse(result)
+        || large.sink().hasRefused()
+        || ifFailing && result instanceof CommandResult.Executed) {
       script.setStatementsRun(before);
       return new StepResult(result, null);
     }

@@ -3,6 +3,7 @@ package dev.lockstep.server.transaction;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.RowSink;
 import dev.lockstep.server.execute.Script;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionLimits;
@@ -41,7 +42,8 @@ final class SnapshotReads implements AutoCloseable {
       int statements = script.statementsRun();
       try {
         StepResult now =
-            snapshot.runStep(step.statements(), script, TransactionLimits.RESULT_BYTES_MAX);
+            snapshot.runStep(
+                step.statements(), script, TransactionLimits.RESULT_BYTES_MAX, RowSink.NOWHERE);
         if (!now.seen().equals(step.seen())) {
           return false;
         }
@@ -59,11 +61,18 @@ final class SnapshotReads implements AutoCloseable {
    *
    * @param limits if its rows take more, it is no step of the script, and nothing was seen
    */
-  StepResult run(List<StatementCommand> step, TransactionLimits limits) throws Interrupted {
+  StepResult run(List<StatementCommand> step, TransactionLimits limits, LargeResult large)
+      throws Interrupted {
     int statements = script.statementsRun();
     try {
-      StepResult result = snapshot.runStep(step, script, limits.resultBytesMax());
-      if (limits.refuse(result.result())) {
+      List<StatementCommand> tried;
+      StepResult result;
+      do {
+        script.setStatementsRun(statements);
+        tried = large.form(step);
+        result = snapshot.runStep(tried, script, limits.resultBytesMax(), large.sink());
+      } while (large.turnsOutLarge(tried, result.result()));
+      if (limits.refuse(result.result()) || large.sink().hasRefused()) {
         script.setStatementsRun(statements);
         return new StepResult(result.result(), null);
       }

@@ -159,7 +159,9 @@ final class StreamingIT {
   }
 
   @Test
-  void aTransactionThatHasNotWrittenReadsAResultOfAnySize() throws SQLException {
+  void aTransactionThatHasNotWrittenBecomesReadOnlyForAResultThatIsRefused() throws SQLException {
+    connection.close();
+    connection = DriverManager.getConnection(cluster.jdbcUrl() + "?transactionResultSizeMax=15m");
     String write = "INSERT INTO t VALUES (2, 'own')";
     update("INSERT INTO t VALUES (300000, 'many')");
     connection.setAutoCommit(false);

@@ -1,0 +1,140 @@
+package dev.lockstep.server.query;
+
+import dev.lockstep.protocol.ClientMessage.Fetch;
+import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.StatementResult.RowSet;
+import dev.lockstep.server.execute.RowSpool;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.MemoryBudget;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.Workers;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The cursors of one connection that are served from temporary files. Requests come one after
+ * another, and block; {@link #close} is for any thread.
+ */
+public final class SpooledResults {
+  private static final Logger LOG = LoggerFactory.getLogger(SpooledResults.class);
+
+  private final Cursors cursors;
+  private final MemoryBudget memory;
+  private final StatementStatistics statistics;
+  private final Workers workers;
+
+  public SpooledResults(
+      Cursors cursors, MemoryBudget memory, StatementStatistics statistics, Workers workers) {
+    this.cursors = cursors;
+    this.memory = memory;
+    this.statistics = statistics;
+    this.workers = workers;
+  }
+
+  /** How many more cursors the connection may have. */
+  public int room() {
+    return cursors.room();
+  }
+
+  /**
+   * Takes a written spool over, in any case.
+   *
+   * @param counted the text under which its rows are counted
+   * @return the number of its cursor, or 0 if the connection is gone or has too many
+   */
+  public long add(RowSpool spool, String counted) {
+    long id = cursors.add(new SpooledRows(spool, counted));
+    if (id == 0) {
+      spool.close();
+    }
+    return id;
+  }
+
+  /** Whether the cursor is one of these, and open. */
+  public boolean has(long id) {
+    return cursors.isSpooled(id);
+  }
+
+  /**
+   * The first rows for the answer to a step. There is at least one, however short memory is: the
+   * step is taken, and has just had that row in the heap.
+   */
+  public RowSet first(long id, int fetchSize) throws RefusedException {
+    return use(
+        id,
+        rows -> {
+          RowBatch batch = rows.next(fetchSize, bytes -> {});
+          return new RowSet(false, rows.columns(), batch, rows.exhausted() ? 0 : id);
+        });
+  }
+
+  /** Passes over the rows that the client has from another node; it fetches the others. */
+  public RowSet after(Request request, long id, long count) throws RefusedException {
+    return use(
+        id,
+        rows -> {
+          for (long i = 0; i < count && !rows.exhausted(); i++) {
+            request.check();
+            rows.skip();
+          }
+          return new RowSet(false, rows.columns(), RowBatch.EMPTY, rows.exhausted() ? 0 : id);
+        });
+  }
+
+  /** Fetches more rows. */
+  public ServerMessage fetch(Request request, Fetch fetch) throws RefusedException {
+    return use(
+        fetch.cursor(),
+        rows -> {
+          ServerMessage answer;
+          try (RowsMemory accounted = new RowsMemory(memory)) {
+            RowBatch batch = rows.next(fetch.fetchSize(), accounted);
+            statistics.fetched(rows.counted(), batch.rowCount());
+            answer = new ServerMessage.Rows(batch, rows.exhausted());
+          } catch (RowsMemory.ShortException e) {
+            // No row was taken: the client asks again.
+            answer = Failures.TOO_MANY_RESULTS;
+          }
+          request.check();
+          return answer;
+        });
+  }
+
+  private interface Use<T> {
+    T of(SpooledRows rows) throws IOException, RefusedException;
+  }
+
+  /** Any exception closes the cursor: rows may have been taken that the client does not get. */
+  private <T> T use(long id, Use<T> use) throws RefusedException {
+    SpooledRows rows = cursors.takeSpooled(id);
+    if (rows == null) {
+      throw new RefusedException(Failures.statement("24000", "the result is closed"));
+    }
+    boolean keep = false;
+    try {
+      T answer = use.of(rows);
+      keep = !rows.exhausted();
+      return answer;
+    } catch (IOException e) {
+      LOG.warn("the temporary file of a result was not read", e);
+      throw new RefusedException(
+          Failures.statement("58030", "the temporary file of the result cannot be read: " + e));
+    } finally {
+      cursors.giveBack(id, keep);
+    }
+  }
+
+  /** Closes those that are open. Does not block. */
+  public void close(Collection<Long> ids) {
+    List<OpenRows> open = ids.stream().map(cursors::remove).filter(Objects::nonNull).toList();
+    if (!open.isEmpty()) {
+      workers.release(() -> open.forEach(OpenRows::close));
+    }
+  }
+}

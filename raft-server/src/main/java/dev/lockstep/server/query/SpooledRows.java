@@ -1,0 +1,84 @@
+package dev.lockstep.server.query;
+
+import dev.lockstep.protocol.Column;
+import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.server.execute.RowSpool;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+
+/** The rest of a result that is in a temporary file. For one thread at a time. */
+final class SpooledRows implements OpenRows {
+  private final RowSpool spool;
+  private final String counted;
+
+  /**
+   * Takes the spool over.
+   *
+   * @param counted the text under which its rows are counted
+   */
+  SpooledRows(RowSpool spool, String counted) {
+    this.spool = spool;
+    this.counted = counted;
+  }
+
+  String counted() {
+    return counted;
+  }
+
+  List<Column> columns() {
+    return spool.columns();
+  }
+
+  boolean exhausted() {
+    return spool.exhausted();
+  }
+
+  /**
+   * The next rows.
+   *
+   * @param count rows at most, 0 for as many as fit a batch
+   * @throws RowsMemory.ShortException if there is no memory for the first; it can be asked for
+   *     again
+   */
+  RowBatch next(int count, WireWriter.Growth memory) throws IOException {
+    int max = count == 0 ? Limits.ROWS_MAX : Math.min(count, Limits.ROWS_MAX);
+    byte[] rows = new byte[0];
+    int size = 0;
+    int taken = 0;
+    while (!spool.exhausted() && taken < max) {
+      int end = size + spool.nextRowBytes();
+      if (taken > 0 && end > Cursor.BATCH_BYTES) {
+        break;
+      }
+      if (end > rows.length) {
+        int grown = Math.max(end, Math.min(2 * rows.length, Cursor.BATCH_BYTES));
+        try {
+          memory.take(grown - rows.length);
+          rows = Arrays.copyOf(rows, grown);
+        } catch (RowsMemory.ShortException | OutOfMemoryError e) {
+          if (taken == 0) {
+            throw new RowsMemory.ShortException();
+          }
+          break;
+        }
+      }
+      spool.read(rows, size);
+      size = end;
+      taken++;
+    }
+    return new RowBatch(taken, rows, 0, size);
+  }
+
+  /** Passes over the next row. */
+  void skip() throws IOException {
+    spool.read(null, 0);
+  }
+
+  @Override
+  public void close() {
+    spool.close();
+  }
+}
