@@ -63,6 +63,7 @@ final class DateSql {
       // What stands behind the minutes, of which a text may have none.
       case "SECOND" -> "cast(substr(?2,instr(?2||':',':')+4) as real)";
       case "EPOCH" -> "unixepoch(" + whole(value) + ")";
+      case "TIME" -> timeOfDay(value);
       default -> null;
     };
   }
@@ -216,8 +217,6 @@ final class DateSql {
 
   /** {@code cast(value as type)} from and to dates and times; null for other types. */
   static String cast(CastType from, CastType to) {
-    // Behind the seconds, of which a date has none.
-    String fraction = "||substr(?1,instr(?1||':',':')+6)";
     boolean text =
         switch (from) {
           case STRING, DATE, TIME, TIMESTAMP, OFFSET_TIMESTAMP, ZONE_TIMESTAMP, OTHER, NULL -> true;
@@ -228,10 +227,27 @@ final class DateSql {
     }
     return switch (to) {
       case DATE -> "date(" + whole("?1") + ")";
-      case TIME -> "(time(" + whole("?1") + ")" + fraction + ")";
+      // Hibernate means time(0), as it tells other databases.
+      case TIME -> isTimestamp(from) ? "time(" + whole("?1") + ")" : timeOfDay("?1");
       case TIMESTAMP, OFFSET_TIMESTAMP, ZONE_TIMESTAMP ->
-          "(datetime(" + whole("?1") + ")" + fraction + ")";
+          "(datetime(" + whole("?1") + ")" + fraction("?1") + ")";
       default -> null;
     };
+  }
+
+  private static boolean isTimestamp(CastType type) {
+    return type == CastType.TIMESTAMP
+        || type == CastType.OFFSET_TIMESTAMP
+        || type == CastType.ZONE_TIMESTAMP;
+  }
+
+  /** The time of a value, with its fraction. */
+  static String timeOfDay(String value) {
+    return "(time(" + whole(value) + ")" + fraction(value) + ")";
+  }
+
+  /** Appends what stands behind the seconds, of which a date has none. */
+  private static String fraction(String value) {
+    return "||substr(" + value + ",instr(" + value + "||':',':')+6)";
   }
 }

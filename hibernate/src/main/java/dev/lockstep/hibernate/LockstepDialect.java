@@ -94,6 +94,7 @@ public class LockstepDialect extends SQLiteDialect {
   @Override
   public void initializeFunctionRegistry(FunctionContributions contributions) {
     super.initializeFunctionRegistry(contributions);
+    ExtractedTime.register(contributions.getFunctionRegistry());
     // Accepts a unit of time, too; LockstepSqlAstTranslator writes both kinds.
     new CommonFunctionFactory(contributions).trunc_dateTrunc();
     contributions

@@ -193,11 +193,17 @@ final class HibernateDatesIT extends HibernateOnNodes {
   }
 
   @Test
+  void aTimestampThatIsCastToATimeHasWholeSeconds() {
+    inTransaction(session -> session.persist(new Appointment(1, MOMENTS.get(0))));
+    assertThat(values("cast(at as LocalTime)")).isEqualTo(List.of(LocalTime.of(12, 34, 56)));
+  }
+
+  @Test
   void timesKeepTheirFractions() {
     LocalDateTime at = MOMENTS.get(0);
     inTransaction(session -> session.persist(new Appointment(1, at)));
     LocalTime time = at.toLocalTime();
-    assertThat(values("cast(at as LocalTime)")).isEqualTo(List.of(time));
+    assertThat(values("cast(time as LocalTime)")).isEqualTo(List.of(time));
     assertThat(values("extract(time from at)")).isEqualTo(List.of(time));
     assertThat(values("time + 13 hour")).isEqualTo(List.of(time.plusHours(13)));
     // Hibernate 6 reads a float.
