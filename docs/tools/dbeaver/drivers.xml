@@ -8,6 +8,8 @@
       <library type="jar" path="${drivers_home}/lockstep/lockstep-jdbc-0.1.0.jar" custom="true"/>
       <!-- DBeaver would write a date or time that is an object back as a timestamp. -->
       <property name="dateTimeObjects" value="text"/>
+      <!-- It edits booleans as numbers, and would make NULL of the word "false". -->
+      <property name="booleanObjects" value="number"/>
       <!-- It takes a column's length from the name of its type. -->
       <property name="typeNames" value="full"/>
       <!-- SQLite's model: tables' text, triggers, sequences, editing by rowid. -->

@@ -278,6 +278,14 @@ final class ConnectionProperty<T> {
           "What getObject() returns for dates and times: objects of java.sql, or the stored text,"
               + " for tools that would write the objects back in another form.");
 
+  static final ConnectionProperty<Boolean> BOOLEAN_OBJECTS =
+      new ConnectionProperty<>(
+          "booleanObjects",
+          "jdbc",
+          choice(Map.entry("jdbc", false), Map.entry("number", true)),
+          "What getObject() returns for booleans: a Boolean, or the stored 0 or 1, for tools that"
+              + " edit them as numbers.");
+
   static final ConnectionProperty<Boolean> TYPE_NAMES =
       new ConnectionProperty<>(
           "typeNames",
@@ -344,6 +352,7 @@ final class ConnectionProperty<T> {
           DATE_TIME_FORMAT,
           DATE_TIME_PATTERN,
           DATE_TIME_OBJECTS,
+          BOOLEAN_OBJECTS,
           TYPE_NAMES,
           DECIMALS,
           COLUMN_NAMES,

@@ -213,6 +213,9 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
   @Override
   public Object getObject(int column) throws SQLException {
     Object value = Conversions.toObject(cell(column), moments);
+    if (value instanceof Boolean truth && givesBooleansAsNumbers(column)) {
+      return truth ? 1 : 0;
+    }
     return value instanceof String text && text.length() == UUID_LENGTH && isUuid(cell.type())
         ? Conversions.uuidOrText(text)
         : fieldSize.cut(value, cell.type());
@@ -223,6 +226,13 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
     return type.name().equalsIgnoreCase("UUID")
         && statement != null
         && statement.lockstepConnection().passesForAnother();
+  }
+
+  /** Only in columns of tables: JDBC says what the results of metadata have. */
+  private boolean givesBooleansAsNumbers(int column) {
+    return statement != null
+        && !rows.columns().get(column - 1).table().isEmpty()
+        && statement.lockstepConnection().settings().get(ConnectionProperty.BOOLEAN_OBJECTS);
   }
 
   @Override

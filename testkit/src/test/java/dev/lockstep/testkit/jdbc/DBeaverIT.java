@@ -121,8 +121,12 @@ final class DBeaverIT {
   }
 
   private static Connection open(Properties properties) throws Exception {
+    return open(nodes, properties);
+  }
+
+  private static Connection open(LocalCluster cluster, Properties properties) throws Exception {
     definition.properties().forEach(properties::setProperty);
-    String url = nodes.jdbcUrl();
+    String url = cluster.jdbcUrl();
     String hosts = url.substring(url.indexOf("//") + 2, url.lastIndexOf('/'));
     return definition
         .load()
@@ -160,6 +164,29 @@ final class DBeaverIT {
       }
       connection.close();
       assertThat(connection.isClosed()).isTrue();
+    }
+  }
+
+  /** What the dialog's fields hold comes as properties; an empty field is left out. */
+  @Test
+  void aUserLogsIn(@TempDir Path other) throws Exception {
+    try (LocalCluster guarded = LocalCluster.start(other, 1)) {
+      guarded.awaitLeader(Duration.ofSeconds(60));
+      try (Connection first = open(guarded, new Properties());
+          Statement statement = first.createStatement()) {
+        statement.execute("CREATE USER ann SUPERUSER PASSWORD 'secret'");
+      }
+      assertThatThrownBy(() -> open(guarded, new Properties()))
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("28000"));
+      Properties login = new Properties();
+      login.setProperty("user", "ann");
+      login.setProperty("password", "secret");
+      try (Connection ann = open(guarded, login)) {
+        assertThat(ann.getMetaData().getUserName()).isEqualTo("ann");
+        assertThat(read(ann.getMetaData().getTables(null, null, "%", null), "TABLE_NAME"))
+            .isNotNull();
+      }
     }
   }
 
@@ -306,6 +333,12 @@ final class DBeaverIT {
     assertThat(source("", "trigger", "Genre", "renamed")).hasSize(1);
     assertThat(query("SELECT name FROM sqlite_master WHERE type='trigger' AND tbl_name=?", "Genre"))
         .containsExactly("renamed");
+    try (Statement statement = metadata.createStatement()) {
+      String all =
+          "SELECT name as TRIGGER_NAME, tbl_name as OWNER FROM sqlite_master WHERE type='trigger'";
+      assertThat(read(statement.executeQuery(all), "TRIGGER_NAME", "OWNER"))
+          .containsExactly("renamed Genre");
+    }
     // There is no such table yet; it expects an error, and goes on.
     assertThatThrownBy(() -> query("SELECT 1 FROM sqlite_sequence"))
         .isInstanceOf(SQLSyntaxErrorException.class)
@@ -438,7 +471,7 @@ final class DBeaverIT {
             ((String) row.getObject(2)).replace("29", "28"),
             ((String) row.getObject(3)).replace("58", "57"),
             row.getObject(4),
-            ((BigDecimal) row.getObject(5)).add(BigDecimal.ONE).toPlainString(),
+            ((BigDecimal) row.getObject(5)).add(BigDecimal.ONE),
             new byte[] {1, 2, 3},
             row.getObject(1));
       }
@@ -449,6 +482,22 @@ final class DBeaverIT {
               SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("22003"));
     } finally {
       change("DROP TABLE Cell");
+    }
+  }
+
+  /** Its editor for them takes numbers only, and makes NULL of whatever else is typed. */
+  @Test
+  void booleansAreShownAndEditedAsNumbers() throws Exception {
+    change("CREATE TABLE Flag(id INTEGER PRIMARY KEY, done BOOLEAN)");
+    try {
+      change("INSERT INTO Flag VALUES (1, true), (2, false), (3, NULL)");
+      change("UPDATE Flag SET done=? WHERE id=?", BigDecimal.ONE, 3L);
+      try (Statement statement = main.createStatement()) {
+        assertThat(read(statement.executeQuery("SELECT * FROM Flag"), "done"))
+            .containsExactly("1", "0", "1");
+      }
+    } finally {
+      change("DROP TABLE Flag");
     }
   }
 
@@ -496,7 +545,8 @@ final class DBeaverIT {
   @Test
   void columnsAndTablesAreAddedAndRenamedInTheTableEditor() throws Exception {
     change("CREATE TABLE Draft (\n\tColumn1 INTEGER NOT NULL\n)");
-    change("ALTER TABLE Draft ADD Column2 VARCHAR(100)");
+    change("INSERT INTO Draft VALUES (1)");
+    change("ALTER TABLE Draft ADD Column2 VARCHAR(100) DEFAULT ('none') NOT NULL");
     change("ALTER TABLE Draft RENAME COLUMN Column2 TO Title");
     change("ALTER TABLE Draft RENAME TO Final");
     assertThat(
@@ -523,9 +573,11 @@ final class DBeaverIT {
     }
   }
 
-  /** It makes a temporary copy of the table, drops the table and makes it again. */
+  /**
+   * It makes a temporary copy of the table, drops the table and makes it again; stops at an error.
+   */
   @Test
-  void changingAColumnIsRefusedAtItsFirstStep() throws Exception {
+  void droppingAColumnOrChangingAForeignKeyIsRefusedAtItsFirstStep() throws Exception {
     for (String name : List.of("temp", "\"main\".temp")) {
       assertThatThrownBy(
               () -> change("CREATE TEMPORARY TABLE " + name + " AS SELECT Name FROM Genre"))
