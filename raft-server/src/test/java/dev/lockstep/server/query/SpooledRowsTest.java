@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.WireReader;
 import dev.lockstep.server.execute.RowSpool;
 import dev.lockstep.server.execute.StatementRefused;
 import dev.lockstep.server.request.MemoryBudget;
@@ -43,7 +44,10 @@ final class SpooledRowsTest {
       while (!rows.exhausted()) {
         RowBatch batch = rows.next(0, bytes -> {});
         assertThat(batch.rowCount() == 1 || batch.byteCount() <= Cursor.BATCH_BYTES).isTrue();
-        read.write(batch.reader().buffer(), 0, batch.byteCount());
+        WireReader in = batch.reader();
+        for (int i = 0; i < batch.byteCount(); i++) {
+          read.write(in.readByte());
+        }
         count += batch.rowCount();
       }
     }
