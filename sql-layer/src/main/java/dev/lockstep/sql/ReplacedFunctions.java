@@ -199,6 +199,10 @@ final class ReplacedFunctions implements AutoCloseable {
         error("string or blob too big");
         return;
       }
+      if (context.isInterrupted()) {
+        error(SqlErrors.INTERRUPTED);
+        return;
+      }
       byte[] bytes = new byte[(int) length];
       context.random().fill(bytes);
       result(bytes);

@@ -21,6 +21,9 @@ public final class SqlErrors {
    */
   static final String NO_HEAP = "no room in the heap: " + UUID.randomUUID();
 
+  /** The same for a function that has noticed an interruption before SQLite has. */
+  static final String INTERRUPTED = "interrupted: " + UUID.randomUUID();
+
   private record Wording(String beginning, String part, String sqlState) {
     boolean fits(String message) {
       return message.startsWith(beginning) && message.contains(part);
@@ -97,6 +100,9 @@ public final class SqlErrors {
           new SqlError("53200", SQLiteErrorCode.SQLITE_NOMEM.code, "out of memory"));
     }
     String message = cleanMessage(String.valueOf(failure.getMessage()), code);
+    if (message.equals(INTERRUPTED)) {
+      return classify(new SQLiteException("interrupted", SQLiteErrorCode.SQLITE_INTERRUPT));
+    }
     if (message.contains(AccessStatements.TABLE)) {
       return new SqlFailure(kind(code), ofAccess(code, message));
     }

@@ -84,6 +84,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
    * @return the schema version of that state
    */
   public int begin() throws SQLException {
+    context.setInterrupted(false);
     if (!inSnapshot) {
       begin.execute();
       inSnapshot = true;
@@ -193,6 +194,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   public void interrupt() throws SQLException {
     synchronized (closing) {
       if (!closed) {
+        context.setInterrupted(true);
         connection.getDatabase().interrupt();
       }
     }

@@ -31,6 +31,7 @@ final class StatementContext {
   private SQLException fault;
   private long numbersTaken;
   private LongToIntFunction zone;
+  private volatile boolean interrupted;
 
   /** From what the following statements draw; null for the generator of format 1. */
   void setRandomKey(RandomKey key) {
@@ -46,6 +47,21 @@ final class StatementContext {
     this.clockMillis = Math.max(CLOCK_MILLIS_MIN, Math.min(CLOCK_MILLIS_MAX, clockMillis));
     isoNow = null;
     random.start(key, clockMillis, seed, statementNumber);
+    setInterrupted(false);
+  }
+
+  /**
+   * Whether the statement is to end. SQLite asks only between rows, and one row can take gigabytes.
+   * For any thread.
+   */
+  void setInterrupted(boolean now) {
+    if (interrupted != now) {
+      interrupted = now;
+    }
+  }
+
+  boolean isInterrupted() {
+    return interrupted;
   }
 
   /** What {@code localtime} means from now on; see {@link ScriptConnection#setZone}. */
