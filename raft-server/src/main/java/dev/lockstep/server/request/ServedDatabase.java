@@ -25,6 +25,7 @@ public final class ServedDatabase {
   private final ScheduledThreadPoolExecutor timer;
   private final DatabaseClock clock = new DatabaseClock();
   private final SecureRandom random = new SecureRandom();
+  private final QueryWatch queries;
   private volatile boolean stopping;
 
   public ServedDatabase(
@@ -40,6 +41,7 @@ public final class ServedDatabase {
     this.replica = replica;
     this.analyzer = analyzer;
     this.timer = timer;
+    this.queries = QueryWatch.ofThisProcess(timer);
   }
 
   public String name() {
@@ -72,6 +74,10 @@ public final class ServedDatabase {
 
   public ScheduledThreadPoolExecutor timer() {
     return timer;
+  }
+
+  public QueryWatch queries() {
+    return queries;
   }
 
   public DatabaseClock clock() {

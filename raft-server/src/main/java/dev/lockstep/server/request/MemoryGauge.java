@@ -1,0 +1,79 @@
+package dev.lockstep.server.request;
+
+/**
+ * Judges how much of the process's memory is left for queries. Theirs is the room between the limit
+ * and what the node needs without them, so that a large heap, or an application around an embedded
+ * node, is not held against them. For one thread at a time.
+ */
+final class MemoryGauge {
+  /** What a node needs beside its heap. */
+  private static final long BESIDE_HEAP_BYTES = 200L << 20;
+
+  /** What a query may take before it can be interrupted: a few copies of the largest value. */
+  private static final long NEWCOMER_BYTES = 256L << 20;
+
+  /** So that one long query does not keep all others from beginning. */
+  private static final int NEWCOMERS_MIN = 2;
+
+  /** How much of the room is taken. The last third is for queries on their way to their end. */
+  enum Level {
+    AMPLE,
+    /** More than a third. */
+    CROWDED,
+    /** More than two thirds. */
+    EXHAUSTED
+  }
+
+  private final long limitBytes;
+
+  /** With a full heap: it may grow at any time, whatever queries have taken. */
+  private final long nodeBytes;
+
+  private long residentBytes;
+
+  /** What the process has had when no long query ran, or less since. */
+  private long quietBytes;
+
+  private long grownBytes;
+
+  MemoryGauge(long limitBytes, long heapBytesMax, long residentBytes) {
+    this.limitBytes = limitBytes;
+    this.nodeBytes = Math.min(heapBytesMax, limitBytes) + BESIDE_HEAP_BYTES;
+    this.residentBytes = residentBytes;
+    this.quietBytes = residentBytes;
+  }
+
+  /**
+   * @param quiet whether no long query is running
+   */
+  void measured(long bytes, boolean quiet) {
+    grownBytes += Math.max(0, bytes - residentBytes);
+    residentBytes = bytes;
+    quietBytes = quiet ? bytes : Math.min(quietBytes, bytes);
+  }
+
+  Level level() {
+    long floor = Math.max(nodeBytes, quietBytes);
+    long third = (limitBytes - floor) / 3;
+    long taken = residentBytes - floor;
+    if (taken <= Math.max(0, third)) {
+      return Level.AMPLE;
+    }
+    return taken <= 2 * third ? Level.CROWDED : Level.EXHAUSTED;
+  }
+
+  /** How many queries of unknown appetite may run at a time. */
+  long newcomersMax() {
+    long free = limitBytes - Math.max(nodeBytes, residentBytes);
+    return switch (level()) {
+      case AMPLE -> Math.max(NEWCOMERS_MIN, free / NEWCOMER_BYTES);
+      case CROWDED -> NEWCOMERS_MIN;
+      case EXHAUSTED -> 0;
+    };
+  }
+
+  /** The sum of all increases so far: what one query frees does not hide what another takes. */
+  long grownBytes() {
+    return grownBytes;
+  }
+}
