@@ -8,6 +8,7 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.MemoryBudget;
+import dev.lockstep.server.request.QueryWatch;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
@@ -73,6 +74,16 @@ public final class Reads {
   /** Does work that an end of the request interrupts. Cursors that stay open retain the lease. */
   public ServerMessage run(Request request, ReaderPool.Lease lease, Work work)
       throws RefusedException {
+    QueryWatch.Query query = database.queries().begin(request);
+    try {
+      return runNow(request, lease, work);
+    } finally {
+      query.end();
+    }
+  }
+
+  private ServerMessage runNow(Request request, ReaderPool.Lease lease, Work work)
+      throws RefusedException {
     request.begun(System.nanoTime());
     try (OpenResults results = newResults()) {
       ServerMessage answer;
@@ -104,6 +115,15 @@ public final class Reads {
 
   /** Fetches more rows. Blocks. */
   public ServerMessage fetch(Request request, Fetch fetch) throws RefusedException {
+    QueryWatch.Query query = database.queries().begin(request);
+    try {
+      return fetchNow(request, fetch);
+    } finally {
+      query.end();
+    }
+  }
+
+  private ServerMessage fetchNow(Request request, Fetch fetch) throws RefusedException {
     Cursor cursor = cursors.take(fetch.cursor());
     if (cursor == null) {
       return closed(fetch.cursor());

@@ -22,6 +22,7 @@ import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.query.SystemQuery;
 import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.QueryWatch;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
@@ -97,21 +98,29 @@ public final class Steps {
       return analysisFailed(e);
     }
     if (numbered == null) {
-      return run(request, execute, intentOf(execute, foreseen, provisional, false), 0, transaction);
+      boolean reads = foreseen != null && !foreseen.plan().writes();
+      Intent intent = intentOf(execute, foreseen, provisional, false);
+      return run(request, execute, intent, 0, reads, transaction);
     }
     if (numbered.answer() != null) {
       return numbered.answer();
     }
     Execute insert = numbered.execute();
     Intent intent = intentOf(insert, foresee(request, insert, provisional), provisional, true);
-    return run(request, insert, intent, numbered.first(), transaction);
+    return run(request, insert, intent, numbered.first(), false, transaction);
   }
 
   /**
    * @param number the first one that was taken of a sequence for it; else 0
+   * @param reads whether it is a query, which gives way when memory is short
    */
   private ServerMessage run(
-      Request request, Execute execute, Intent intent, long number, OpenTransaction transaction)
+      Request request,
+      Execute execute,
+      Intent intent,
+      long number,
+      boolean reads,
+      OpenTransaction transaction)
       throws RefusedException {
     SystemQuery query = new SystemQuery(database, system, zone);
     Runnable interrupt =
@@ -119,12 +128,24 @@ public final class Steps {
           transaction.provisional().cancel();
           query.interrupt();
         };
+    Work step = () -> step(execute, intent, number, transaction, query);
     return inTurn(
         request,
         intent,
         transaction,
         interrupt,
-        () -> step(execute, intent, number, transaction, query));
+        reads ? () -> watched(request, interrupt, step) : step);
+  }
+
+  private ServerMessage watched(Request request, Runnable interrupt, Work work)
+      throws TransactionLostException, RefusedException, SQLException {
+    QueryWatch.Query query = database.queries().begin(request);
+    try {
+      request.enter(interrupt);
+      return work.run();
+    } finally {
+      query.end();
+    }
   }
 
   /** Null if it is not that simple. Whatever is wrong with it is found again in its turn. */

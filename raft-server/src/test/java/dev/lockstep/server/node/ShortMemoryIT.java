@@ -31,9 +31,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,12 +65,20 @@ final class ShortMemoryIT {
   }
 
   private void start(int heapMib) throws Exception {
+    start(heapMib, "64g");
+  }
+
+  /**
+   * @param memory of the whole process, as a container would limit it
+   */
+  private void start(int heapMib, String memory) throws Exception {
     List<Integer> ports = FreePorts.find(2);
     port = ports.get(1);
     node =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + heapMib + "m",
+                "-XX:MaxRAM=" + memory,
                 "-cp",
                 System.getProperty("java.class.path"),
                 "dev.lockstep.server.cli.Main",
@@ -217,6 +229,45 @@ final class ShortMemoryIT {
       assertThat(client.query("SELECT date(?)", " ".repeat(8 << 20))).hasToString("[[null]]");
     }
     assertThat(Files.readString(directory.resolve("log"))).doesNotContain("OutOfMemoryError");
+  }
+
+  /** 2 GB outside of the heap: in one row, and in aggregates that grow from row to row. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void queryThatWouldExceedTheMemoryOfTheProcessFailsAndItsTransactionGoesOn() throws Exception {
+    node.destroyForcibly().waitFor();
+    start(256, "768m");
+    String huge = "SELECT randomblob(20000000)" + ", randomblob(20000000)".repeat(99);
+    String growing =
+        IntStream.range(0, 40)
+            .mapToObj(column -> "length(group_concat(v, '" + column + "'))")
+            .collect(
+                Collectors.joining(
+                    ", ",
+                    "WITH RECURSIVE c(i, v) AS (SELECT 1, hex(zeroblob(25000))"
+                        + " UNION ALL SELECT i + 1, v FROM c WHERE i < 1000) SELECT ",
+                    " FROM c"));
+    try (ProtocolClient client = connect()) {
+      client.socket().setSoTimeout((int) PATIENCE.toMillis());
+      client.execute("CREATE TABLE number(n)");
+      assertTooLarge(client.execute(huge));
+      client.inTransaction(1, "INSERT INTO number VALUES (length(randomblob(7)))");
+      assertTooLarge(client.inTransaction(1, growing));
+      assertThat(client.commit(1)).isInstanceOf(ServerMessage.Done.class);
+      assertThat(client.query("SELECT n, length(randomblob(8)) FROM number"))
+          .hasToString("[[7, 8]]");
+    }
+    String peak =
+        Files.readString(Path.of("/proc/" + node.pid() + "/status"))
+            .replaceAll("(?s).*VmHWM:\\s*(\\d+).*", "$1");
+    assertThat(Long.parseLong(peak) >> 10).as("MiB").isLessThan(1_500);
+    assertNothingIsTaken();
+  }
+
+  private static void assertTooLarge(ServerMessage answer) {
+    assertThat(answer)
+        .isInstanceOfSatisfying(
+            Failure.class, failure -> assertThat(failure.sqlState()).isEqualTo("53200"));
   }
 
   @Test
