@@ -11,6 +11,9 @@ final class ClockReport {
 
   private static final long MILLIS_MAX = 2_000;
 
+  /** A node alone is compared with the machine that asks, whose clock may be cared for less. */
+  private static final long ALONE_MILLIS_MAX = 300_000;
+
   /** Time that is not worth a command, since it passes. */
   private static final long WAIT_MILLIS_MAX = 300_000;
 
@@ -25,7 +28,14 @@ final class ClockReport {
         members.stream().filter(member -> !member.text(OFFSET).isEmpty()).toList();
     List<Long> offsets = compared.stream().map(member -> member.number(OFFSET)).sorted().toList();
     int count = offsets.size();
-    if (count == 2 && offsets.get(1) - offsets.get(0) > MILLIS_MAX) {
+    if (count == 1 && Math.abs(offsets.get(0)) > ALONE_MILLIS_MAX) {
+      problems.add(
+          "The clock of %s is %s %s this machine's. Use NTP on both."
+              .formatted(
+                  compared.get(0).id(),
+                  time(Math.abs(offsets.get(0))),
+                  offsets.get(0) > 0 ? "ahead of" : "behind"));
+    } else if (count == 2 && offsets.get(1) - offsets.get(0) > MILLIS_MAX) {
       problems.add(
           "The clocks of %s and %s differ by %s. Use NTP on both."
               .formatted(

@@ -22,6 +22,18 @@ public final class DatabaseClock {
   public static final long WAIT_MILLIS_MAX = 300_000;
 
   /**
+   * A node alone that believes such a leap ahead by mistake has its time stand still for months.
+   * Shorter ones are what a machine sleeps, or is switched off without a clock of its own.
+   */
+  private static final long FAR_LEAP_MILLIS = TimeUnit.DAYS.toMillis(30);
+
+  /** How long such a leap must last. */
+  private static final long FAR_LEAP_PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+  /** 2026-01-01. A clock that shows less has not been set yet, and is expected to leap. */
+  private static final long SET_MILLIS_MIN = 1_767_225_600_000L;
+
+  /**
    * What the last comparison has found.
    *
    * @param nanos when it was, by the monotonic clock
@@ -50,6 +62,9 @@ public final class DatabaseClock {
 
   /** Of a node alone: whether its clock had leapt at the last comparison, and was not believed. */
   private boolean hadLeapt;
+
+  /** When that was found first, by the monotonic clock. */
+  private long leaptNanos;
 
   /**
    * The time for a new write.
@@ -111,8 +126,8 @@ public final class DatabaseClock {
    * @param othersAheadMillis by how much the clocks of those that answer are ahead of this node's;
    *     negative if they are behind
    * @param members how many there are, this node included
-   * @return by how much this node's clock is ahead of the majority's, negative if it is behind; 0
-   *     if it is right, or nobody can tell
+   * @return by how much this node's clock is ahead of the majority's, negative if it is behind; of
+   *     a node alone, a far leap that is not believed yet; 0 if it is right, or nobody can tell
    */
   public synchronized long compare(
       List<Long> othersAheadMillis, int members, long ownMillis, long nanoTime) {
@@ -132,13 +147,31 @@ public final class DatabaseClock {
       return -right;
     }
     if (clocks - behind.size() >= majority && clocks - ahead.size() >= majority) {
-      boolean leapt = now(ownMillis, nanoTime) != ownMillis;
-      boolean believed = members > 1 || !leapt || hadLeapt;
-      if (believed) {
-        compared = new Compared(nanoTime, ownMillis, ownMillis);
+      if (members == 1) {
+        return compareAlone(ownMillis, nanoTime);
       }
-      hadLeapt = !believed;
+      believe(ownMillis, nanoTime);
     }
     return 0;
+  }
+
+  private long compareAlone(long ownMillis, long nanoTime) {
+    long expected = now(ownMillis, nanoTime);
+    long leap = ownMillis - expected;
+    boolean far = leap > FAR_LEAP_MILLIS && expected >= SET_MILLIS_MIN;
+    if (leap == 0 || (hadLeapt && (!far || nanoTime - leaptNanos >= FAR_LEAP_PATIENCE_NANOS))) {
+      believe(ownMillis, nanoTime);
+      return 0;
+    }
+    if (!hadLeapt) {
+      hadLeapt = true;
+      leaptNanos = nanoTime;
+    }
+    return far ? leap : 0;
+  }
+
+  private void believe(long ownMillis, long nanoTime) {
+    compared = new Compared(nanoTime, ownMillis, ownMillis);
+    hadLeapt = false;
   }
 }

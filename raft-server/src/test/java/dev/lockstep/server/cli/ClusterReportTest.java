@@ -121,6 +121,13 @@ final class ClusterReportTest {
   }
 
   @Test
+  void clockOfANodeAloneIsComparedWithThatOfWhoAsks() {
+    assertThat(ClockReport.problems(List.of(clocks("n1", 90_000, 0)))).isEmpty();
+    assertThat(ClockReport.problems(List.of(clocks("n1", 31_536_001_000L, 0))))
+        .containsExactly("The clock of n1 is 365 days ahead of this machine's. Use NTP on both.");
+  }
+
+  @Test
   void timeOfTheDatabaseThatIsAheadOfAllClocksIsToldWithTheWayBack() {
     long year = 31_536_001_000L;
 

@@ -110,6 +110,33 @@ final class DatabaseClockTest {
     assertThat(error(26_000, YEAR)).isZero();
   }
 
+  /** To believe it by mistake would have time stand still for a year. */
+  @Test
+  void farLeapOfANodeAloneWhoseClockWasSetCountsOnlyAfterFiveMinutes() {
+    long set = 30 * YEAR;
+    compare(set, 0, 1);
+    for (long after = 5_000; after <= 5 * MINUTE; after += 5_000) {
+      assertThat(compare(set + after, YEAR, 1)).isEqualTo(YEAR);
+      assertThat(error(set + after, YEAR)).isZero();
+    }
+
+    assertThat(compare(set + 5 * MINUTE + 5_000, YEAR, 1)).isZero();
+    assertThat(error(set + 6 * MINUTE, YEAR)).isEqualTo(YEAR);
+  }
+
+  /** As after a weekend asleep, or switched off without a clock of its own. */
+  @Test
+  void leapOfDaysOfANodeAloneCountsAtTheSecondComparison() {
+    long set = 30 * YEAR;
+    long days = 3 * 24 * 60 * MINUTE;
+    compare(set, 0, 1);
+
+    compare(set + 5_000, days, 1);
+    compare(set + 10_000, days, 1);
+
+    assertThat(error(set + 11_000, days)).isEqualTo(days);
+  }
+
   @Test
   void timeOfTheDatabaseNeverGoesBackUnlessItIsReset() {
     long ahead = System.currentTimeMillis() + YEAR;
