@@ -55,6 +55,11 @@ final class OperationCount extends ProgressHandler {
     return stopRequested;
   }
 
+  /** Whether what runs now is to end. */
+  boolean isStopping() {
+    return stopRequested && !paused;
+  }
+
   @Override
   protected int progress() {
     if (paused) {

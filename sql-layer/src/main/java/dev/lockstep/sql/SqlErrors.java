@@ -100,7 +100,7 @@ public final class SqlErrors {
           new SqlError("53200", SQLiteErrorCode.SQLITE_NOMEM.code, "out of memory"));
     }
     String message = cleanMessage(String.valueOf(failure.getMessage()), code);
-    if (message.equals(INTERRUPTED)) {
+    if (message.contains(INTERRUPTED)) {
       return classify(new SQLiteException("interrupted", SQLiteErrorCode.SQLITE_INTERRUPT));
     }
     if (message.contains(AccessStatements.TABLE)) {

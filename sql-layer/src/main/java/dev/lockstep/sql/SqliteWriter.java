@@ -78,6 +78,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
 
   private void prepareOwn() throws SQLException {
     context.begin(0, 0, 0);
+    context.stopWhen(operations::isStopping);
     ProgressHandler.setHandler(connection, OperationCount.BETWEEN_LOOKS, operations);
     functions =
         ReplacedFunctions.register(

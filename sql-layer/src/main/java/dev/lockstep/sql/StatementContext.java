@@ -5,6 +5,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongToIntFunction;
 
 /** What the replaced functions of one connection answer with, for the statement in progress. */
@@ -32,6 +33,7 @@ final class StatementContext {
   private long numbersTaken;
   private LongToIntFunction zone;
   private volatile boolean interrupted;
+  private BooleanSupplier stopping = () -> false;
 
   /** From what the following statements draw; null for the generator of format 1. */
   void setRandomKey(RandomKey key) {
@@ -60,8 +62,13 @@ final class StatementContext {
     }
   }
 
+  /** For a connection that is not interrupted, but asks whether it is to stop. */
+  void stopWhen(BooleanSupplier condition) {
+    stopping = condition;
+  }
+
   boolean isInterrupted() {
-    return interrupted;
+    return interrupted || stopping.getAsBoolean();
   }
 
   /** What {@code localtime} means from now on; see {@link ScriptConnection#setZone}. */

@@ -252,6 +252,7 @@ final class ShortMemoryIT {
       client.execute("CREATE TABLE number(n)");
       assertTooLarge(client.execute(huge));
       client.inTransaction(1, "INSERT INTO number VALUES (length(randomblob(7)))");
+      assertTooLarge(client.inTransaction(1, huge));
       assertTooLarge(client.inTransaction(1, growing));
       assertThat(client.commit(1)).isInstanceOf(ServerMessage.Done.class);
       assertThat(client.query("SELECT n, length(randomblob(8)) FROM number"))
