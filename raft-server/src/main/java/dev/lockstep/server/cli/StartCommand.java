@@ -10,6 +10,7 @@ import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeSecurity;
 import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.request.FreedMemory;
 import dev.lockstep.server.tls.TlsException;
 import java.nio.file.Path;
 import java.util.Optional;

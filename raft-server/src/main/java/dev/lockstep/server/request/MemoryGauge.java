@@ -15,12 +15,12 @@ final class MemoryGauge {
   /** So that one long query does not keep all others from beginning. */
   private static final int NEWCOMERS_MIN = 2;
 
-  /** How much of the room is taken. The last third is for queries on their way to their end. */
+  /** How much of the room is taken. The second half is for queries on their way to their end. */
   enum Level {
     AMPLE,
-    /** More than a third. */
+    /** More than a quarter. */
     CROWDED,
-    /** More than two thirds. */
+    /** More than half. */
     EXHAUSTED
   }
 
@@ -31,7 +31,7 @@ final class MemoryGauge {
 
   private long residentBytes;
 
-  /** What the process has had when no long query ran, or less since. */
+  /** What the process has had when it was quiet, or less since. */
   private long quietBytes;
 
   private long grownBytes;
@@ -44,7 +44,7 @@ final class MemoryGauge {
   }
 
   /**
-   * @param quiet whether no long query is running
+   * @param quiet whether none of it is that of queries, also not of those that have just ended
    */
   void measured(long bytes, boolean quiet) {
     grownBytes += Math.max(0, bytes - residentBytes);
@@ -54,12 +54,17 @@ final class MemoryGauge {
 
   Level level() {
     long floor = Math.max(nodeBytes, quietBytes);
-    long third = (limitBytes - floor) / 3;
+    long quarter = (limitBytes - floor) / 4;
     long taken = residentBytes - floor;
-    if (taken <= Math.max(0, third)) {
+    if (taken <= Math.max(0, quarter)) {
       return Level.AMPLE;
     }
-    return taken <= 2 * third ? Level.CROWDED : Level.EXHAUSTED;
+    return taken <= 2 * quarter ? Level.CROWDED : Level.EXHAUSTED;
+  }
+
+  /** Whether the process has more than a node needs by itself. */
+  boolean isSwollen() {
+    return residentBytes > nodeBytes;
   }
 
   /** How many queries of unknown appetite may run at a time. */

@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +22,10 @@ import org.slf4j.LoggerFactory;
  * @param heapBytesMax up to which Java's heap may grow
  * @param residentBytes what the process has now, without pages of files, which the system can take
  *     back; negative if it cannot be told at the moment
+ * @param trim begins to give back what was freed; false if it is to be asked again
  */
-record ProcessMemory(long limitBytes, long heapBytesMax, LongSupplier residentBytes) {
+record ProcessMemory(
+    long limitBytes, long heapBytesMax, LongSupplier residentBytes, BooleanSupplier trim) {
   private static final Logger LOG = LoggerFactory.getLogger(ProcessMemory.class);
   private static final String ANONYMOUS = "RssAnon:";
 
@@ -33,7 +36,10 @@ record ProcessMemory(long limitBytes, long heapBytesMax, LongSupplier residentBy
           ? Optional.empty()
           : Optional.of(
               new ProcessMemory(
-                  limit(), Runtime.getRuntime().maxMemory(), ProcessMemory::resident));
+                  limit(),
+                  Runtime.getRuntime().maxMemory(),
+                  ProcessMemory::resident,
+                  FreedMemory::giveBackSoon));
     } catch (RuntimeException | LinkageError e) {
       LOG.debug("this JVM does not tell how much memory it may use", e);
       return Optional.empty();

@@ -44,13 +44,22 @@ public final class QueryWatch {
   private static final long NEWCOMER_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final long GREEDY_NEWCOMER_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+  /** What a query has taken may be there for a moment after its end. */
+  private static final long AFTERMATH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /** Null where memory cannot be watched. */
-  private final LongSupplier residentBytes;
+  private final ProcessMemory memory;
 
-  /** For the one look that runs at a time. */
+  // For the one look that runs at a time.
   private final MemoryGauge gauge;
+
+  /** When a query was last seen during which the process has grown. */
+  private long hungryNanos;
+
+  /** Whether nothing ran at the end of the last look: what has come since is not of queries. */
+  private boolean rested = true;
 
   private final LongSupplier nanoTime;
   private final Executor later;
@@ -64,6 +73,9 @@ public final class QueryWatch {
 
   /** That of the gauge. */
   private volatile long grownBytes;
+
+  /** Whether a query has ended since the last look whose memory the allocator may keep. */
+  private final AtomicBoolean freed = new AtomicBoolean();
 
   /** One that is running. */
   public final class Query {
@@ -93,6 +105,10 @@ public final class QueryWatch {
           appetites.note(text, shown);
         }
         leavePlace();
+        if (!isModest()) {
+          freed.set(true);
+          lookLater();
+        }
       }
     }
 
@@ -141,15 +157,16 @@ public final class QueryWatch {
    * @param later runs the next look when its time has come
    */
   QueryWatch(ProcessMemory memory, LongSupplier nanoTime, Executor later) {
-    this.residentBytes = memory == null ? null : memory.residentBytes();
+    this.memory = memory;
     this.gauge =
         memory == null
             ? null
             : new MemoryGauge(
-                memory.limitBytes(), memory.heapBytesMax(), residentBytes.getAsLong());
+                memory.limitBytes(), memory.heapBytesMax(), memory.residentBytes().getAsLong());
     this.newcomers = new Newcomers(gauge == null ? 0 : gauge.newcomersMax());
     this.nanoTime = nanoTime;
     this.later = later;
+    this.hungryNanos = nanoTime.getAsLong() - AFTERMATH_NANOS;
   }
 
   static QueryWatch ofThisProcess(ScheduledExecutorService timer) {
@@ -167,7 +184,7 @@ public final class QueryWatch {
    */
   public Query begin(Request request) throws RefusedException {
     Query query = new Query(request);
-    if (residentBytes == null) {
+    if (memory == null) {
       return query;
     }
     try {
@@ -231,8 +248,9 @@ public final class QueryWatch {
     try {
       judge(nanoTime.getAsLong());
     } finally {
+      rested = running.isEmpty();
       looking.set(false);
-      if (wasUsed || !running.isEmpty() || newcomers.hasWaiters()) {
+      if (wasUsed || freed.get() || !running.isEmpty() || newcomers.hasWaiters()) {
         lookLater();
       }
     }
@@ -244,11 +262,7 @@ public final class QueryWatch {
             .filter(query -> query.isLong(now))
             .sorted(Comparator.comparingLong(query -> query.beganNanos - now))
             .toList();
-    long resident = residentBytes.getAsLong();
-    if (resident >= 0) {
-      gauge.measured(resident, oldestFirst.isEmpty());
-      grownBytes = gauge.grownBytes();
-    }
+    measure(oldestFirst, now);
     MemoryGauge.Level level = gauge.level();
     newcomers.setPlaces(gauge.newcomersMax());
     newcomers.refuseSince(now - WAIT_NANOS);
@@ -265,6 +279,23 @@ public final class QueryWatch {
       endYoungest(oldestFirst);
     } else if (level == MemoryGauge.Level.EXHAUSTED) {
       endAll(oldestFirst);
+    }
+    // What is kept would pass for the node's own, and leave less and less room.
+    if (freed.getAndSet(false) && gauge.isSwollen() && !memory.trim().getAsBoolean()) {
+      freed.set(true);
+    }
+  }
+
+  private void measure(List<Query> longOnes, long now) {
+    long resident = memory.residentBytes().getAsLong();
+    if (resident < 0) {
+      return;
+    }
+    boolean quiet = (rested || longOnes.isEmpty()) && now - hungryNanos >= AFTERMATH_NANOS;
+    gauge.measured(resident, quiet);
+    grownBytes = gauge.grownBytes();
+    if (!longOnes.stream().allMatch(Query::isModest)) {
+      hungryNanos = now;
     }
   }
 

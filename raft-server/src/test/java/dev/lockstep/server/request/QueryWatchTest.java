@@ -22,17 +22,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A container of 2 GiB with a heap of 800 MiB: four newcomers at a time, crowded from 1,350 MiB on,
- * exhausted from 1,699. Memory, time and looks are the test's.
+ * A container of 2 GiB with a heap of 800 MiB: four newcomers at a time, crowded from 1,262 MiB on,
+ * exhausted from 1,524. Memory, time and looks are the test's.
  */
 @Timeout(300)
 final class QueryWatchTest {
   private final AtomicLong resident = new AtomicLong(200L << 20);
+  private final AtomicLong trims = new AtomicLong();
   private final AtomicLong nanos = new AtomicLong();
   private final Queue<Runnable> looks = new ConcurrentLinkedQueue<>();
   private final QueryWatch watch =
       new QueryWatch(
-          new ProcessMemory(2048L << 20, 800L << 20, resident::get), nanos::get, looks::add);
+          new ProcessMemory(
+              2048L << 20, 800L << 20, resident::get, () -> trims.incrementAndGet() > 0),
+          nanos::get,
+          looks::add);
 
   /** A request with a thread that begins its query. */
   private final class Client extends Request {
@@ -141,7 +145,8 @@ final class QueryWatchTest {
     Client middle = send("SELECT 2");
     Client youngest = send("SELECT 3");
     Client fetch = send(new ClientMessage.Fetch(1, 0));
-    look(20, 1_300);
+    look(20, 200);
+    look(20, 1_250);
     assertThat(youngest.isOver()).isFalse();
 
     look(20, 1_400);
@@ -159,6 +164,7 @@ final class QueryWatchTest {
   void onlyAQueryThatHadTheRoomToItselfIsNotToBeRepeated() throws Exception {
     Client first = send("SELECT 1");
     Client second = send("SELECT 2");
+    look(20, 200);
     look(20, 1_750);
     assertThat(first.end()).isEqualTo(QueryWatch.GIVES_WAY);
     assertThat(second.end()).isEqualTo(QueryWatch.GIVES_WAY);
@@ -172,15 +178,43 @@ final class QueryWatchTest {
 
   @Test
   void whatTheProcessHasWithoutQueriesIsNotHeldAgainstThem() throws Exception {
-    send("SELECT 1").end();
-    look(20, 1_800);
-
     Client first = send("SELECT 2");
     Client second = send("SELECT 3");
+
+    look(20, 1_800);
     look(20, 1_810);
 
     assertThat(first.end()).isNull();
     assertThat(second.end()).isNull();
+  }
+
+  @Test
+  void whatAQueryHasNotFreedYetDoesNotPassForTheNodesOwn() throws Exception {
+    Client first = send("SELECT 1");
+    look(20, 200);
+    look(20, 1_500);
+    first.end();
+    look(20, 1_500);
+
+    Client second = send("SELECT 2");
+    look(20, 1_600);
+
+    assertThat(second.end()).isEqualTo(QueryWatch.TOO_LARGE);
+  }
+
+  @Test
+  void whatAHungryQueryHasFreedIsGivenBack() throws Exception {
+    Client hungry = send("SELECT 1");
+    look(20, 1_200);
+    assertThat(trims).hasValue(0);
+    hungry.end();
+    look(20, 1_200);
+    assertThat(trims).hasValue(1);
+
+    send("SELECT 2").end();
+    look(20, 1_200);
+
+    assertThat(trims).hasValue(1);
   }
 
   @Test
@@ -221,6 +255,7 @@ final class QueryWatchTest {
   @Test
   void greedyQueriesLeavePlacesToOthersAndAreRefusedInTheEnd() throws Exception {
     Client first = send("SELECT 'greedy'");
+    look(20, 200);
     look(20, 1_400);
     first.end();
     look(20, 200);

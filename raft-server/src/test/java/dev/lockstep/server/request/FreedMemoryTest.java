@@ -1,4 +1,4 @@
-package dev.lockstep.server.cli;
+package dev.lockstep.server.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;

@@ -1,6 +1,7 @@
-package dev.lockstep.server.cli;
+package dev.lockstep.server.request;
 
 import java.lang.management.ManagementFactory;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.slf4j.Logger;
@@ -10,12 +11,42 @@ import org.slf4j.LoggerFactory;
  * Native memory that SQLite and the JIT compiler have freed. The GNU C library keeps it for the
  * process, so an idle node would stay as large as its largest write has made it.
  */
-final class FreedMemory {
-  static final int INTERVAL_SECONDS = 60;
+public final class FreedMemory {
+  public static final int INTERVAL_SECONDS = 60;
 
   private static final Logger LOG = LoggerFactory.getLogger(FreedMemory.class);
 
+  private static final AtomicBoolean GIVING = new AtomicBoolean();
+
   private FreedMemory() {}
+
+  /**
+   * Gives it back on a thread of its own, {@code lockstep-trim}: a gigabyte takes a while.
+   *
+   * @return false if that is being done already, which may miss what was freed last
+   */
+  static boolean giveBackSoon() {
+    if (!GIVING.compareAndSet(false, true)) {
+      return false;
+    }
+    try {
+      Thread thread = new Thread(FreedMemory::giveBackNow, "lockstep-trim");
+      thread.setDaemon(true);
+      thread.start();
+      return true;
+    } catch (OutOfMemoryError noThread) {
+      GIVING.set(false);
+      return false;
+    }
+  }
+
+  private static void giveBackNow() {
+    try {
+      giveBack();
+    } finally {
+      GIVING.set(false);
+    }
+  }
 
   /**
    * Gives it back to the system, as {@code jcmd System.trim_native_heap} does. The JVM's option for
@@ -23,7 +54,7 @@ final class FreedMemory {
    *
    * @return false if this JVM or system cannot do it
    */
-  static boolean giveBack() {
+  public static boolean giveBack() {
     try {
       ObjectName commands = new ObjectName("com.sun.management:type=DiagnosticCommand");
       ManagementFactory.getPlatformMBeanServer()
