@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Compares this node's clock with those of the other members, on a thread of its own, {@code
- * lockstep-clock-<database>}: often while it leads, since writes get its time, and sometimes
- * before, to know better when it is elected. A clock that is doubtful is compared at once: a node
- * may be elected a second after its start, and its read-only transactions have a time, too.
+ * lockstep-clock-<database>}: often while it leads and writes get its time, and sometimes
+ * otherwise, to know better when it is elected. A clock that is doubtful is compared at once: a
+ * node may be elected a second after its start, and its read-only transactions have a time, too.
  */
 final class ClockWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClockWatch.class);
@@ -28,11 +29,13 @@ final class ClockWatch implements AutoCloseable {
   private final ReplicatedLog log;
   private final PeerStatuses statuses;
   private final DatabaseClock clock;
+  private final LongSupplier appliedIndex;
   private final Thread thread;
   private final CountDownLatch closing = new CountDownLatch(1);
 
   // Of the thread alone.
   private long comparedNanos = System.nanoTime() - FOLLOWER_NANOS;
+  private long comparedIndex = -1;
 
   /** 1 if the clock was ahead when it was compared last, -1 if it was behind, 0 if it was right. */
   private int wrong;
@@ -42,12 +45,14 @@ final class ClockWatch implements AutoCloseable {
       Members members,
       ReplicatedLog log,
       PeerStatuses statuses,
-      DatabaseClock clock) {
+      DatabaseClock clock,
+      LongSupplier appliedIndex) {
     this.node = config.node();
     this.members = members;
     this.log = log;
     this.statuses = statuses;
     this.clock = clock;
+    this.appliedIndex = appliedIndex;
     this.thread = new Thread(this::run, "lockstep-clock-" + config.database());
     thread.setDaemon(true);
   }
@@ -79,7 +84,9 @@ final class ClockWatch implements AutoCloseable {
   private boolean isDue() {
     // A node alone has nobody to ask, and waits whether its clock comes back.
     boolean doubtful = !members.isAlone() && clock.isDoubtful();
-    return isDue(log.status().leads(), doubtful, System.nanoTime() - comparedNanos);
+    // To ask the others keeps all of them busy, so an idle leader with a right clock seldom does.
+    boolean matters = members.isAlone() || wrong != 0 || appliedIndex.getAsLong() != comparedIndex;
+    return isDue(log.status().leads() && matters, doubtful, System.nanoTime() - comparedNanos);
   }
 
   static boolean isDue(boolean leads, boolean doubtful, long nanosSince) {
@@ -89,6 +96,7 @@ final class ClockWatch implements AutoCloseable {
   private void compare() {
     List<Long> ahead = new ArrayList<>();
     comparedNanos = System.nanoTime();
+    comparedIndex = appliedIndex.getAsLong();
     int count = members.others().size() + 1;
     for (Map<String, String> status : statuses.ask().values()) {
       String told = status.getOrDefault("clock.millis", "");
@@ -99,7 +107,13 @@ final class ClockWatch implements AutoCloseable {
     }
     long wrongMillis = clock.compare(ahead, count, System.currentTimeMillis(), System.nanoTime());
     int side = Long.signum(wrongMillis);
-    if (side != 0 && side != wrong) {
+    if (side != 0 && side != wrong && count == 1) {
+      LOG.error(
+          "the clock of {} has leapt {} days ahead: writes get its time if it stays there for 5"
+              + " minutes",
+          node,
+          TimeUnit.MILLISECONDS.toDays(wrongMillis));
+    } else if (side != 0 && side != wrong) {
       LOG.error(
           "the clock of {} is {} s {} the other members' clocks: writes get their time; use NTP",
           node,

@@ -15,8 +15,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -29,6 +27,10 @@ import org.slf4j.LoggerFactory;
 final class DivergenceWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DivergenceWatch.class);
   private static final int LOOK_MILLIS = 100;
+
+  /** While nothing is applied and nothing is being compared. */
+  private static final int REST_MILLIS = 1_000;
+
   private static final int ANSWER_MILLIS = 2_000;
 
   /** How long the others are waited for at one checkpoint. */
@@ -74,7 +76,13 @@ final class DivergenceWatch implements AutoCloseable {
   /** Last change that a whole pass has seen. */
   private long coveredIndex = -1;
 
-  private final CountDownLatch closing = new CountDownLatch(1);
+  private final LookPace pace =
+      new LookPace(LOOK_MILLIS) {
+        @Override
+        public void applied(int entries, long nanos) {
+          stir();
+        }
+      };
 
   DivergenceWatch(NodeConfig config, Members members, ReplicatedLog log, Replica replica) {
     this.config = config;
@@ -88,7 +96,8 @@ final class DivergenceWatch implements AutoCloseable {
 
   /** Begins, if there is anybody to compare with, and has not begun; else there will be. */
   synchronized void start() {
-    if (!members.isAlone() && thread.getState() == Thread.State.NEW && closing.getCount() > 0) {
+    if (!members.isAlone() && thread.getState() == Thread.State.NEW && !pace.isClosed()) {
+      replica.addListener(pace);
       thread.start();
     }
   }
@@ -125,12 +134,9 @@ final class DivergenceWatch implements AutoCloseable {
   }
 
   private boolean pause() {
-    try {
-      return !closing.await(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      // Nobody interrupts this thread but the JVM's end.
-      return false;
-    }
+    return open == null
+        ? pace.rest(Math.min(REST_MILLIS, options.millis()))
+        : pace.pause(LOOK_MILLIS);
   }
 
   private void compare() {
@@ -316,7 +322,7 @@ final class DivergenceWatch implements AutoCloseable {
   @Override
   public void close() {
     synchronized (this) {
-      closing.countDown();
+      pace.close();
     }
     boolean interrupted = false;
     while (thread.isAlive()) {

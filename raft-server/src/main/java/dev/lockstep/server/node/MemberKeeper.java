@@ -9,6 +9,7 @@ import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogMembers;
 import dev.lockstep.server.log.LogMembers.Address;
+import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.request.MemberChangeException;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -40,6 +40,9 @@ import org.slf4j.LoggerFactory;
 final class MemberKeeper implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MemberKeeper.class);
   private static final int LOOK_MILLIS = 100;
+
+  /** Of a follower that has a leader and is where the list says, unless something happens. */
+  private static final int REST_MILLIS = 1_000;
 
   /** After something that did not work. */
   private static final int PAUSE_MILLIS = 1_000;
@@ -74,7 +77,7 @@ final class MemberKeeper implements AutoCloseable {
   private final FormatKeeper formats;
   private final PeerStatuses statuses;
   private final Thread thread;
-  private final CountDownLatch closing = new CountDownLatch(1);
+  private final LookPace pace = new LookPace(LOOK_MILLIS);
   private long leaderSeenNanos = System.nanoTime();
   private long questionsNanos = System.nanoTime();
   private long lossNanos = System.nanoTime() - LOSS_NANOS;
@@ -111,6 +114,7 @@ final class MemberKeeper implements AutoCloseable {
   }
 
   void start() {
+    replica.addListener(pace);
     thread.start();
   }
 
@@ -153,32 +157,40 @@ final class MemberKeeper implements AutoCloseable {
   }
 
   private void run() {
-    int pauseMillis = LOOK_MILLIS;
-    while (pause(pauseMillis)) {
+    boolean goOn = pace.pause(LOOK_MILLIS);
+    while (goOn) {
       try {
         look();
         trouble = "";
-        pauseMillis = LOOK_MILLIS;
+        goOn = isAtRest() ? rest() : pace.pause(LOOK_MILLIS);
       } catch (IOException | MemberChangeException e) {
         if (!trouble.equals(e.getMessage())) {
           LOG.warn("{}: {}", config.node(), e.getMessage());
         }
         trouble = String.valueOf(e.getMessage());
-        pauseMillis = PAUSE_MILLIS;
+        goOn = pace.pause(PAUSE_MILLIS);
       } catch (RuntimeException | OutOfMemoryError e) {
         LOG.error("the members of {} could not be looked after", config.cluster(), e);
-        pauseMillis = PAUSE_MILLIS;
+        goOn = pace.pause(PAUSE_MILLIS);
       }
     }
   }
 
-  private boolean pause(int millis) {
-    try {
-      return !closing.await(millis, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      // Nobody interrupts this thread but the JVM's end.
-      return false;
-    }
+  /** Whether nothing is left to do until the leader or the list changes. */
+  private boolean isAtRest() {
+    LogStatus status = log.status();
+    return members.unpublished().isEmpty()
+        && (status.leads() ? members.isSettled(status.term()) : !status.leader().isEmpty());
+  }
+
+  private boolean rest() {
+    long untilQuestions = questionsNanos + QUESTIONS_NANOS - System.nanoTime();
+    boolean goOn =
+        pace.rest(
+            log.status().leads() ? TimeUnit.NANOSECONDS.toMillis(untilQuestions) + 1 : REST_MILLIS);
+    // The loss of the leader ends a rest.
+    leaderSeenNanos = System.nanoTime();
+    return goOn;
   }
 
   private void look() throws IOException, MemberChangeException {
@@ -437,7 +449,7 @@ final class MemberKeeper implements AutoCloseable {
         askOthers();
       }
       // The list comes through the log.
-      pause(PAUSE_MILLIS);
+      pace.pause(PAUSE_MILLIS);
     } else if (now - leaderSeenNanos > LEADERLESS_NANOS) {
       Optional<String> hidden =
           OwnAddress.trouble(config, members.others(), InetAddress::getByName);
@@ -449,7 +461,7 @@ final class MemberKeeper implements AutoCloseable {
       if (obstacle.isPresent()) {
         throw new IOException(obstacle.get());
       }
-      pause(PAUSE_MILLIS);
+      pace.pause(PAUSE_MILLIS);
     }
   }
 
@@ -543,7 +555,7 @@ final class MemberKeeper implements AutoCloseable {
   /** Ends the thread; one that waits for another node's answer ends by itself. Idempotent. */
   @Override
   public void close() throws InterruptedException {
-    closing.countDown();
+    pace.close();
     thread.interrupt();
     thread.join(CLOSE_MILLIS);
   }

@@ -6,7 +6,6 @@ import dev.lockstep.server.backup.Archive;
 import dev.lockstep.server.backup.FormerSpool;
 import dev.lockstep.server.client.DatabaseService;
 import dev.lockstep.server.log.RecoveringLog;
-import dev.lockstep.server.log.RepeatedTask;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.net.FrontDoor;
@@ -27,7 +26,6 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -44,9 +42,6 @@ final class NodeParts implements AutoCloseable {
 
   /** How long a graceful stop waits for answers that are on their way. */
   private static final long DRAIN_MILLIS = 2_000;
-
-  /** How often a leader with a condemned state tries to hand over. */
-  private static final long HAND_OVER_MILLIS = 250;
 
   private final NodeConfig config;
   private final Members members;
@@ -176,7 +171,7 @@ final class NodeParts implements AutoCloseable {
                         machine),
                 archive == null ? replica : archive.stateMachine()));
     skips.forEach(index -> Recovery.snapshotAfter(index, replica, log));
-    took(handOverWhileCondemned(timer));
+    took(CondemnedLeader.watch(config.node(), replica, log, timer));
     watch = took(new DivergenceWatch(config, members, log, replica));
     MemberLedger ledger = new MemberLedger(config.database(), log, replica);
     keeper =
@@ -213,7 +208,8 @@ final class NodeParts implements AutoCloseable {
     frontDoor = took(FrontDoor.open(PartOptions.frontDoor(config), service));
     description.add(frontDoor::describe);
     members.clientPort(frontDoor.port());
-    took(new ClockWatch(config, members, log, statuses, service.clock())).start();
+    took(new ClockWatch(config, members, log, statuses, service.clock(), replica::appliedIndex))
+        .start();
     watch.start();
     keeper.start();
     members.replaceListener(
@@ -252,22 +248,6 @@ final class NodeParts implements AutoCloseable {
   private <T extends AutoCloseable> T took(T resource) {
     taken.push(resource);
     return resource;
-  }
-
-  /** A member whose state is wrong leads nobody, but its log may be the one that must win. */
-  private AutoCloseable handOverWhileCondemned(ScheduledThreadPoolExecutor timer) {
-    Future<?> task =
-        RepeatedTask.schedule(
-            timer,
-            HAND_OVER_MILLIS,
-            "the look at who leads",
-            () -> {
-              if (replica.condemnation().isPresent() && log.status().leads()) {
-                LOG.info("{} leads with a condemned state, and hands over", config.node());
-                log.transferLeadership("", failure -> {});
-              }
-            });
-    return () -> task.cancel(false);
   }
 
   /** A state that was copied here from another cluster is not to be mixed with this one's. */
