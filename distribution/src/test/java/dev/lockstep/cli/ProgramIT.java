@@ -127,6 +127,18 @@ final class ProgramIT {
   }
 
   @Test
+  void nodeIsStartedWithThresholdsForTheAllocatorUnlessTheyAreGiven() throws Exception {
+    Path java = Files.createDirectories(directory.resolve("telling/bin")).resolve("java");
+    Files.writeString(java, "#!/bin/sh\necho 'openjdk version \"17.0.1\"'\nenv\n");
+    assertThat(java.toFile().setExecutable(true)).isTrue();
+    Map<String, String> environment =
+        Map.of("JAVA_HOME", directory.resolve("telling").toString(), "MALLOC_TRIM_THRESHOLD_", "1");
+
+    assertThat(installation.lockstep(environment, "start").out().lines())
+        .contains("MALLOC_MMAP_THRESHOLD_=16777216", "MALLOC_TRIM_THRESHOLD_=1");
+  }
+
+  @Test
   void damagedClassDataArchiveIsIgnored() throws Exception {
     Path cache = Files.createDirectory(directory.resolve("cache with a space"));
     Map<String, String> environment =
