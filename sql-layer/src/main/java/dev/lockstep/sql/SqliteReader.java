@@ -88,6 +88,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
    * @return the schema version of that state
    */
   public int begin() throws SQLException {
+    context.setInterrupted(false);
     if (!pinned) {
       if (!inTransaction) {
         begin.execute();
@@ -217,6 +218,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   public void interrupt() throws SQLException {
     synchronized (closing) {
       if (!closed) {
+        context.setInterrupted(true);
         connection.getDatabase().interrupt();
       }
     }

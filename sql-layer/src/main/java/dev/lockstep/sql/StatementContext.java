@@ -5,6 +5,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongToIntFunction;
 
 /** What the replaced functions of one connection answer with, for the statement in progress. */
@@ -31,6 +32,8 @@ final class StatementContext {
   private SQLException fault;
   private ReservedNumbers numbers = ReservedNumbers.NONE;
   private LongToIntFunction zone;
+  private volatile boolean interrupted;
+  private BooleanSupplier stopping = () -> false;
 
   /** From what the following statements draw; null for the generator of format 1. */
   void setRandomKey(RandomKey key) {
@@ -46,6 +49,26 @@ final class StatementContext {
     this.clockMillis = Math.max(CLOCK_MILLIS_MIN, Math.min(CLOCK_MILLIS_MAX, clockMillis));
     isoNow = null;
     random.start(key, clockMillis, seed, statementNumber);
+    setInterrupted(false);
+  }
+
+  /**
+   * Whether the statement is to end. SQLite asks only between rows, and one row can take gigabytes.
+   * For any thread.
+   */
+  void setInterrupted(boolean now) {
+    if (interrupted != now) {
+      interrupted = now;
+    }
+  }
+
+  /** For a connection that is not interrupted, but asks whether it is to stop. */
+  void stopWhen(BooleanSupplier condition) {
+    stopping = condition;
+  }
+
+  boolean isInterrupted() {
+    return interrupted || stopping.getAsBoolean();
   }
 
   /** What {@code localtime} means from now on; see {@link ScriptConnection#setZone}. */

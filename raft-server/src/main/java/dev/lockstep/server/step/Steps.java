@@ -24,6 +24,7 @@ import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.query.SystemQuery;
 import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.QueryWatch;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
@@ -97,10 +98,11 @@ public final class Steps {
       if (answer != null) {
         return answer;
       }
+      boolean reads = foreseen != null && !foreseen.plan().writes();
       do {
         List<NumberRange> numbers = sequences.ranges();
         Intent intent = intentOf(execute, foreseen, provisional, numbers);
-        answer = run(request, execute, intent, numbers, transaction);
+        answer = run(request, execute, intent, numbers, reads, transaction);
       } while (sequences.reserveLacking());
       return answer;
     } catch (SQLException e) {
@@ -137,11 +139,15 @@ public final class Steps {
     return null;
   }
 
+  /**
+   * @param reads whether it is a query, which gives way when memory is short
+   */
   private ServerMessage run(
       Request request,
       Execute execute,
       Intent intent,
       List<NumberRange> numbers,
+      boolean reads,
       OpenTransaction transaction)
       throws RefusedException {
     SystemQuery query = new SystemQuery(database, system, zone);
@@ -150,12 +156,24 @@ public final class Steps {
           transaction.provisional().cancel();
           query.interrupt();
         };
+    Work step = () -> step(execute, intent, numbers, transaction, query);
     return inTurn(
         request,
         intent,
         transaction,
         interrupt,
-        () -> step(execute, intent, numbers, transaction, query));
+        reads ? () -> watched(request, interrupt, step) : step);
+  }
+
+  private ServerMessage watched(Request request, Runnable interrupt, Work work)
+      throws TransactionLostException, RefusedException, SQLException {
+    QueryWatch.Query query = database.queries().begin(request);
+    try {
+      request.enter(interrupt);
+      return work.run();
+    } finally {
+      query.end();
+    }
   }
 
   /** Null if it is not that simple. Whatever is wrong with it is found again in its turn. */
