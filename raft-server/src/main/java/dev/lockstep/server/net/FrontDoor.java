@@ -26,6 +26,10 @@ public final class FrontDoor implements AutoCloseable {
   /** Connections beyond the limit that are let in only to be told so. */
   private static final int REFUSED_CONNECTIONS_MAX = 64;
 
+  /** Few, so that each finds several requests and answers when it is woken. */
+  private static final int EVENT_LOOPS =
+      Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+
   private static final long CLOSE_MILLIS = 5_000;
 
   private final FrontDoorOptions options;
@@ -41,7 +45,7 @@ public final class FrontDoor implements AutoCloseable {
     this.options = options;
     this.service = service;
     this.memory = new MemoryBudget(options.frameBytesMax());
-    this.eventLoops = new EventLoops(Runtime.getRuntime().availableProcessors());
+    this.eventLoops = new EventLoops(EVENT_LOOPS);
     for (EventExecutor executor : eventLoops.clients()) {
       replyQueues.put(executor, new ReplyQueue((EventLoop) executor));
       encoders.put(executor, new ReplyEncoder());
