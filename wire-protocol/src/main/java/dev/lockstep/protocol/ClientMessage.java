@@ -206,8 +206,10 @@ public sealed interface ClientMessage extends Message {
    * @param consistency how fresh a read must be
    * @param appliedIndexMin log index that a read of SESSION consistency must have seen
    * @param seen rows of the one query's result that the client has already, from another node: only
-   *     those after them are returned, if they are the same here; else 40001. Not in a transaction
-   *     that may write
+   *     those after them are returned, if they are the same here; else 40001. In a transaction that
+   *     may write, with the fingerprint of the step's receipt
+   * @param fitsAnswer whether this step's rows must fit one answer, although its transaction may
+   *     have results of any size. Since version 2
    */
   record Execute(
       SessionId session,
@@ -224,9 +226,19 @@ public sealed interface ClientMessage extends Message {
       long appliedIndexMin,
       int maxStalenessMillis,
       RowsSeen seen,
-      List<StatementCall> calls)
+      List<StatementCall> calls,
+      boolean fitsAnswer)
       implements ClientMessage {
+    /** The first version of the protocol that has {@code fitsAnswer}. */
+    public static final int FITS_ANSWER_VERSION = 2;
+
+    private static final int BEGINS = 1;
+    private static final int FITS_ANSWER = 2;
+
     public Execute {
+      if (transaction == 0 && fitsAnswer) {
+        throw new IllegalArgumentException("only a step can be limited to one answer");
+      }
       calls = List.copyOf(calls);
       if (transaction == 0 && begin != null) {
         throw new IllegalArgumentException("a transaction without a number begins");
@@ -234,6 +246,42 @@ public sealed interface ClientMessage extends Message {
       if (calls.isEmpty()) {
         throw new IllegalArgumentException("no statement to execute");
       }
+    }
+
+    /** Without a limit of its own for the rows. */
+    public Execute(
+        SessionId session,
+        long sequence,
+        long transaction,
+        TransactionOptions begin,
+        boolean readOnly,
+        Expectation expectation,
+        GeneratedKeys keys,
+        int fetchSize,
+        long maxRows,
+        int timeoutMillis,
+        Consistency consistency,
+        long appliedIndexMin,
+        int maxStalenessMillis,
+        RowsSeen seen,
+        List<StatementCall> calls) {
+      this(
+          session,
+          sequence,
+          transaction,
+          begin,
+          readOnly,
+          expectation,
+          keys,
+          fetchSize,
+          maxRows,
+          timeoutMillis,
+          consistency,
+          appliedIndexMin,
+          maxStalenessMillis,
+          seen,
+          calls,
+          false);
     }
 
     @Override
@@ -247,7 +295,7 @@ public sealed interface ClientMessage extends Message {
       out.writeVarLong(sequence);
       out.writeVarLong(transaction);
       if (transaction != 0) {
-        out.writeBoolean(begin != null);
+        out.writeByte((begin == null ? 0 : BEGINS) | (fitsAnswer ? FITS_ANSWER : 0));
         if (begin != null) {
           begin.encode(out);
         }
@@ -269,8 +317,11 @@ public sealed interface ClientMessage extends Message {
       SessionId session = SessionId.decode(in);
       long sequence = in.readNonNegativeLong("sequence");
       long transaction = in.readNonNegativeLong("transaction");
-      TransactionOptions begin =
-          transaction != 0 && in.readBoolean() ? TransactionOptions.decode(in) : null;
+      int flags = transaction == 0 ? 0 : in.readByte();
+      if ((flags & ~(BEGINS | FITS_ANSWER)) != 0) {
+        throw new ProtocolException("unknown flags of a step: " + flags);
+      }
+      TransactionOptions begin = (flags & BEGINS) == 0 ? null : TransactionOptions.decode(in);
       boolean readOnly = in.readBoolean();
       Expectation expectation = Expectation.decode(in);
       GeneratedKeys keys = GeneratedKeys.decode(in);
@@ -297,7 +348,8 @@ public sealed interface ClientMessage extends Message {
           appliedIndexMin,
           maxStalenessMillis,
           seen,
-          calls);
+          calls,
+          (flags & FITS_ANSWER) != 0);
     }
   }
 
@@ -396,6 +448,7 @@ public sealed interface ClientMessage extends Message {
    * @param seed from the receipts
    * @param timeoutMillis time for it, 0 for no limit
    * @param consistency of a read-only one, like the two that follow: how fresh the snapshot must be
+   * @param steps since version 2 there may be none, unless it is read-only
    */
   record Resume(
       SessionId session,
@@ -410,9 +463,12 @@ public sealed interface ClientMessage extends Message {
       int maxStalenessMillis,
       List<ScriptStep> steps)
       implements ClientMessage {
+    /** The first version of the protocol in which there may be no steps. */
+    public static final int NO_STEPS_VERSION = 2;
+
     public Resume {
       steps = List.copyOf(steps);
-      if (transaction == 0 || steps.isEmpty()) {
+      if (transaction == 0 || (readOnly && steps.isEmpty())) {
         throw new IllegalArgumentException("nothing to resume");
       }
     }
@@ -450,7 +506,7 @@ public sealed interface ClientMessage extends Message {
       long appliedIndexMin = in.readNonNegativeLong("log index");
       int maxStalenessMillis = in.readNonNegativeInt(Integer.MAX_VALUE, "staleness");
       int count = in.readCount(Limits.STEPS_MAX, "steps");
-      if (transaction == 0 || count == 0) {
+      if (transaction == 0 || (readOnly && count == 0)) {
         throw new ProtocolException("nothing to resume");
       }
       List<ScriptStep> steps = new ArrayList<>(Math.min(count, 64));

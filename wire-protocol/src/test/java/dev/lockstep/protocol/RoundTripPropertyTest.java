@@ -173,7 +173,7 @@ final class RoundTripPropertyTest {
                     consistency,
                     number,
                     size,
-                    script));
+                    size % 4 == 1 ? List.of() : script));
   }
 
   private static TransactionOptions options(int size) {
@@ -222,7 +222,8 @@ final class RoundTripPropertyTest {
                     other,
                     size,
                     seen(number),
-                    calls));
+                    calls,
+                    other != 0 && size % 5 < 2));
   }
 
   private static Arbitrary<StatementCall> calls() {

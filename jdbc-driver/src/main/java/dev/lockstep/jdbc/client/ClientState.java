@@ -1,8 +1,8 @@
 package dev.lockstep.jdbc.client;
 
 import dev.lockstep.protocol.SessionId;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 
 /** What a connection holds at the cluster. Guarded by the client's lock. */
 final class ClientState {
@@ -25,8 +25,8 @@ final class ClientState {
 
   private final Cluster cluster;
 
-  /** Texts whose results were too large for a transaction that may write. */
-  private final Set<String> largeResults = new HashSet<>();
+  /** Texts that have had large results, and whether their transaction wrote afterwards. */
+  private final Map<String, Boolean> largeResults = new HashMap<>();
 
   /** The greatest log index that an answer came from. */
   private long appliedIndex;
@@ -46,25 +46,24 @@ final class ClientState {
     return consistency == ReadConsistency.PROCESS ? cluster.appliedIndex() : appliedIndex;
   }
 
-  /** Whether results may be larger than transactions that may write can show. */
-  boolean mayStream(ClientOptions options) {
-    return options.transaction().resultBytesMax() >= Transaction.RESULT_BYTES_MAX;
-  }
-
-  void hadLargeResult(Request request) {
-    if (largeResults.size() >= LARGE_RESULTS_MAX) {
+  /**
+   * @param written whether its transaction went on to write
+   */
+  void hadLargeResult(String text, boolean written) {
+    if (largeResults.size() >= LARGE_RESULTS_MAX && !largeResults.containsKey(text)) {
       largeResults.clear();
     }
-    largeResults.add(request.calls().get(0).sql());
+    largeResults.merge(text, written, Boolean::logicalOr);
   }
 
-  void forgetLargeResults() {
-    largeResults.clear();
-  }
-
-  /** Whether a transaction that begins with the request does better not to write. */
+  /** Whether a transaction that begins with the request does better to be read-only at once. */
   boolean expectsLargeResult(Request request) {
-    return !largeResults.isEmpty() && largeResults.contains(request.calls().get(0).sql());
+    return !largeResults.isEmpty() && !largeResults.getOrDefault(request.text(), true);
+  }
+
+  /** Whether to stream its result would probably mean to run it twice. */
+  boolean expectsWriteAfter(Request request) {
+    return !largeResults.isEmpty() && largeResults.getOrDefault(request.text(), false);
   }
 
   /** The transaction is over, if it is the one in progress. */

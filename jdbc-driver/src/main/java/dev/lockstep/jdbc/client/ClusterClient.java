@@ -48,6 +48,9 @@ public final class ClusterClient implements AutoCloseable {
   /** The exchange in progress, or null; written under the lock. */
   private volatile Exchange current;
 
+  /** The upgrade in progress, or null; written under the lock. */
+  private volatile Upgrade upgrade;
+
   private ClusterClient(ClientOptions options) {
     this.options = options;
     Cluster cluster = Clusters.acquire(options.seeds(), options.database());
@@ -113,46 +116,60 @@ public final class ClusterClient implements AutoCloseable {
     try {
       checkOpen();
       if (state.transaction == null) {
-        boolean readOnly = request.readOnly() || state.expectsLargeResult(request);
-        state.transaction = new Transaction(state, options, readOnly);
+        state.transaction = new Transaction(state, options, request);
       }
       Transaction transaction = state.transaction;
       transaction.checkNotEnded();
-      try {
-        return executeStep(transaction, request, follower);
-      } catch (SQLException e) {
-        if (e.getErrorCode() != Limits.RESULT_TOO_LARGE || !transaction.becomeReadOnly(request)) {
-          throw e;
+      if (transaction.streamed() == null) {
+        boolean streams = transaction.prefersStreaming(request);
+        try {
+          return step(transaction, request, follower);
+        } catch (SQLException e) {
+          if (e.getErrorCode() != Limits.RESULT_TOO_LARGE
+              || !(transaction.becomeReadOnly(request) || streams)) {
+            throw e;
+          }
         }
       }
-      return executeStep(transaction, request, follower);
+      return transaction.streamed() == null
+          ? step(transaction, request, follower)
+          : stepWhileStreaming(transaction, request);
     } finally {
       lock.unlock();
     }
   }
 
-  private Execution executeStep(Transaction transaction, Request wanted, boolean follower)
+  /** In a transaction that has become read-only by itself. Its node knows best what is a write. */
+  private Execution stepWhileStreaming(Transaction transaction, Request request)
       throws SQLException {
-    boolean becameReadOnly = transaction.isReadOnly() && !wanted.readOnly();
-    Request request = becameReadOnly ? wanted.forReading() : wanted;
-    Exchange.Answer answer;
+    Request reading = request.forReading();
     try {
-      answer =
-          exchange(
-              new TransactionStep(state, transaction, request, options, RowsSeen.NONE),
-              request.timeoutMillis(),
-              follower && transaction.isReadOnly());
-    } catch (SQLException e) {
-      if (becameReadOnly && SqlState.READ_ONLY.code().equals(e.getSQLState())) {
-        Link link = transaction.link();
-        SQLException reason = transaction.cannotWrite(e);
-        if (transaction.isEnded()) {
-          rollback(transaction, link);
-        }
-        throw reason;
+      Execution execution = step(transaction, reading, false);
+      if (transaction.endsWith(reading)) {
+        transaction.streamed().add(request, execution);
       }
-      throw e;
+      return execution;
+    } catch (SQLException e) {
+      if (request.readOnly() || !SqlState.READ_ONLY.code().equals(e.getSQLState())) {
+        transaction.streamed().add(request, e, transaction.endsWith(reading));
+        throw e;
+      }
     }
+    upgrade = new Upgrade(this, state, transaction, request);
+    try {
+      return upgrade.run();
+    } finally {
+      upgrade = null;
+    }
+  }
+
+  /** Takes one step, as the transaction is. Under the lock. */
+  Execution step(Transaction transaction, Request request, boolean follower) throws SQLException {
+    Exchange.Answer answer =
+        exchange(
+            new TransactionStep(state, transaction, request, options, RowsSeen.NONE),
+            request.timeoutMillis(),
+            follower && transaction.isReadOnly());
     Execution execution =
         new Execution(request, executed(answer).results(), transaction, answer.link());
     if (answer.message() instanceof Stepped step) {
@@ -240,7 +257,8 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  private void giveUp(Transaction transaction) throws SQLException {
+  /** Rolls back at the node that holds the transaction, if any. Under the lock. */
+  void giveUp(Transaction transaction) throws SQLException {
     rollback(transaction, transaction.link());
   }
 
@@ -368,11 +386,19 @@ public final class ClusterClient implements AutoCloseable {
    *
    * @throws SQLException 40001 if these rows are not the same there
    */
-  public Rows fetch(Cursor cursor, int fetchSize) throws SQLException {
+  public Rows fetch(Cursor result, int fetchSize) throws SQLException {
     lock.lock();
     try {
       checkOpen();
-      Rows rows = cursor.link().isOpen() ? fetchHere(cursor, fetchSize) : null;
+      Rows pending = result.takePending();
+      if (pending != null) {
+        return pending;
+      }
+      Cursor cursor = result.current();
+      if (cursor.failure() != null && !cursor.isHeld()) {
+        throw SqlState.NO_CURRENT_ROW.exception("the result is closed", cursor.failure());
+      }
+      Rows rows = cursor.isHeld() ? fetchHere(cursor, fetchSize) : null;
       if (rows == null) {
         rows = fetchElsewhere(cursor, fetchSize);
       }
@@ -418,7 +444,11 @@ public final class ClusterClient implements AutoCloseable {
           links.leave(link);
           return null;
         }
-        default -> throw reason.toSqlException();
+        default -> {
+          SQLException error = reason.toSqlException();
+          cursor.failed(error);
+          throw error;
+        }
       }
     }
   }
@@ -462,17 +492,23 @@ public final class ClusterClient implements AutoCloseable {
     lock.lock();
     try {
       cursor.closed();
-      Link link = cursor.link();
-      if (link.isOpen()) {
-        try {
-          link.send(new ClientMessage.CloseCursor(cursor.id()));
-        } catch (IOException e) {
-          DriverLog.fine("a cursor was lost with its link", e);
-          links.lost(link);
-        }
-      }
+      cursor.current().closed();
+      release(cursor.current());
     } finally {
       lock.unlock();
+    }
+  }
+
+  /** Lets the node forget the cursor. Under the lock. */
+  void release(Cursor cursor) {
+    if (cursor.isHeld()) {
+      cursor.detach();
+      try {
+        cursor.link().send(new ClientMessage.CloseCursor(cursor.id()));
+      } catch (IOException e) {
+        DriverLog.fine("a cursor was lost with its link", e);
+        links.lost(cursor.link());
+      }
     }
   }
 
@@ -574,6 +610,10 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Stops what is going on for this connection, if anything; it fails with 57014 then. */
   public void cancel() throws SQLException {
+    Upgrade upgrading = upgrade;
+    if (upgrading != null) {
+      upgrading.cancel();
+    }
     Exchange exchange = current;
     if (exchange != null) {
       exchange.cancel();

@@ -6,7 +6,9 @@ import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowsDigest;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ScriptStep;
+import dev.lockstep.protocol.ServerMessage.Rows;
 import dev.lockstep.protocol.StatementResult.RowSet;
+import java.sql.SQLException;
 import java.util.List;
 
 /**
@@ -29,7 +31,19 @@ public final class Cursor {
   private Link link;
   private long id;
   private boolean complete;
-  private long bytesRead;
+  private boolean closed;
+
+  /** Why its node has stopped giving rows; null if it has not. */
+  private SQLException failure;
+
+  /** Whether its node has been told to let it go, though the application may still read it. */
+  private boolean detached;
+
+  /** Rows that come next, from the transaction that has taken the place of its own; or null. */
+  private Rows pending;
+
+  /** Where the rows after those come from; or null. */
+  private Cursor successor;
 
   /**
    * @param result its place among the results of the request
@@ -73,16 +87,67 @@ public final class Cursor {
   void movedTo(Link newLink, long newId) {
     link = newLink;
     id = newId;
+    detached = false;
   }
 
   void received(RowBatch batch, boolean last) {
     received.add(batch);
-    bytesRead += batch.byteCount();
     complete = last;
+    failure = null;
   }
 
-  long bytesRead() {
-    return bytesRead;
+  /** Whether all rows were received. */
+  boolean isComplete() {
+    return complete;
+  }
+
+  /** Whether the application can still get rows that were not received. */
+  boolean isOpen() {
+    return !complete && !closed && failure == null;
+  }
+
+  /** Whether the node at its link has it, as far as is known. */
+  boolean isHeld() {
+    return !detached && link.isOpen();
+  }
+
+  /** It is given back to its node, and goes on as if that were lost. */
+  void detach() {
+    detached = true;
+  }
+
+  void failed(SQLException reason) {
+    if (failure == null) {
+      failure = reason;
+    }
+  }
+
+  /** Null if no fetch has failed since the last rows came. */
+  SQLException failure() {
+    return failure;
+  }
+
+  /**
+   * Goes on with another result, which has begun with the same rows.
+   *
+   * @param rows what was received of that one beyond those
+   * @param rest null if these are the last
+   */
+  void continueWith(RowBatch rows, Cursor rest) {
+    pending = rest == null || rows.rowCount() > 0 ? new Rows(rows, rest == null) : null;
+    successor = rest;
+  }
+
+  /** Rows that need no fetch, once; or null. */
+  Rows takePending() {
+    Rows rows = pending;
+    pending = null;
+    return rows;
+  }
+
+  /** The cursor that is asked in place of this one. */
+  Cursor current() {
+    return successor == null ? this : successor;
   }
 
   void isCoveredBy(Fingerprint step) {
@@ -96,7 +161,8 @@ public final class Cursor {
 
   /** The application wants no more rows, so the next leader need not keep them. */
   void closed() {
-    complete |= whole != null;
+    closed = true;
+    pending = null;
   }
 
   /** What tells another node where to go on. */
@@ -106,6 +172,6 @@ public final class Cursor {
   }
 
   ScriptStep.Fetched fetched() {
-    return new ScriptStep.Fetched(result, received.seen(), complete);
+    return new ScriptStep.Fetched(result, received.seen(), complete || (closed && whole != null));
   }
 }

@@ -29,8 +29,11 @@ public record Request(
   /** One of these is in each WITH that writes. */
   private static final List<String> WRITING = List.of("INSERT", "REPLACE", "UPDATE", "DELETE");
 
-  private static final Pattern LOCKS_ROWS =
-      Pattern.compile("\\bFOR\\s+(NO\\s+KEY\\s+)?(UPDATE|SHARE|KEY)\\b", Pattern.CASE_INSENSITIVE);
+  /** What a query can do that a read-only transaction cannot: lock rows, and use sequences. */
+  private static final Pattern NEEDS_WRITER =
+      Pattern.compile(
+          "\\b(FOR\\s+(NO\\s+KEY\\s+)?(UPDATE|SHARE|KEY)|NEXTVAL|SETVAL|NEXT\\s+VALUE)\\b",
+          Pattern.CASE_INSENSITIVE);
 
   private static final String LOCK = "lockstep_lock";
   private static final int UNDERSCORE = LOCK.indexOf('_');
@@ -42,7 +45,7 @@ public record Request(
       int timeoutMillisLeft,
       ClientOptions options,
       RowsSeen seen) {
-    return message(state, sequence, 0, null, timeoutMillisLeft, options, seen);
+    return message(state, sequence, 0, null, timeoutMillisLeft, options, seen, false);
   }
 
   /** As a step of a transaction, which begins with it if it has taken none. */
@@ -51,7 +54,8 @@ public record Request(
       Transaction transaction,
       int timeoutMillisLeft,
       ClientOptions options,
-      RowsSeen seen) {
+      RowsSeen seen,
+      boolean fitsAnswer) {
     return message(
         state,
         0,
@@ -59,7 +63,8 @@ public record Request(
         transaction.isEmpty() ? options.transaction() : null,
         timeoutMillisLeft,
         options,
-        seen);
+        seen,
+        fitsAnswer);
   }
 
   private Execute message(
@@ -69,7 +74,8 @@ public record Request(
       TransactionOptions begin,
       int timeoutMillisLeft,
       ClientOptions options,
-      RowsSeen seen) {
+      RowsSeen seen,
+      boolean fitsAnswer) {
     return new Execute(
         state.session,
         sequence,
@@ -85,7 +91,8 @@ public record Request(
         state.readFloor(options.consistency()),
         options.maxStalenessMillis(),
         seen,
-        calls);
+        calls,
+        fitsAnswer);
   }
 
   /** Whether it certainly writes nothing, as far as the texts alone tell. */
@@ -95,12 +102,28 @@ public record Request(
 
   /** Another statement may follow any semicolon but the last. */
   private static boolean isSelect(String sql) {
-    String text = sql.strip().toUpperCase(Locale.ROOT);
+    String text = withoutLeadingComments(sql).toUpperCase(Locale.ROOT);
     int semicolon = text.indexOf(';');
     boolean single = semicolon < 0 || semicolon == text.length() - 1;
     return single
         && (text.startsWith("SELECT")
             || text.startsWith("WITH") && WRITING.stream().noneMatch(text::contains));
+  }
+
+  private static String withoutLeadingComments(String sql) {
+    int start = 0;
+    while (start < sql.length()) {
+      if (Character.isWhitespace(sql.charAt(start))) {
+        start++;
+      } else if (sql.startsWith("--", start) || sql.startsWith("/*", start)) {
+        String closing = sql.charAt(start) == '-' ? "\n" : "*/";
+        int end = sql.indexOf(closing, start + 2);
+        start = end < 0 ? sql.length() : end + closing.length();
+      } else {
+        break;
+      }
+    }
+    return sql.substring(start).stripTrailing();
   }
 
   /** Whether it may ask for a named lock. */
@@ -139,9 +162,19 @@ public record Request(
     return new Request(true, expectation, keys, fetchSize, maxRows, timeoutMillis, calls);
   }
 
-  /** Whether it may take rows for its transaction. */
-  boolean locksRows() {
-    return calls.stream().anyMatch(call -> LOCKS_ROWS.matcher(call.sql()).find());
+  /** Whether a read-only transaction can certainly run it. */
+  boolean isPlainQuery() {
+    return onlyReads() && calls.stream().noneMatch(call -> NEEDS_WRITER.matcher(call.sql()).find());
+  }
+
+  /** What it is recognized by when it comes again. */
+  String text() {
+    return calls.get(0).sql();
+  }
+
+  /** The same with other limits. */
+  Request limited(int firstRows, long rows, int millis) {
+    return new Request(readOnly, expectation, keys, firstRows, rows, millis, calls);
   }
 
   /** The same with another number of rows in the first batch, and without a limit of time. */

@@ -58,27 +58,26 @@ final class Script {
     }
   }
 
-  /** Takes the last step back, if it was this very request: the same may have come before. */
+  /** One with the same steps, which goes on by itself. */
+  Script copy() {
+    Script copy = new Script(bytesMax);
+    copy.steps.addAll(steps);
+    copy.bytes = bytes;
+    copy.kept = kept;
+    return copy;
+  }
+
+  /** Whether the last step was this very request: the same may have come before. */
   @SuppressWarnings("ReferenceEquality")
+  boolean endsWith(Request request) {
+    return !steps.isEmpty() && steps.get(steps.size() - 1).request() == request;
+  }
+
+  /** Takes the last step back, if it was this very request. */
   void forget(Request request) {
-    int last = steps.size() - 1;
-    if (last >= 0 && steps.get(last).request() == request) {
-      steps.remove(last);
+    if (endsWith(request)) {
+      steps.remove(steps.size() - 1);
     }
-  }
-
-  /** Bytes of the largest result that did not come at once, as far as it was read. */
-  long bytesRead() {
-    return steps.stream()
-        .flatMap(step -> step.cursors().stream())
-        .mapToLong(Cursor::bytesRead)
-        .max()
-        .orElse(0);
-  }
-
-  /** Whether a result did not come whole. */
-  boolean hasCursors() {
-    return steps.stream().anyMatch(step -> !step.cursors().isEmpty());
   }
 
   /** Whether no step was taken. */

@@ -1,8 +1,10 @@
 package dev.lockstep.jdbc.client;
 
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.ServerMessage.Stepped;
+import dev.lockstep.protocol.StatementResult;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -12,7 +14,7 @@ import java.util.List;
  */
 final class Transaction {
   /** Bytes of a result that a transaction which may write gets in one answer. */
-  static final int RESULT_BYTES_MAX = 15 << 20;
+  private static final int RESULT_BYTES_MAX = 15 << 20;
 
   private final ClientState state;
   private final ClientOptions options;
@@ -23,10 +25,14 @@ final class Transaction {
   /** Whether its steps so far have certainly written nothing. */
   private boolean onlyRead = true;
 
-  private boolean locksRows;
+  /** Whether a read-only transaction could take its steps again, and results may be large. */
+  private boolean mayStream;
 
-  /** Whether it is a read-only one since a result was too large. */
-  private boolean hadLargeResult;
+  /** What it has shown since it became a read-only one by itself; null if it has not. */
+  private StreamedReads streamed;
+
+  /** Whether it takes the place of one that had become read-only, with its clock and seed. */
+  private boolean successor;
 
   /** Where it lives, if the link is open; null before a node has answered. */
   private Link link;
@@ -37,16 +43,26 @@ final class Transaction {
   /** Its number there, and before that the one it was last begun with. */
   private long number;
 
-  // From the receipts.
+  // From the receipts; 0 before the first.
   private long clockMillis;
   private long seed;
 
-  Transaction(ClientState state, ClientOptions options, boolean readOnly) {
+  /** One that begins with the request. */
+  Transaction(ClientState state, ClientOptions options, Request first) {
+    this(state, options, new Script(options.failoverScriptBytesMax()));
+    readOnly = first.readOnly();
+    // Not where the application has set a limit itself.
+    mayStream = !readOnly && options.transaction().resultBytesMax() >= RESULT_BYTES_MAX;
+    if (state.expectsLargeResult(first)) {
+      becomeReadOnly(first);
+    }
+  }
+
+  private Transaction(ClientState state, ClientOptions options, Script script) {
     this.state = state;
     this.options = options;
-    this.readOnly = readOnly;
     this.foreignKeys = state.foreignKeys;
-    this.script = new Script(options.failoverScriptBytesMax());
+    this.script = script;
   }
 
   boolean isReadOnly() {
@@ -72,51 +88,64 @@ final class Transaction {
     leave();
   }
 
+  private boolean canStream(Request request) {
+    return mayStream && script.isKept() && request.isPlainQuery();
+  }
+
   /**
-   * Goes on as a read-only one, where results may have any size, if it has done nothing but read
-   * and the application has set no limit itself.
+   * Whether the node is to refuse a large result of the request, rather than write it to a file.
+   */
+  boolean prefersStreaming(Request request) {
+    return canStream(request) && !state.expectsWriteAfter(request);
+  }
+
+  /**
+   * Goes on as a read-only one, where results are streamed, if it has done nothing but read.
    *
-   * @param refused the request whose result was too large: no step
+   * @param large the request whose result was too large: no step
    * @return false if it cannot: then it goes on as before
    */
-  boolean becomeReadOnly(Request refused) {
-    if (readOnly
-        || !onlyRead
-        || locksRows
-        || !refused.onlyReads()
-        || refused.locksRows()
-        || !script.isKept()
-        || script.hasCursors()
-        || !state.mayStream(options)) {
+  boolean becomeReadOnly(Request large) {
+    if (!canStream(large)) {
       return false;
     }
-    script.forget(refused);
-    state.hadLargeResult(refused);
-    hadLargeResult = true;
+    script.forget(large);
+    state.hadLargeResult(large.text(), false);
+    streamed = new StreamedReads(script.copy(), large.text());
+    mayStream = false;
     readOnly = true;
     leave();
     return true;
   }
 
-  /**
-   * Why a write is refused since it has become a read-only one.
-   *
-   * @return 40001 if its result was not large after all: run again, it may write
-   */
-  SQLException cannotWrite(SQLException refusal) {
-    if (hadLargeResult || script.bytesRead() >= RESULT_BYTES_MAX) {
-      return SqlState.READ_ONLY.exception(
-          "the transaction has read a result that is too large to be compared when it commits: it"
-              + " cannot write any more; commit or roll back first",
-          refusal);
-    }
-    state.forgetLargeResults();
-    SQLException conflict =
-        SqlState.TRANSACTION_LOST.exception(
-            "the transaction was begun for a large result, and cannot write: run it again",
-            refusal);
-    lostTo(conflict);
-    return conflict;
+  /** Null unless it has become a read-only one by itself. */
+  StreamedReads streamed() {
+    return streamed;
+  }
+
+  /** One that may write, and is where this one was when it became read-only. It lives nowhere. */
+  Transaction successor() {
+    Transaction next = new Transaction(state, options, streamed.before().copy());
+    next.successor = true;
+    next.foreignKeys = foreignKeys;
+    next.clockMillis = clockMillis;
+    next.seed = seed;
+    return next;
+  }
+
+  boolean isSuccessor() {
+    return successor;
+  }
+
+  /** Whether a node of this version of the protocol needs a Resume, or it can begin anew there. */
+  boolean needsResume(int version) {
+    return !script.isEmpty()
+        || (successor && clockMillis != 0 && version >= ClientMessage.Resume.NO_STEPS_VERSION);
+  }
+
+  /** Whether this very request is its last step. */
+  boolean endsWith(Request request) {
+    return script.endsWith(request);
   }
 
   /** Whether it has shown or changed nothing so far, so that losing it loses nothing. */
@@ -200,11 +229,27 @@ final class Transaction {
     clockMillis = receipt.clockMillis();
     seed = receipt.seed();
     onlyRead &= request.onlyReads();
-    locksRows |= request.locksRows();
+    mayStream = mayStream && request.isPlainQuery() && isComparable(step);
     if (!readOnly) {
       cursors.forEach(cursor -> cursor.isCoveredBy(receipt.seen()));
     }
     script.add(request, receipt, cursors);
+  }
+
+  /**
+   * Whether a read-only transaction can check the step's receipt: that of errors and of rows in a
+   * file it cannot. A step that was too large is forgotten.
+   */
+  private static boolean isComparable(Stepped step) {
+    if (step.failure() != null) {
+      return step.failure().vendorCode() == Limits.RESULT_TOO_LARGE;
+    }
+    return step.executed().results().stream()
+        .map(StatementResult::rows)
+        .allMatch(
+            rows ->
+                rows == null
+                    || (rows.cursor() == 0 && rows.batch().byteCount() <= RESULT_BYTES_MAX));
   }
 
   /**

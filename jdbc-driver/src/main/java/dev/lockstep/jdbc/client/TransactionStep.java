@@ -37,12 +37,16 @@ final class TransactionStep extends Operation {
 
   @Override
   ClientMessage message(Link link, int timeoutMillis) throws SQLException {
-    resuming = !transaction.livesAt(link) && !transaction.isEmpty();
+    int version = link.welcome().version();
+    resuming = !transaction.livesAt(link) && transaction.needsResume(version);
     if (!resuming) {
       if (!transaction.livesAt(link)) {
         transaction.renumber();
       }
-      return request.step(state, transaction, timeoutMillis, options, seen);
+      boolean fitsAnswer =
+          version >= ClientMessage.Execute.FITS_ANSWER_VERSION
+              && transaction.prefersStreaming(request);
+      return request.step(state, transaction, timeoutMillis, options, seen, fitsAnswer);
     }
     try {
       return transaction.resume(timeoutMillis);
@@ -84,7 +88,7 @@ final class TransactionStep extends Operation {
     if (reason.isTransactionLost()) {
       if (reason.isConflict()) {
         transaction.lostTo(error);
-      } else if (transaction.isEmpty()) {
+      } else if (transaction.isEmpty() && !transaction.isSuccessor()) {
         state.end(transaction);
       } else {
         transaction.endedBy(error);

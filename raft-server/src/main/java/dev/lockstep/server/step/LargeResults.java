@@ -38,6 +38,9 @@ final class LargeResults {
   /** The steps that are being taken again; null during other requests. */
   private List<ScriptStep> replayed;
 
+  /** Whether the client of the step in progress would rather stream a large result. */
+  private boolean fitsAnswer;
+
   private final List<Long> cursors = new CopyOnWriteArrayList<>();
 
   /** Cursors that the client had at another node and has not asked for here, with their steps. */
@@ -53,8 +56,13 @@ final class LargeResults {
     ServerMessage run() throws RefusedException;
   }
 
-  /** Where the rows of a step go that has turned out to have a large result. */
+  /**
+   * Where the rows of a step go that has turned out to have a large result; null if it is to fail.
+   */
   RowSink sinkOf(int step) {
+    if (fitsAnswer) {
+      return null;
+    }
     if (replayed != null && !isOpen(replayed.get(step))) {
       return RowSink.NOWHERE;
     }
@@ -70,6 +78,7 @@ final class LargeResults {
 
   /** Takes a step. If its result is large, the answer gets the first rows and a cursor. */
   ServerMessage step(Execute execute, Work work) throws RefusedException {
+    fitsAnswer = execute.fitsAnswer();
     try {
       ServerMessage answer = work.run();
       if (written.isEmpty() || !(answer instanceof Stepped step) || step.executed() == null) {
@@ -91,6 +100,7 @@ final class LargeResults {
       return new Stepped(
           step.receipt(), new Executed(executed.appliedIndex(), false, List.of(result)), null);
     } finally {
+      fitsAnswer = false;
       dropWritten();
     }
   }

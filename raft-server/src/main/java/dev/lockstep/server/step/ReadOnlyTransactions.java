@@ -207,7 +207,7 @@ public final class ReadOnlyTransactions {
       answer = run(execute, plan, snapshot, lease, results, indexMin);
       return answer;
     } finally {
-      if (!(answer instanceof ServerMessage.Stepped)) {
+      if (!(answer instanceof ServerMessage.Stepped) || execute.seen().count() > 0) {
         // The client does not know of it where it goes on with the transaction elsewhere.
         snapshot.setStatementsRun(before);
       }

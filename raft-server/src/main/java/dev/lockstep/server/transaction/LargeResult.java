@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * Rows#ANY_SIZE}. So all other steps pay nothing for results of any size. One for each step.
  */
 final class LargeResult {
-  /** Null if the transaction has no results of any size. */
+  /** Null if the transaction has no results of any size; gives null if this step has none. */
   private final Supplier<RowSink> sinks;
 
   /** Null until the result has turned out to be large. */
@@ -45,6 +45,6 @@ final class LargeResult {
     if (large) {
       sink = sinks.get();
     }
-    return large;
+    return large && sink != null;
   }
 }

@@ -223,7 +223,8 @@ public final class ProvisionalTransaction {
    * Lets a step of one statement return more than fits an answer, unless a lower limit is set. Its
    * result then has the columns only. To be called before the first step.
    *
-   * @param sinkOfStep where the rows go, by the number of the step; asked once in each such step
+   * @param sinkOfStep where the rows go, by the number of the step; asked once in each such step.
+   *     Where it gives null, the step fails as too large
    */
   public void allowAnySize(IntFunction<RowSink> sinkOfStep) {
     if (limits.resultBytesMax() == TransactionLimits.RESULT_BYTES_MAX) {

@@ -107,6 +107,32 @@ final class HibernateStreamsIT extends HibernateOnNodes {
         });
   }
 
+  @Test
+  void aLoopMayWriteWhileItScrolls() {
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(nodes.status(nodes.awaitLeader(PATIENCE)).values())
+                    .containsEntry("format.agreed", "2"));
+    sessions.inTransaction(
+        session -> {
+          int read = 0;
+          try (ScrollableResults<String> rows = rows(session).scroll(ScrollMode.FORWARD_ONLY)) {
+            while (rows.next()) {
+              assertThat(Integer.parseInt(rows.get())).isEqualTo(++read);
+              if (read % 10_000 == 700) {
+                session
+                    .createNativeMutationQuery("DELETE FROM Event WHERE id = " + (read + 1))
+                    .executeUpdate();
+              }
+            }
+          }
+          assertThat(read).isEqualTo(ROWS);
+        });
+    assertThat(number("select count(*) from Event")).isEqualTo(ROWS - 10);
+  }
+
   /** What is not read is given back when they are closed. */
   @Test
   void bothMayBeClosedEarly() {

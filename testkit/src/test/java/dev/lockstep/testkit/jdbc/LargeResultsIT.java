@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Objects;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Results that are too large for one answer, in transactions that write. */
 final class LargeResultsIT {
@@ -296,6 +299,7 @@ final class LargeResultsIT {
 
   @Test
   void eachOpenResultGoesOnWithItsOwnRowsAtTheNextLeaders() throws Exception {
+    update("INSERT INTO other VALUES (0)");
     ResultSet before = open(LARGE);
     update(CHANGE_LAST);
     open(LARGE).close();
@@ -344,5 +348,200 @@ final class LargeResultsIT {
 
     assertFails(() -> open(LARGE), "54000");
     connection.commit();
+  }
+
+  private static int snapshotsInUse() {
+    return Integer.parseInt(statusOf(cluster.awaitLeader(PATIENCE), "readers.inUse"));
+  }
+
+  /** Opens the large result, and makes sure that it comes from a snapshot, not from a file. */
+  private ResultSet stream(String sql) throws SQLException {
+    ResultSet rows = open(sql);
+    assertThat(snapshotsInUse()).isPositive();
+    assertThat(openSpools()).isZero();
+    return rows;
+  }
+
+  @Test
+  void allStreamedResultsGoOnWhenTheirTransactionWrites() throws SQLException {
+    assertThat(countOf("old")).isEqualTo(ROWS);
+    ResultSet first = stream(LARGE);
+    ResultSet second = stream(LARGE);
+    ResultSet small = stream(LARGE + " LIMIT 100");
+    readRest(stream(LARGE), 1, "old");
+    stream(LARGE).close();
+    read(first, 1, 1_005, "old");
+    read(small, 1, 15, "old");
+    assertThat(countOf("old")).isEqualTo(ROWS);
+    asAnother("INSERT INTO other VALUES (1)");
+
+    assertThat(update("UPDATE t SET word = 'later'")).isEqualTo(ROWS);
+    await().atMost(PATIENCE).until(() -> snapshotsInUse() == 0);
+    readRest(first, 1_006, "old");
+    read(second, 1, 50, "old");
+    second.close();
+    read(small, 16, 100, "old");
+    assertThat(small.next()).isFalse();
+    awaitNoResults();
+    connection.commit();
+
+    assertThat(countOf("later")).isEqualTo(ROWS);
+  }
+
+  @Test
+  void aLoopThatUpdatesWhatItReadsIsNotStreamedTheNextTime() throws SQLException {
+    try (ResultSet rows = stream(LARGE)) {
+      for (int id = 1; id <= ROWS; id++) {
+        read(rows, id, id, "old");
+        if (id % 100 == 1) {
+          update("UPDATE t SET word = 'own' WHERE id = " + id);
+        }
+      }
+    }
+    connection.commit();
+    assertThat(countOf("own")).isEqualTo(ROWS / 100);
+    connection.commit();
+
+    assertThat(open(LARGE).next()).isTrue();
+    assertThat(snapshotsInUse()).isZero();
+  }
+
+  @Test
+  void timeChanceErrorsAndSavepointsSurviveTheFirstWrite() throws SQLException {
+    stream(LARGE.replace(" FROM", ", random(), strftime('%f', 'now') FROM")).close();
+    assertFails(() -> open("SELECT json('{')"), "42000");
+    assertFails(() -> open("SELECT * FROM missing"), "42P01");
+    ResultSet failing = open("SELECT json(iif(id = 50, '{', '1')) FROM t ORDER BY id");
+    assertFails(
+        () -> {
+          while (failing.next()) {
+            assertThat(failing.getInt(1)).isEqualTo(1);
+          }
+        },
+        "42000");
+    open("SELECT random()").close();
+    Savepoint savepoint = connection.setSavepoint();
+    update("UPDATE t SET word = 'own' WHERE id = 1");
+    connection.rollback(savepoint);
+    open("SELECT * FROM t WHERE id = " + ROWS + " FOR UPDATE").close();
+    update(CHANGE_LAST);
+    connection.commit();
+
+    assertThat(countOf("own")).isEqualTo(1);
+  }
+
+  @Test
+  void rowsThatWereNotReceivedMayChangeBeforeTheFirstWrite() throws SQLException {
+    ResultSet rows = stream(LARGE);
+    read(rows, 1, 100, "old");
+    asAnother("UPDATE t SET word = 'theirs' WHERE id = " + ROWS);
+    update("INSERT INTO other VALUES (1)");
+    readRest(rows, 101, "theirs");
+    connection.commit();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "UPDATE t SET word = 'theirs' WHERE id = 100",
+        "INSERT INTO other VALUES (1)",
+        "INSERT INTO t VALUES (5000, 'behind the end')",
+        "CREATE TABLE late (n)"
+      })
+  void whatWasSeenMustNotChangeBeforeTheFirstWriteOrTheCommit(String change) throws SQLException {
+    for (boolean beforeWrite : new boolean[] {true, false}) {
+      asAnother("DROP TABLE IF EXISTS late");
+      fillTable();
+      try (ResultSet rows = stream(LARGE)) {
+        read(rows, 1, 100, "old");
+      }
+      open("SELECT count(*) FROM other").close();
+      read(open("SELECT " + COLUMNS + " FROM t WHERE id > 1900"), 1_901, ROWS, "old");
+      assertFails(() -> open("SELECT * FROM late"), "42P01");
+      if (beforeWrite) {
+        asAnother(change);
+        assertFails(() -> update(CHANGE_LAST), "40001");
+      } else {
+        update(CHANGE_LAST);
+        asAnother(change);
+        assertFails(connection::commit, "40001");
+      }
+      assertThat(countOf("own")).isZero();
+      connection.commit();
+      awaitNoResults();
+    }
+  }
+
+  @Test
+  void aStreamedResultSurvivesLeadersBeforeAndAfterTheFirstWrite() throws Exception {
+    assertThat(countOf("old")).isEqualTo(ROWS);
+    ResultSet rows = stream(LARGE);
+    read(rows, 1, 100, "old");
+    loseLeader();
+    read(rows, 101, 200, "old");
+    open("SELECT random()").close();
+    loseLeader();
+    update(CHANGE_LAST);
+    read(rows, 201, 300, "old");
+    loseLeader();
+    readRest(rows, 301, "old");
+    connection.commit();
+
+    assertThat(countOf("own")).isEqualTo(1);
+  }
+
+  @Test
+  void aFirstWriteThatTimesOutLeavesTheTransactionAndItsResult() throws SQLException {
+    ResultSet rows =
+        stream(
+            "WITH RECURSIVE n(id, word) AS (SELECT 1, 'old' UNION ALL SELECT id + 1, word FROM n)"
+                + " SELECT "
+                + COLUMNS
+                + " FROM n WHERE id <= "
+                + ROWS);
+    read(rows, 1, 100, "old");
+    try (Statement statement = connection.createStatement()) {
+      statement.setQueryTimeout(1);
+      assertFails(() -> statement.executeUpdate(CHANGE_LAST), "57014");
+    }
+    read(rows, 101, 200, "old");
+    rows.close();
+    update(CHANGE_LAST);
+    connection.commit();
+
+    assertThat(countOf("own")).isEqualTo(1);
+  }
+
+  @Test
+  void withTheSizeOfOneAnswerAsTheLimitAStreamedResultForbidsWrites() throws SQLException {
+    connect("?transactionResultSizeMax=15m");
+    ResultSet rows = stream(LARGE);
+    read(rows, 1, 100, "old");
+    assertFails(() -> update(CHANGE_LAST), "25006");
+    readRest(rows, 101, "old");
+    connection.commit();
+
+    assertThat(countOf("own")).isZero();
+  }
+
+  @Test
+  void aStepWithALargeResultKeepsTheNumbersOfItsSequence() throws SQLException {
+    asAnother("CREATE SEQUENCE ids; CREATE TABLE a (id, word); CREATE TABLE b (id, word)");
+    String insert = " SELECT nextval('ids'), word FROM t RETURNING " + COLUMNS;
+    ResultSet own = open("INSERT INTO a" + insert);
+    try (Connection other = DriverManager.getConnection(cluster.jdbcUrl());
+        Statement statement = other.createStatement()) {
+      other.setAutoCommit(false);
+      read(statement.executeQuery("INSERT INTO b" + insert), ROWS + 1, 2 * ROWS, "old");
+      other.commit();
+    }
+    readRest(own, 1, "old");
+    connection.commit();
+
+    try (ResultSet rows = open("SELECT max(id), (SELECT min(id) FROM b) FROM a")) {
+      assertThat(rows.next()).isTrue();
+      assertThat(rows.getInt(1)).isEqualTo(ROWS);
+      assertThat(rows.getInt(2)).isEqualTo(ROWS + 1);
+    }
   }
 }

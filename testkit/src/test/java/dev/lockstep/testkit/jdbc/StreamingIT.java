@@ -152,16 +152,8 @@ final class StreamingIT {
     return read;
   }
 
-  private void assertRefused(String sql, String sqlState) {
-    assertThatThrownBy(() -> update(sql))
-        .isInstanceOfSatisfying(
-            SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo(sqlState));
-  }
-
   @Test
-  void aTransactionThatHasNotWrittenBecomesReadOnlyForAResultThatIsRefused() throws SQLException {
-    connection.close();
-    connection = DriverManager.getConnection(cluster.jdbcUrl() + "?transactionResultSizeMax=15m");
+  void aTransactionThatHasNotWrittenStreamsFromItsSnapshot() throws SQLException {
     String write = "INSERT INTO t VALUES (2, 'own')";
     update("INSERT INTO t VALUES (300000, 'many')");
     connection.setAutoCommit(false);
@@ -170,16 +162,33 @@ final class StreamingIT {
       assertThat(count()).isEqualTo(1);
       assertThat(readAll(statement)).isEqualTo(300_000);
       assertThat(count()).isEqualTo(1);
-      assertRefused(write, "25006");
       connection.commit();
 
       // The next one begins for a large result, and finds a small one.
       assertThat(update("DELETE FROM t WHERE id > 1")).isEqualTo(1);
       connection.commit();
       assertThat(readAll(statement)).isEqualTo(1);
-      assertRefused(write, "40001");
-      assertThat(readAll(statement)).isEqualTo(1);
       assertThat(update(write)).isEqualTo(1);
+      connection.commit();
+    }
+    assertThat(count()).isEqualTo(2);
+  }
+
+  @Test
+  void aResultWithoutEndIsStreamedAndItsTransactionWritesWhenItIsClosed() throws SQLException {
+    await().atMost(PATIENCE).until(() -> ofLeader("format.agreed") == 2);
+    connection.setAutoCommit(false);
+    for (int id = 1; id <= 2; id++) {
+      try (Statement statement = connection.createStatement()) {
+        statement.setQueryTimeout(30);
+        String endless = "/* all */ " + LARGE.replace(" WHERE i < " + ROWS, "");
+        try (ResultSet rows = statement.executeQuery(endless)) {
+          for (long i = 1; i <= (20 << 20) / 100; i++) {
+            assertThat(rows.next() && rows.getLong(1) == i).isTrue();
+          }
+        }
+        statement.executeUpdate("INSERT INTO t VALUES (" + id + ", 'own')");
+      }
       connection.commit();
     }
     assertThat(count()).isEqualTo(2);

@@ -1,0 +1,208 @@
+package dev.lockstep.jdbc.client;
+
+import dev.lockstep.jdbc.client.StreamedReads.Read;
+import dev.lockstep.jdbc.client.StreamedReads.Shown;
+import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.RowsDigest;
+import dev.lockstep.protocol.StatementResult.RowSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The first write of a transaction that has become read-only for a large result. A transaction that
+ * may write takes its place, and repeats its reads as ordinary steps. These must show what the
+ * application has seen, which the commit then certifies. Used once, under the client's lock.
+ */
+final class Upgrade {
+  private final ClusterClient client;
+  private final ClientState state;
+  private final Transaction reading;
+  private final Transaction writing;
+  private final Request write;
+  private final long beganNanos = System.nanoTime();
+
+  /** What is done to the open results, once everything is known to be the same. */
+  private final List<Runnable> moves = new ArrayList<>();
+
+  private volatile boolean cancelled;
+
+  Upgrade(ClusterClient client, ClientState state, Transaction reading, Request write) {
+    this.client = client;
+    this.state = state;
+    this.reading = reading;
+    this.writing = reading.successor();
+    this.write = write;
+  }
+
+  /** Stops it between two requests. For any thread. */
+  void cancel() {
+    cancelled = true;
+  }
+
+  /**
+   * Replaces the transaction, and executes the write in the new one.
+   *
+   * @throws SQLException 40001 if what was seen has changed; 25006 if the nodes or the connection
+   *     allow a transaction that writes no large result. After an error that ends no transaction,
+   *     the read-only one goes on, as if its node had been lost
+   */
+  Execution run() throws SQLException {
+    StreamedReads reads = reading.streamed();
+    reads.cursors().stream().filter(cursor -> !cursor.isComplete()).forEach(client::release);
+    client.giveUp(reading);
+    reading.leave();
+    state.transaction = writing;
+    try {
+      if (!reading.isKept() || !reads.isKept()) {
+        throw lose("the transaction has read too much since its large result to write now");
+      }
+      for (Read read : reads.all()) {
+        if (!showsSame(read)) {
+          throw lose("could not serialize access: what the transaction has read has changed");
+        }
+      }
+    } catch (SQLException | RuntimeException e) {
+      abandon(e);
+      throw e;
+    }
+    moves.forEach(Runnable::run);
+    if (reads.cursors().stream().anyMatch(cursor -> cursor.isOpen() || cursor.isComplete())) {
+      // Where results are closed early, streaming stays the cheaper way.
+      state.hadLargeResult(reads.text(), true);
+    }
+    return client.step(
+        writing, write.limited(write.fetchSize(), write.maxRows(), millisLeft()), false);
+  }
+
+  private SQLException lose(String why) throws SQLException {
+    SQLException conflict = SqlState.TRANSACTION_LOST.exception(why + "; run it again");
+    client.giveUp(writing);
+    writing.lostTo(conflict);
+    return conflict;
+  }
+
+  private void abandon(Exception reason) {
+    if (writing.isEnded()) {
+      // Run again, it may write from its beginning.
+      state.hadLargeResult(reading.streamed().text(), true);
+      return;
+    }
+    state.transaction = reading;
+    try {
+      client.giveUp(writing);
+    } catch (SQLException silence) {
+      reason.addSuppressed(silence);
+    }
+  }
+
+  private boolean showsSame(Read read) throws SQLException {
+    Request request = again(read);
+    Execution execution;
+    try {
+      execution = client.step(writing, request, false);
+    } catch (SQLException e) {
+      return failsSame(read, e);
+    }
+    boolean same = read.failure() == null && execution.results().size() == read.results().size();
+    for (int i = 0; same && i < read.results().size(); i++) {
+      Shown shown = read.results().get(i);
+      RowSet rows = execution.results().get(i).rows();
+      same =
+          shown == null
+              ? rows == null
+              : rows != null && beginsWith(shown, rows, execution.cursorOf(rows));
+    }
+    return same;
+  }
+
+  /** Of a result that was closed early only the rows received are asked for: it may have no end. */
+  private Request again(Read read) throws SQLException {
+    Request request = read.request();
+    Shown only = read.results().size() == 1 ? read.results().get(0) : null;
+    long received = only == null ? 0 : only.rows().count();
+    long maxRows = only != null && only.isAbandoned() ? received : request.maxRows();
+    return request.limited(batchOf(received), maxRows, millisLeft());
+  }
+
+  private static int batchOf(long rows) {
+    return (int) Math.min(rows, Limits.ROWS_MAX);
+  }
+
+  /**
+   * @throws SQLException if the error says nothing about what was read
+   */
+  private boolean failsSame(Read read, SQLException now) throws SQLException {
+    SQLException before = read.failure();
+    if (writing.isEnded()) {
+      throw now;
+    }
+    if (before != null && Objects.equals(before.getSQLState(), now.getSQLState())) {
+      return Objects.equals(before.getMessage(), now.getMessage());
+    }
+    if (now.getErrorCode() == Limits.RESULT_TOO_LARGE) {
+      throw SqlState.READ_ONLY.exception(
+          "the transaction has read a result that is too large to be compared when it commits: it"
+              + " cannot write any more; commit or roll back first",
+          now);
+    }
+    if (!StreamedReads.isOfTheDatabase(now)) {
+      throw now;
+    }
+    return false;
+  }
+
+  /**
+   * Reads as many rows as the application has got, and compares them.
+   *
+   * @param cursor of the rows behind the first batch, or null
+   */
+  private boolean beginsWith(Shown shown, RowSet rows, Cursor cursor) throws SQLException {
+    if (!rows.columns().equals(shown.columns())) {
+      return false;
+    }
+    RowsDigest digest = new RowsDigest();
+    RowBatch batch = rows.batch();
+    long left = shown.rows().count();
+    while (left > batch.rowCount() && cursor != null && !cursor.isComplete()) {
+      digest.add(batch);
+      left -= batch.rowCount();
+      checkWanted();
+      batch = client.fetch(cursor, batchOf(left)).batch();
+    }
+    RowBatch known = batch.first(batchOf(left), rows.columns().size());
+    digest.add(known);
+    RowBatch beyond = batch.after(known);
+    Cursor rest = cursor == null || cursor.isComplete() ? null : cursor;
+    if (shown.isOpen()) {
+      moves.add(() -> shown.cursor().continueWith(beyond, rest));
+    } else if (rest != null) {
+      client.closeCursor(rest);
+    }
+    boolean longer = beyond.rowCount() > 0 || rest != null;
+    return digest.seen().equals(shown.rows()) && !(shown.isComplete() && longer);
+  }
+
+  /** What is left of the write's time, 0 for no limit. */
+  private int millisLeft() throws SQLException {
+    checkWanted();
+    return write.timeoutMillis() == 0 ? 0 : (int) Math.max(1, write.timeoutMillis() - millisUsed());
+  }
+
+  private void checkWanted() throws SQLException {
+    if (cancelled) {
+      throw SqlState.CANCELED.exception("the statement was cancelled");
+    }
+    if (write.timeoutMillis() != 0 && millisUsed() >= write.timeoutMillis()) {
+      throw SqlState.timeout(
+          "the statement's time limit of " + write.timeoutMillis() + " ms is over", null);
+    }
+  }
+
+  private long millisUsed() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
+  }
+}
