@@ -5,6 +5,7 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.request.MemoryBudget;
 import dev.lockstep.sql.ColumnInfo;
 import dev.lockstep.sql.ResultColumns;
@@ -215,7 +216,12 @@ public final class Cursor implements OpenRows {
       ahead = new ReadAhead();
     }
     lease.lendTo(ahead);
-    return ahead.begin();
+    boolean permitted = lease.readsAhead().tryAcquire();
+    if (permitted && !ahead.begin()) {
+      lease.readsAhead().release();
+      return false;
+    }
+    return permitted;
   }
 
   private boolean isWorthReadingOn(RowBatch batch) {
@@ -227,7 +233,15 @@ public final class Cursor implements OpenRows {
    * the cursor, or take those that are {@link #ready}.
    */
   void readAhead(int count, RowBatch before) {
-    int bytes = before.byteCount() + before.byteCount() / 8;
+    try {
+      // Another worker takes this one's place: a row may never come, and closing needs a worker.
+      Blocking.run(() -> readAhead(count, before.byteCount() + before.byteCount() / 8));
+    } finally {
+      lease.readsAhead().release();
+    }
+  }
+
+  private void readAhead(int count, int bytes) {
     boolean more = true;
     while (more) {
       RowsMemory memory = new RowsMemory(lease.openRows());

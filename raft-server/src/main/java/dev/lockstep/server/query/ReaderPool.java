@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -40,6 +41,10 @@ public final class ReaderPool implements AutoCloseable {
 
   /** Accounts the large values that SQLite keeps, beside the heap, for results that stay open. */
   private final MemoryBudget openRows;
+
+  /** Reading ahead is work that nobody may want: it gets half of the processors at most. */
+  private final Semaphore readsAhead =
+      new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
   /** The most recently used one first. */
   private final Deque<Idle> idle = new ArrayDeque<>();
@@ -223,6 +228,10 @@ public final class ReaderPool implements AutoCloseable {
     /** The reader must not be used by others after this: it failed. */
     public synchronized void spoil() {
       healthy = false;
+    }
+
+    Semaphore readsAhead() {
+      return readsAhead;
     }
 
     MemoryBudget openRows() {

@@ -109,6 +109,33 @@ final class StreamingIT {
   }
 
   @Test
+  void rowsThatNeverComeAndThatNobodyAsksForTakeNoWorker() throws SQLException {
+    String endless =
+        "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n)"
+            + " SELECT i, printf('%0100d', i) FROM n WHERE i <= 350";
+    List<Connection> clients = new ArrayList<>();
+    try (Statement statement = connection.createStatement()) {
+      while (clients.size() <= NodeLimits.DEFAULT.workersMax()) {
+        Connection client = DriverManager.getConnection(cluster.jdbcUrl());
+        clients.add(client);
+        Statement halfRead = client.createStatement();
+        halfRead.setFetchSize(100);
+        halfRead.setQueryTimeout(60);
+        ResultSet rows = halfRead.executeQuery(endless);
+        for (int i = 0; i < 150; i++) {
+          assertThat(rows.next()).isTrue();
+        }
+      }
+      statement.setQueryTimeout(60);
+      assertThat(statement.execute("SELECT 1")).isTrue();
+    } finally {
+      for (Connection client : clients) {
+        client.close();
+      }
+    }
+  }
+
+  @Test
   void aResultOfMillionsOfRowsTakesTheMemoryOfOneBatch() throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.setFetchSize(1_000);
