@@ -15,6 +15,7 @@ import dev.lockstep.server.transaction.DrawnNumbers;
 import dev.lockstep.server.write.SequenceDraws;
 import dev.lockstep.sql.AnalyzedStatement;
 import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.SqlToken;
 import dev.lockstep.sql.SqlTokens;
 import dev.lockstep.sql.StatementException;
 import dev.lockstep.sql.rows.RowAccess;
@@ -24,6 +25,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Gets one request of a transaction its numbers of sequences. The log takes them outside of the
@@ -32,6 +34,8 @@ import java.util.Map;
 final class SequenceSteps {
   /** A longer name may not fit a receipt. */
   private static final int NAME_CHARACTERS_MAX = 1_000;
+
+  private static final Set<String> BEFORE_TABLE = Set.of("from", "join", "update", "into");
 
   private final ServedDatabase database;
   private final Request request;
@@ -165,8 +169,20 @@ final class SequenceSteps {
     }
   }
 
+  /**
+   * Whether the name stands where a table does: a column is often called like its sequence. A use
+   * that this misses can cost the transaction a 40001, and nothing else.
+   */
   private static boolean names(String sql, String table) {
-    return SqlTokens.of(sql).stream()
-        .anyMatch(token -> token.isName() && SqlNames.same(token.unquoted(sql), table));
+    boolean expected = false;
+    for (SqlToken token : SqlTokens.of(sql)) {
+      String word = SqlNames.lower(token.unquoted(sql));
+      if (expected && token.isName() && SqlNames.same(word, table)) {
+        return true;
+      }
+      expected =
+          BEFORE_TABLE.contains(word) || expected && (word.equals("main") || word.equals("."));
+    }
+    return false;
   }
 }

@@ -15,6 +15,8 @@ import dev.lockstep.server.execute.StatementRunner;
 import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.rows.RowChange;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,23 @@ final class ChangedRows {
   /** How many of its steps were looked at, by table. */
   private final Map<String, Integer> stepsSeen = new HashMap<>(0);
 
+  /** The steps that are known to have changed nothing. */
+  private final BitSet inVain = new BitSet(0);
+
   private int rowsLeft = ROWS_MAX;
+
+  /**
+   * A step has run. Its condition may hold for rows that it has not changed: if it has failed, or
+   * for rows that come later.
+   */
+  void took(int step, CommandResult result) {
+    boolean changed =
+        result instanceof CommandResult.Executed executed
+            && executed.results().stream()
+                .flatMapToLong(each -> Arrays.stream(each.updateCounts()))
+                .anyMatch(count -> count > 0);
+    inVain.set(step, !changed);
+  }
 
   /** The rows of the key's table that the steps have changed since this was asked last. */
   List<RowLocks.Row> findNew(List<Step> steps, RowLock.Key key, ScriptRunner runner, Script script)
@@ -40,7 +58,7 @@ final class ChangedRows {
     int left = rowsLeft;
     for (int i = stepsSeen.getOrDefault(key.table(), 0); i < steps.size(); i++) {
       for (StatementCommand statement : steps.get(i).statements()) {
-        StatementCommand query = left > 0 ? queryOf(statement, key, left) : null;
+        StatementCommand query = left > 0 && !inVain.get(i) ? queryOf(statement, key, left) : null;
         if (query != null) {
           List<RowLocks.Row> found = rowsOf(runner.runStep(List.of(query), script.aside()), key);
           left -= Math.max(found.size(), query.call().parameterRows().size());

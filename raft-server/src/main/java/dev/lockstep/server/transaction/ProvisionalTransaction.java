@@ -519,6 +519,7 @@ public final class ProvisionalTransaction {
     if (Script.containsDefinition(statements)) {
       registry.access().speculation().noteDefinition();
     }
+    claims.changed.took(steps().size(), result);
     steps.add(step, bytes);
     writer.stepTook(runner.stepOperations());
     reads.ranOnWriter(writer.isPartial());

@@ -26,6 +26,9 @@ final class RowLocks {
   private final Map<Row, ProvisionalTransaction> holders = new HashMap<>();
   private final Map<ProvisionalTransaction, List<Row>> taken = new HashMap<>();
 
+  /** Rows that a transaction has changed while another one had them. */
+  private final Map<ProvisionalTransaction, List<Row>> inherits = new HashMap<>();
+
   /** For whom a transaction waits that has found a row taken. */
   private final Map<ProvisionalTransaction, ProvisionalTransaction> waits = new HashMap<>();
 
@@ -46,13 +49,16 @@ final class RowLocks {
     return null;
   }
 
-  /** Takes those of the rows that nobody has. */
+  /** Takes those of the rows that nobody has, and the others when their holders are over. */
   void takeFree(ProvisionalTransaction transaction, List<Row> rows) {
     if (!rows.isEmpty()) {
       List<Row> own = taken.computeIfAbsent(transaction, first -> new ArrayList<>());
       for (Row row : rows) {
-        if (holders.putIfAbsent(row, transaction) == null) {
+        ProvisionalTransaction holder = holders.putIfAbsent(row, transaction);
+        if (holder == null) {
           own.add(row);
+        } else if (holder != transaction) {
+          inherits.computeIfAbsent(transaction, first -> new ArrayList<>()).add(row);
         }
       }
     }
@@ -97,9 +103,13 @@ final class RowLocks {
   /** The transaction is over. */
   void release(ProvisionalTransaction transaction) {
     waits.remove(transaction);
+    inherits.remove(transaction);
     List<Row> rows = taken.remove(transaction);
     if (rows != null) {
       rows.forEach(holders::remove);
+      for (ProvisionalTransaction heir : List.copyOf(inherits.keySet())) {
+        takeFree(heir, inherits.remove(heir));
+      }
     }
   }
 }

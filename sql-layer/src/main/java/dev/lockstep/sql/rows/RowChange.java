@@ -2,22 +2,31 @@ package dev.lockstep.sql.rows;
 
 import dev.lockstep.sql.NextValueFunction;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /** An UPDATE or DELETE of one table, said again as a query of the rows that it means. Immutable. */
 public final class RowChange {
   private final String table;
   private final String source;
-  private final int firstParameter;
-  private final int endOfParameters;
+  private final int[] parameters;
 
   private RowChange(SimpleStatement change) {
+    boolean limited = change.beginOfLimit < change.endOfLimit;
     this.table = change.table;
     this.source =
         change.text(change.beginOfTable, change.endOfTable)
             + " "
-            + change.text(change.beginOfWhere, change.endOfWhere);
-    this.firstParameter = change.parametersBefore(change.beginOfWhere);
-    this.endOfParameters = change.parametersBefore(change.endOfWhere);
+            + change.text(change.beginOfWhere, Math.min(change.endOfWhere, change.beginOfLimit))
+            + (limited ? " " + change.text(change.beginOfLimit, change.endOfLimit) : "");
+    this.parameters =
+        IntStream.concat(
+                parametersIn(change, change.beginOfWhere, change.endOfWhere),
+                parametersIn(change, change.beginOfLimit, change.endOfLimit))
+            .toArray();
+  }
+
+  private static IntStream parametersIn(SimpleStatement change, int from, int to) {
+    return IntStream.range(change.parametersBefore(from), change.parametersBefore(to));
   }
 
   /**
@@ -48,6 +57,6 @@ public final class RowChange {
 
   /** Those of the statement's parameters that the query has. */
   public Object[] parameters(Object[] all) {
-    return Arrays.copyOfRange(all, firstParameter, endOfParameters);
+    return Arrays.stream(parameters).mapToObj(i -> all[i]).toArray();
   }
 }

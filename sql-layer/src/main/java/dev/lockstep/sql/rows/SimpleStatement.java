@@ -62,6 +62,11 @@ final class SimpleStatement {
   int beginOfWhere;
   int endOfWhere;
 
+  /** The tokens of ORDER BY and LIMIT; perhaps none. */
+  int beginOfLimit;
+
+  int endOfLimit;
+
   /** Whether it says what happens to a row that is in the way. */
   boolean resolvesConflicts;
 
@@ -139,6 +144,8 @@ final class SimpleStatement {
     }
     beginOfWhere = i;
     endOfWhere = find(i, AFTER_WHERE);
+    beginOfLimit = find(i, Set.of("order", "limit", ";"));
+    endOfLimit = find(beginOfLimit, Set.of(";"));
     conjunction(i + 1, endOfWhere);
     return true;
   }

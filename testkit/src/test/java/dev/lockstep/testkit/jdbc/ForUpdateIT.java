@@ -137,6 +137,8 @@ final class ForUpdateIT {
         "UPDATE job SET state = 'done' WHERE id = 1",
         "UPDATE job AS j SET state = 'done' WHERE j.id IN (0, 1) RETURNING state",
         "UPDATE job SET state = 'done' WHERE id < 2",
+        "UPDATE job SET state = 'done' WHERE state = 'new' RETURNING id ORDER BY id LIMIT 1",
+        "DELETE FROM job WHERE id > 0 ORDER BY id LIMIT 1;",
         "DELETE FROM job WHERE id = 1"
       })
   void rowThatAnotherTransactionHasChangedCountsAsLocked(String change) throws Exception {
@@ -157,6 +159,42 @@ final class ForUpdateIT {
       assertThat(state(holder, "SELECT 1")).isEqualTo("1");
       assertThat(state(other, first + "NOWAIT")).isEqualTo("1");
       other.commit();
+    }
+  }
+
+  @Test
+  void changeThatHasFailedOrFoundNothingLocksNothing() throws SQLException {
+    try (Connection holder = transaction();
+        Connection other = transaction();
+        Statement own = holder.createStatement();
+        Connection autocommit = DriverManager.getConnection(nodes.jdbcUrl());
+        Statement foreign = autocommit.createStatement()) {
+      own.execute("UPDATE job SET state = 'done' WHERE id = 3");
+      assertThat(stateOfFailure(holder, "UPDATE job SET id = 2 WHERE id = 1 RETURNING id"))
+          .isEqualTo("23505");
+      own.execute("DELETE FROM job WHERE id = 500");
+      foreign.execute("INSERT INTO job (id) VALUES (500)");
+
+      assertThat(state(other, "SELECT id FROM job WHERE id = 1 FOR UPDATE SKIP LOCKED"))
+          .isEqualTo("1");
+      assertThat(state(other, "SELECT id FROM job WHERE id = 500 FOR UPDATE NOWAIT"))
+          .isEqualTo("500");
+    }
+  }
+
+  @Test
+  void changedRowStaysLockedWhenItsFormerHolderEnds() throws SQLException {
+    String first = "SELECT id FROM job ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED";
+    try (Connection holder = transaction();
+        Connection changer = transaction();
+        Connection other = transaction()) {
+      assertThat(state(holder, first)).isEqualTo("1");
+      finish(changer, 1);
+      assertThat(state(other, first)).isEqualTo("2");
+      other.rollback();
+      holder.rollback();
+
+      assertThat(state(other, first)).isEqualTo("2");
     }
   }
 

@@ -103,7 +103,9 @@ final class SequencesIT {
         "INSERT INTO item VALUES ('a', NEXT VALUE FOR numbers) RETURNING id",
         "INSERT INTO item DEFAULT VALUES RETURNING id",
         "INSERT INTO item (id) VALUES (0 + nextval('numbers')) RETURNING id",
-        "INSERT INTO item (name) SELECT 'a' RETURNING id"
+        "INSERT INTO item (name) SELECT 'a' RETURNING id",
+        "INSERT INTO item (name) SELECT value AS numbers FROM json_each('[1]') RETURNING id",
+        "INSERT INTO item VALUES (last_insert_rowid(), nextval('numbers')) RETURNING id AS numbers"
       })
   void openTransactionsGetDifferentNumbersAndBothCommit(String sql) throws SQLException {
     assertThat(numbers(first, sql)).containsExactly(10L);
