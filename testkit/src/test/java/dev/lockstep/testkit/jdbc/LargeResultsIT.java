@@ -293,7 +293,13 @@ final class LargeResultsIT {
     await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(20))
-        .until(() -> rows.next() && rows.next() && rows.next() && System.nanoTime() > end);
+        .until(
+            () -> {
+              for (int i = 0; i < 3; i++) {
+                assertThat(rows.next()).isTrue();
+              }
+              return System.nanoTime() > end;
+            });
     connection.commit();
   }
 
