@@ -3,7 +3,6 @@ package dev.lockstep.server.state;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -34,7 +33,7 @@ public final class ApplyingMark implements AutoCloseable {
   private final Path path;
 
   /** The file itself, mapped: a mark for each entry must not cost a system call. */
-  private final ByteBuffer values;
+  private final MappedLongs values;
 
   private ApplyingMark(Path path) throws IOException {
     this.path = path;
@@ -43,7 +42,7 @@ public final class ApplyingMark implements AutoCloseable {
         file.setLength(0);
         file.write(ByteBuffer.allocate(BYTES).putLong(BOOT, bootId()).array());
       }
-      values = file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, BYTES);
+      values = new MappedLongs(file.getChannel());
     }
   }
 
@@ -57,6 +56,7 @@ public final class ApplyingMark implements AutoCloseable {
   /** Leaves the file only if it says something. */
   @Override
   public void close() {
+    values.close();
     try {
       if (values.getLong(INDEX) == 0 && unfinished() == 0) {
         Files.deleteIfExists(path);
