@@ -149,7 +149,9 @@ final class Upgrade {
               + " cannot write any more; commit or roll back first",
           now);
     }
-    if (!StreamedReads.isOfTheDatabase(now)) {
+    // The error of a row that was not fetched yet is no change, and would come with every try.
+    boolean open = read.results().stream().anyMatch(shown -> shown != null && shown.isOpen());
+    if (open || !StreamedReads.isOfTheDatabase(now)) {
       throw now;
     }
     return false;

@@ -114,7 +114,7 @@ public final class OpenResults implements AutoCloseable {
     if (!digest.seen().equals(seen)) {
       throw new RefusedException(
           Failures.transactionLost(
-              "the rows that were read before their node was lost have changed"));
+              "the result had to be read again, and its first rows have changed"));
     }
   }
 

@@ -56,7 +56,8 @@ import org.slf4j.LoggerFactory;
 public final class Steps {
   private static final Logger LOG = LoggerFactory.getLogger(Steps.class);
   static final String CHANGED =
-      "could not serialize access: what the transaction read before its node was lost has changed";
+      "could not serialize access: the transaction had to be resumed, and what it has read has"
+          + " changed";
 
   private final ServedDatabase database;
   private final SystemContent system;

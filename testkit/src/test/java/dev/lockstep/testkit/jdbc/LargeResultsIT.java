@@ -162,6 +162,18 @@ final class LargeResultsIT {
   }
 
   @Test
+  void errorInARowThatIsNotFetchedYetIsNoConflict() throws SQLException {
+    try (ResultSet rows =
+        open("SELECT " + COLUMNS + ", json(iif(id < " + ROWS + ", id, '{')) FROM t ORDER BY id")) {
+      assertThat(rows.next()).isTrue();
+
+      assertThatThrownBy(() -> update(CHANGE_LAST)).hasMessageContaining("malformed JSON");
+    }
+    assertThat(update(CHANGE_LAST)).isOne();
+    connection.commit();
+  }
+
+  @Test
   void aResultShowsTheWritesBeforeItAndNoneAfterIt() throws SQLException {
     update(CHANGE_LAST);
     ResultSet rows = open(LARGE);
