@@ -102,14 +102,16 @@ final class ClientOutput {
 
   /** Sends that frame and gives the socket back. From any thread; does not block. */
   void sendDirectly(ByteBuffer frame) {
+    boolean givenBack = false;
     try {
-      if (direct.write(frame)) {
-        return;
-      }
+      givenBack = direct.write(frame);
     } catch (IOException e) {
       context.close();
+    } finally {
+      if (!givenBack) {
+        eventLoop.execute(() -> sendRest(frame));
+      }
     }
-    eventLoop.execute(() -> sendRest(frame));
   }
 
   private void sendRest(ByteBuffer frame) {

@@ -1,7 +1,6 @@
 package dev.lockstep.server.net;
 
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.FastThreadLocalThread;
@@ -17,6 +16,7 @@ final class EventLoops {
   private static final long QUIET_MILLIS = 0;
   private static final long STOP_MILLIS = 5_000;
   private static final long HANDSHAKE_IDLE_MILLIS = 5_000;
+  private static final int HANDSHAKE_THREADS = Runtime.getRuntime().availableProcessors();
 
   private final EventLoopGroup acceptor;
   private final EventLoopGroup clients;
@@ -25,18 +25,21 @@ final class EventLoops {
   private final ThreadPoolExecutor handshakes;
 
   EventLoops(int clientThreads) {
-    acceptor = new MultiThreadIoEventLoopGroup(1, named("lockstep-acceptor", false), handlers());
+    acceptor =
+        new MultiThreadIoEventLoopGroup(
+            1, named("lockstep-acceptor", false), NioIoHandler.newFactory());
     handshakes =
         new ThreadPoolExecutor(
-            clientThreads,
-            clientThreads,
+            HANDSHAKE_THREADS,
+            HANDSHAKE_THREADS,
             HANDSHAKE_IDLE_MILLIS,
             TimeUnit.MILLISECONDS,
             new LinkedBlockingQueue<>(),
             named("lockstep-handshake-", true));
     handshakes.allowCoreThreadTimeOut(true);
     clients =
-        new MultiThreadIoEventLoopGroup(clientThreads, named("lockstep-net-", true), handlers());
+        new MultiThreadIoEventLoopGroup(
+            clientThreads, named("lockstep-net-", true), NioIoHandler.newFactory());
   }
 
   Executor handshakes() {
@@ -58,10 +61,6 @@ final class EventLoops {
     acceptor.terminationFuture().awaitUninterruptibly(2 * STOP_MILLIS);
     clients.terminationFuture().awaitUninterruptibly(2 * STOP_MILLIS);
     handshakes.shutdownNow();
-  }
-
-  private static IoHandlerFactory handlers() {
-    return NioIoHandler.newFactory();
   }
 
   private static ThreadFactory named(String name, boolean numbered) {

@@ -29,7 +29,7 @@ final class PendingRequest extends Request implements ReplyQueue.Reply {
       if (answerBytes > 0 || !isCarriedHere() || !channel.answerDirectly(this)) {
         channel.reply(this);
       }
-    } catch (OutOfMemoryError e) {
+    } catch (RuntimeException | OutOfMemoryError e) {
       // Nobody may wait for an answer that never comes.
       channel.hangUp(e);
     }

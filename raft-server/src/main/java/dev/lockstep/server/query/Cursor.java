@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The rows of a query, as far as they were not sent yet. Holds its reader until it is closed. For
- * one thread at a time.
+ * one thread at a time, besides one that {@linkplain #readAhead(int, RowBatch) reads ahead}.
  */
 public final class Cursor implements OpenRows {
   private static final Logger LOG = LoggerFactory.getLogger(Cursor.class);
