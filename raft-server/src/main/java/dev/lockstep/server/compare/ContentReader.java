@@ -18,6 +18,9 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import org.sqlite.core.Codes;
+import org.sqlite.core.CoreStatement;
+import org.sqlite.core.DB;
 
 /**
  * Reads the content of a database as it was when this was made, in an order that all replicas have:
@@ -153,18 +156,12 @@ final class ContentReader implements AutoCloseable {
         try (ResultSet row = statement.executeQuery()) {
           int columns = row.getMetaData().getColumnCount();
           while (row.next()) {
-            Object[] keyOfRow = new Object[numbered ? 1 : table.keyColumns()];
-            for (int i = 1; i <= columns; i++) {
-              Object value = add(row, i);
-              if (i <= table.keyColumns()) {
-                keyOfRow[i - 1] = value;
-              }
-            }
+            ((CoreStatement) statement)
+                .pointer.safeRunConsume((database, pointer) -> add(database, pointer, columns));
             rows++;
-            if (numbered) {
-              keyOfRow[0] = number + rows;
-            }
             if (rows >= rowsMax || bytes >= bytesMax || rows == Limits.ROWS_MAX) {
+              Object[] keyOfRow =
+                  numbered ? new Object[] {number + rows} : keyOf(row, table.keyColumns());
               byte[] next = new ContentPlace(table.name(), keyOfRow).encode();
               if (next != null) {
                 if (text) {
@@ -181,32 +178,43 @@ final class ContentReader implements AutoCloseable {
       return null;
     }
 
-    private Object add(ResultSet row, int column) throws SQLException {
-      Object value = row.getObject(column);
-      if (value == null) {
-        hasher.putByte((byte) 0);
-        bytes++;
-        return null;
+    /** Reads below JDBC, which asks several times for what one call of SQLite tells. */
+    private void add(DB database, long pointer, int columns) throws SQLException {
+      for (int i = 0; i < columns; i++) {
+        switch (database.column_type(pointer, i)) {
+          case Codes.SQLITE_INTEGER -> add(1, database.column_long(pointer, i));
+          case Codes.SQLITE_FLOAT ->
+              add(2, Double.doubleToRawLongBits(database.column_double(pointer, i)));
+          // The bytes of a text as they are in the file, which need not be valid UTF-8.
+          case Codes.SQLITE_TEXT -> add(3, database.column_blob(pointer, i));
+          case Codes.SQLITE_BLOB -> add(4, database.column_blob(pointer, i));
+          default -> {
+            hasher.putByte((byte) 0);
+            bytes++;
+          }
+        }
       }
-      if (value instanceof Integer || value instanceof Long) {
-        long number = ((Number) value).longValue();
-        hasher.putByte((byte) 1).putLong(number);
-        bytes += Long.BYTES;
-        return number;
-      }
-      if (value instanceof Double real) {
-        hasher.putByte((byte) 2).putLong(Double.doubleToRawLongBits(real));
-        bytes += Double.BYTES;
-        return real;
-      }
-      // The bytes of a text as they are in the file, which need not be valid UTF-8.
-      byte[] raw = row.getBytes(column);
-      byte[] content = raw == null ? new byte[0] : raw;
-      hasher.putByte((byte) (value instanceof String ? 3 : 4)).putInt(content.length);
-      hasher.putBytes(content);
-      bytes += content.length;
-      return value instanceof String ? value : content;
     }
+
+    private void add(int tag, long bits) {
+      hasher.putByte((byte) tag).putLong(bits);
+      bytes += Long.BYTES;
+    }
+
+    private void add(int tag, byte[] nullIfEmpty) {
+      byte[] content = nullIfEmpty == null ? new byte[0] : nullIfEmpty;
+      hasher.putByte((byte) tag).putInt(content.length).putBytes(content);
+      bytes += content.length;
+    }
+  }
+
+  private static Object[] keyOf(ResultSet row, int keyColumns) throws SQLException {
+    Object[] key = new Object[keyColumns];
+    for (int i = 0; i < keyColumns; i++) {
+      Object value = row.getObject(i + 1);
+      key[i] = value instanceof Integer small ? Long.valueOf(small) : value;
+    }
+    return key;
   }
 
   private static boolean fits(Table table, Object[] key) {

@@ -13,6 +13,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +118,25 @@ final class ContentReaderTest {
       assertThat(slices).isGreaterThan(3);
     }
     assertThat(digest()).isEqualTo(whole);
+  }
+
+  /** Nodes of two versions compare their digests during an upgrade. */
+  @Test
+  void digestAndPlaceNeverChange() throws SQLException {
+    execute(
+        "INSERT INTO plain VALUES (x'', CAST(x'c3ff00' AS TEXT)), (-0.0, 1 << 40), ('é', 9e999)");
+    List<String> slices = new ArrayList<>();
+    try (ContentReader reader = ContentReader.pin(file)) {
+      for (int rows : new int[] {13, 18, 100}) {
+        ContentPart slice = reader.slice(ContentPlace.decode(new byte[0]), rows, BYTES_MAX);
+        slices.add(slice.digest() + " " + HexFormat.of().formatHex(slice.next()));
+      }
+    }
+    assertThat(slices)
+        .containsExactly(
+            "7d73696d27d08c549b5fa459dfa6c111 056b65796564020301610102",
+            "c6b8b88a78da09d9ae0c7fc30ecc868e 05706c61696e010104",
+            "3cdfcb4af7fb35ca6cc61491394e8e4c ");
   }
 
   @Test

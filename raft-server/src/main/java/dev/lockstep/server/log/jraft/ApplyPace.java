@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  */
 final class ApplyPace {
   /** So far apart such batches begin at least. */
-  static final long APART_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  static final long APART_NANOS = TimeUnit.MILLISECONDS.toNanos(30);
 
   /** So long after a read the next one is expected. */
   static final long READ_NANOS = TimeUnit.SECONDS.toNanos(10);

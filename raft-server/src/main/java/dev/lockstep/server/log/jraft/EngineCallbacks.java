@@ -11,6 +11,7 @@ import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import com.google.common.base.Suppliers;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.LogStatus.Role;
 import dev.lockstep.server.log.SnapshotRules;
@@ -20,8 +21,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * The state machine as the engine sees it. All methods are called by the engine's one thread for
@@ -36,6 +39,9 @@ final class EngineCallbacks extends StateMachineAdapter {
   private final SnapshotRules snapshots;
   private final Runnable snapshotDue;
   private final ApplyPace pace = new ApplyPace(System::nanoTime, LockSupport::parkNanos);
+
+  /** Not asked for each batch: that takes a system call. */
+  private final Supplier<Long> stateBytes;
 
   /** Set once the engine has started: from then on a loaded snapshot came from the leader. */
   private volatile boolean started;
@@ -65,6 +71,8 @@ final class EngineCallbacks extends StateMachineAdapter {
     this.copier = copier;
     this.snapshots = snapshots;
     this.snapshotDue = snapshotDue;
+    this.stateBytes =
+        Suppliers.memoizeWithExpiration(machine::stateBytes, 100, TimeUnit.MILLISECONDS);
   }
 
   /** Stops the engine because a callback failed. */
@@ -132,9 +140,7 @@ final class EngineCallbacks extends StateMachineAdapter {
   private boolean isSnapshotDue(long index) {
     int quarters = 4 + peers.position();
     return snapshots.due(
-        (index - snapshotIndex) * 4 / quarters,
-        bytesSinceSnapshot * 4 / quarters,
-        machine::stateBytes);
+        (index - snapshotIndex) * 4 / quarters, bytesSinceSnapshot * 4 / quarters, stateBytes::get);
   }
 
   @Override
