@@ -10,6 +10,8 @@
       <property name="dateTimeObjects" value="text"/>
       <!-- It edits booleans as numbers, and would make NULL of the word "false". -->
       <property name="booleanObjects" value="number"/>
+      <!-- It would cut a number to 32 bits if the cell has held an Integer. -->
+      <property name="integerObjects" value="long"/>
       <!-- It takes a column's length from the name of its type. -->
       <property name="typeNames" value="full"/>
       <!-- SQLite's model: tables' text, triggers, sequences, editing by rowid. -->

@@ -23,6 +23,9 @@ final class ColumnFacts {
   /** Names behind aliases; null until one was asked for. */
   private String[] names;
 
+  /** The property {@code integerObjects}, which every integer asks for; null until the first. */
+  private Boolean longs;
+
   /**
    * @param sql the text that was executed; null if it is not known
    * @param statement the number of the statement in the text, from 0
@@ -63,6 +66,33 @@ final class ColumnFacts {
     boolean alias =
         connection == null || connection.settings().get(ConnectionProperty.COLUMN_NAMES);
     return alias ? columns.get(index).label() : nameInTable(index);
+  }
+
+  /** Whether {@code getObject} gives dates and times as they are stored. */
+  boolean givesMomentsAsStored() {
+    return isSet(ConnectionProperty.DATE_TIME_OBJECTS);
+  }
+
+  /** Whether {@code getObject} gives the booleans of a column as 0 and 1. */
+  boolean givesBooleansAsNumbers(int index) {
+    return isOfTable(index) && isSet(ConnectionProperty.BOOLEAN_OBJECTS);
+  }
+
+  /** Whether {@code getObject} gives all integers of a column as {@link Long}. */
+  boolean givesLongs(int index) {
+    if (longs == null) {
+      longs = isSet(ConnectionProperty.INTEGER_OBJECTS);
+    }
+    return longs && isOfTable(index);
+  }
+
+  /** Others keep their classes: JDBC says what the results of metadata have. */
+  private boolean isOfTable(int index) {
+    return !columns.get(index).table().isEmpty();
+  }
+
+  private boolean isSet(ConnectionProperty<Boolean> property) {
+    return connection != null && connection.settings().get(property);
   }
 
   /**

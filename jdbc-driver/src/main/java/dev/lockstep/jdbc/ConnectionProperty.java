@@ -286,6 +286,15 @@ final class ConnectionProperty<T> {
           "What getObject() returns for booleans: a Boolean, or the stored 0 or 1, for tools that"
               + " edit them as numbers.");
 
+  static final ConnectionProperty<Boolean> INTEGER_OBJECTS =
+      new ConnectionProperty<>(
+          "integerObjects",
+          "jdbc",
+          choice(Map.entry("jdbc", false), Map.entry("long", true)),
+          "What getObject() returns for the integers of tables: an Integer where the declared type"
+              + " is small, or always a Long, for tools that cut a new value to the old one's"
+              + " class.");
+
   static final ConnectionProperty<Boolean> TYPE_NAMES =
       new ConnectionProperty<>(
           "typeNames",
@@ -353,6 +362,7 @@ final class ConnectionProperty<T> {
           DATE_TIME_PATTERN,
           DATE_TIME_OBJECTS,
           BOOLEAN_OBJECTS,
+          INTEGER_OBJECTS,
           TYPE_NAMES,
           DECIMALS,
           COLUMN_NAMES,

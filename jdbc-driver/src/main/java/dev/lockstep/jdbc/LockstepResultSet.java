@@ -213,8 +213,11 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
   @Override
   public Object getObject(int column) throws SQLException {
     Object value = Conversions.toObject(cell(column), moments);
-    if (value instanceof Boolean truth && givesBooleansAsNumbers(column)) {
-      return truth ? 1 : 0;
+    if (value instanceof Boolean truth && facts.givesBooleansAsNumbers(column - 1)) {
+      value = truth ? 1 : 0;
+    }
+    if (value instanceof Integer number && facts.givesLongs(column - 1)) {
+      return number.longValue();
     }
     return value instanceof String text && text.length() == UUID_LENGTH && isUuid(cell.type())
         ? Conversions.uuidOrText(text)
@@ -226,13 +229,6 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
     return type.name().equalsIgnoreCase("UUID")
         && statement != null
         && statement.lockstepConnection().passesForAnother();
-  }
-
-  /** Only in columns of tables: JDBC says what the results of metadata have. */
-  private boolean givesBooleansAsNumbers(int column) {
-    return statement != null
-        && !rows.columns().get(column - 1).table().isEmpty()
-        && statement.lockstepConnection().settings().get(ConnectionProperty.BOOLEAN_OBJECTS);
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.lockstep.jdbc.metadata.DeclaredType;
 import dev.lockstep.protocol.Column;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.util.List;
 
 /**
@@ -54,7 +55,14 @@ final class LockstepResultSetMetaData implements ResultSetMetaData, Self {
   public String getColumnClassName(int column) throws SQLException {
     DeclaredType type = type(column);
     // Only of a declared type getObject makes what belongs to it.
-    return isDeclared(column - 1) ? type.className() : type.storedClassName();
+    boolean asStored =
+        !isDeclared(column - 1)
+            || (type.isMoment() && facts.givesMomentsAsStored())
+            || (type.jdbcType() == Types.BOOLEAN && facts.givesBooleansAsNumbers(column - 1));
+    String name = asStored ? type.storedClassName() : type.className();
+    return name.equals(Integer.class.getName()) && facts.givesLongs(column - 1)
+        ? Long.class.getName()
+        : name;
   }
 
   @Override

@@ -501,6 +501,42 @@ final class DBeaverIT {
     }
   }
 
+  /** It converts a typed number to the class of the cell's value, whatever bits that loses. */
+  @Test
+  void aSmallIntegerIsReplacedByALargeOne() throws Exception {
+    change("CREATE TABLE Tally(id INTEGER PRIMARY KEY, total INTEGER)");
+    try {
+      change("INSERT INTO Tally VALUES (1, 5)");
+      try (Statement statement = main.createStatement();
+          ResultSet row = statement.executeQuery("SELECT * FROM Tally")) {
+        assertThat(row.next()).isTrue();
+        Number typed = 5_000_000_000L;
+        Object edited = row.getObject(2) instanceof Integer ? (Object) typed.intValue() : typed;
+        change("UPDATE Tally SET total=? WHERE id=?", edited, row.getObject(1));
+      }
+      assertThat(query("SELECT total FROM Tally")).containsExactly("5000000000");
+    } finally {
+      change("DROP TABLE Tally");
+    }
+  }
+
+  @Test
+  void valuesHaveTheClassesThatTheMetadataNames() throws Exception {
+    change("CREATE TABLE Kinds(day DATE, done BOOLEAN, total INT)");
+    try (Statement statement = main.createStatement()) {
+      change("INSERT INTO Kinds VALUES ('2024-02-29', true, 5)");
+      try (ResultSet row = statement.executeQuery("SELECT *, total + 1 FROM Kinds")) {
+        assertThat(row.next()).isTrue();
+        ResultSetMetaData columns = row.getMetaData();
+        for (int i = 1; i <= columns.getColumnCount(); i++) {
+          assertThat(row.getObject(i)).isInstanceOf(Class.forName(columns.getColumnClassName(i)));
+        }
+      }
+    } finally {
+      change("DROP TABLE Kinds");
+    }
+  }
+
   /** A cell without a value is bound with its type's name, the content of a file as a stream. */
   @Test
   void bytesComeFromAFileAndGoAgain() throws Exception {
