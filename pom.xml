@@ -122,17 +122,17 @@
     <maven.test.skip>${skipTests}</maven.test.skip>
     <enforcer.skip>true</enforcer.skip>
     <spotless.check.skip>true</spotless.check.skip>
-    <!-- JVMs that run test classes side by side: most of them wait most of the time. -->
-    <test.jvms>4</test.jvms>
+    <!-- JVMs that run a module's test classes side by side. Modules whose tests mostly wait have more. -->
+    <test.jvms>1</test.jvms>
     <!-- Generated cases, which take nothing but processor time: .ci/run has more of them. -->
     <lockstep.generator.cases>400</lockstep.generator.cases>
     <lockstep.simulation.seeds>25</lockstep.simulation.seeds>
     <lockstep.transactions.seeds>15</lockstep.transactions.seeds>
     <!--
-      Leaks of Netty buffers are reported in every test, and Netty's trace is long enough to find them. The quick compiler alone:
-      what runs for seconds does not earn the time of the other.
+      Each leaked Netty buffer is reported with the place that took it; targetRecords=20 would add who used it, slowly. The quick
+      compiler alone: what runs for seconds does not earn the time of the other.
     -->
-    <test.jvm.arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=20 -Djqwik.database=target/jqwik-database-${surefire.forkNumber}</test.jvm.arguments>
+    <test.jvm.arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0 -Djqwik.database=target/jqwik-database-${surefire.forkNumber}</test.jvm.arguments>
   </properties>
 
   <dependencyManagement>

@@ -27,6 +27,7 @@
   </dependencies>
 
   <properties>
+    <test.jvms>2</test.jvms>
     <!-- In the profile release: the jar of sources holds the protocol's, under the names that they have in the jar. -->
     <shade.sources>false</shade.sources>
     <!-- Not the shaded jars of an earlier build. -->

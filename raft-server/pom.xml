@@ -14,6 +14,10 @@
   <name>Lockstep: server</name>
   <description>A node: the replicated log, the apply loop, and the server of the client protocol.</description>
 
+  <properties>
+    <test.jvms>4</test.jvms>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.lockstep</groupId>

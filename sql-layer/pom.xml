@@ -14,6 +14,10 @@
   <name>Lockstep: SQL layer</name>
   <description>Deterministic execution of SQL on SQLite, and what a statement is.</description>
 
+  <properties>
+    <test.jvms>2</test.jvms>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.xerial</groupId>

@@ -15,6 +15,7 @@
   <description>A cluster inside the JVM, for tests.</description>
 
   <properties>
+    <test.jvms>4</test.jvms>
     <!-- It would stay when the build has ended. -->
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
     <!-- What Spring Boot comes with; the tests are compiled against ${hibernate.version}. -->

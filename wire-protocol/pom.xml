@@ -14,6 +14,11 @@
   <name>Lockstep: client protocol</name>
   <description>The messages between driver and server, and their bytes.</description>
 
+  <properties>
+    <!-- The tests throw a million exceptions, whose time goes into the frames of JUnit. -->
+    <test.jvm.arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MaxJavaStackTraceDepth=20 -Djqwik.database=target/jqwik-database</test.jvm.arguments>
+  </properties>
+
   <build>
     <plugins>
       <plugin>

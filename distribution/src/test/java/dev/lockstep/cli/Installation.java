@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  * @param home the directory that was in it
  */
 record Installation(Path home) {
+  /** For Java: what runs for seconds needs half the processor time with the quick compiler. */
+  static final String QUICK_START = "-XX:TieredStopAtLevel=1";
 
   /** What a process said and ended with. */
   record Run(int exitCode, String out, String err) {}
@@ -69,6 +71,7 @@ record Installation(Path home) {
               .directory(directory.toFile())
               .redirectOutput(out.toFile())
               .redirectError(err.toFile());
+      builder.environment().put("JAVA_OPTS", QUICK_START);
       environment.forEach(
           (name, value) -> {
             if (value.isEmpty()) {
@@ -81,7 +84,7 @@ record Installation(Path home) {
       try {
         process.getOutputStream().close();
         if (!process.waitFor(5, TimeUnit.MINUTES)) {
-          throw new IOException(String.join(" ", command) + " goes on after 120 s");
+          throw new IOException(String.join(" ", command) + " goes on after five minutes");
         }
       } finally {
         process.destroyForcibly();

@@ -48,7 +48,8 @@ final class InstalledClusterIT {
               "json",
               "-c",
               "CREATE TABLE t (a); INSERT INTO t VALUES (7); SELECT a FROM t");
-      assertThat(sql.err()).isEmpty();
+      // Where connecting takes seconds, it says so.
+      assertThat(sql.err().lines()).allMatch(line -> line.contains("connection yet; waiting"));
       assertThat(sql.out()).isEqualToIgnoringNewLines("[{\"a\":7}]");
 
       storesTextAsItIsWithoutALocale(installation, addresses + "/shop");
@@ -112,7 +113,9 @@ final class InstalledClusterIT {
             .redirectErrorStream(true)
             .redirectOutput(directory.resolve(id + ".log").toFile());
     // As on hardened machines, where nothing can be unpacked in /tmp: a file is no directory.
-    builder.environment().put("JAVA_OPTS", "-Xmx256m -Djava.io.tmpdir=" + settings);
+    builder
+        .environment()
+        .put("JAVA_OPTS", Installation.QUICK_START + " -Xmx256m -Djava.io.tmpdir=" + settings);
     nodes.add(builder.start());
   }
 }

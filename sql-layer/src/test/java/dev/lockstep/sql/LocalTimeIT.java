@@ -56,7 +56,12 @@ final class LocalTimeIT {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     ProcessBuilder builder =
         new ProcessBuilder(
-            java, "-cp", System.getProperty("java.class.path"), LocalTimeIT.class.getName(), zone);
+            java,
+            "-XX:TieredStopAtLevel=1",
+            "-cp",
+            System.getProperty("java.class.path"),
+            LocalTimeIT.class.getName(),
+            zone);
     builder.environment().put("TZ", zone);
     builder.redirectErrorStream(true);
     Process process = builder.start();

@@ -31,6 +31,7 @@ final class TimeZoneIT {
     ProcessBuilder builder =
         new ProcessBuilder(
             java,
+            "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),
             TimeZoneIT.class.getName(),

@@ -8,7 +8,10 @@ import java.util.function.Supplier;
 
 /** Waits for what others bring about. */
 final class Waiting {
-  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final long POLL_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
+
+  /** The longer it takes, the rarer the looks: they take the time of the nodes that are asked. */
+  private static final long POLL_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
 
   private Waiting() {}
 
@@ -16,16 +19,17 @@ final class Waiting {
    * @throws IllegalStateException if it has not come about in time
    */
   static <T> T until(String what, Duration patience, Supplier<Optional<T>> look) {
-    long deadline = System.nanoTime() + patience.toNanos();
+    long begun = System.nanoTime();
     while (true) {
       Optional<T> found = look.get();
       if (found.isPresent()) {
         return found.get();
       }
-      if (System.nanoTime() - deadline > 0 || Thread.currentThread().isInterrupted()) {
+      long waited = System.nanoTime() - begun;
+      if (waited > patience.toNanos() || Thread.currentThread().isInterrupted()) {
         throw new IllegalStateException("no " + what + " within " + patience);
       }
-      LockSupport.parkNanos(POLL_NANOS);
+      LockSupport.parkNanos(Math.min(Math.max(POLL_NANOS_MIN, waited / 10), POLL_NANOS_MAX));
     }
   }
 }

@@ -67,7 +67,7 @@ final class SnapshotInstallIT {
         "third snapshot of both nodes",
         PATIENCE,
         () -> {
-          write(1);
+          write(5);
           taken.forEach(
               (id, indexes) ->
                   snapshots(id).stream().filter(index -> index > known).forEach(indexes::add));

@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /** Applications that insert rows all the time, and must see no exception. */
 final class SteadyWriters implements AutoCloseable {
@@ -26,6 +27,9 @@ final class SteadyWriters implements AutoCloseable {
   static final String PATIENT = "?failoverTimeout=5m&loginTimeout=5m";
 
   private static final String TABLE = "steady";
+
+  /** Leaves the processor to the nodes that start or copy meanwhile. */
+  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final String url;
   private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -62,6 +66,7 @@ final class SteadyWriters implements AutoCloseable {
         assertThat(insert.executeUpdate()).isEqualTo(1);
         rows++;
         written.incrementAndGet();
+        LockSupport.parkNanos(PAUSE_NANOS);
       }
     }
     return rows;

@@ -79,6 +79,7 @@ final class ShortMemoryIT {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + heapMib + "m",
                 "-XX:MaxRAM=" + memory,
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
                 "dev.lockstep.server.cli.Main",

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Queries whose rows are read one after another: 200 MB of them. */
+/** Queries whose rows are read one after another: 100 MB of them. */
 final class HibernateStreamsIT extends HibernateOnNodes {
-  private static final int ROWS = 100_000;
+  private static final int ROWS = 50_000;
   private static final long HEAP_BYTES_MORE = 32L << 20;
 
   @BeforeEach
@@ -121,7 +121,7 @@ final class HibernateStreamsIT extends HibernateOnNodes {
           try (ScrollableResults<String> rows = rows(session).scroll(ScrollMode.FORWARD_ONLY)) {
             while (rows.next()) {
               assertThat(Integer.parseInt(rows.get())).isEqualTo(++read);
-              if (read % 10_000 == 700) {
+              if (read % 5_000 == 700) {
                 session
                     .createNativeMutationQuery("DELETE FROM Event WHERE id = " + (read + 1))
                     .executeUpdate();

@@ -31,6 +31,8 @@ final class ShopNode {
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx512m",
+            // Three nodes share the machine: they start sooner with the quick compiler alone.
+            "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),
             NodeMain.class.getName(),

@@ -649,7 +649,9 @@ final class JRaftLogIT {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     Path temporary = Files.createDirectories(root.resolve("temporary"));
     command.add("-Djava.io.tmpdir=" + temporary);
-    command.addAll(List.of("-Xmx256m", "-cp", System.getProperty("java.class.path")));
+    command.addAll(
+        List.of(
+            "-Xmx256m", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
     command.addAll(List.of(MemberProcess.class.getName(), id, cluster.directory(id).toString()));
     cluster.options(id).members().forEach(m -> command.add(Integer.toString(m.port())));
     return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
