@@ -1,31 +1,19 @@
 package dev.lockstep.server.step;
 
-import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.NumberRange;
-import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.StatementCall;
-import dev.lockstep.protocol.StatementResult;
-import dev.lockstep.protocol.Values;
-import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.DrawnNumbers;
 import dev.lockstep.server.write.SequenceDraws;
-import dev.lockstep.sql.AnalyzedStatement;
-import dev.lockstep.sql.SqlNames;
-import dev.lockstep.sql.SqlToken;
-import dev.lockstep.sql.SqlTokens;
-import dev.lockstep.sql.StatementException;
-import dev.lockstep.sql.rows.RowAccess;
-import dev.lockstep.sql.rows.RowAccesses;
+import dev.lockstep.server.write.SequenceUses;
 import dev.lockstep.sql.standard.SequenceUpdate;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Gets one request of a transaction its numbers of sequences. The log takes them outside of the
@@ -35,9 +23,8 @@ final class SequenceSteps {
   /** A longer name may not fit a receipt. */
   private static final int NAME_CHARACTERS_MAX = 1_000;
 
-  private static final Set<String> BEFORE_TABLE = Set.of("from", "join", "update", "into");
-
-  private final ServedDatabase database;
+  private final SequenceDraws draws;
+  private final SequenceUses uses;
   private final Request request;
   private final List<StatementCall> calls;
   private final DrawnNumbers drawn;
@@ -47,8 +34,13 @@ final class SequenceSteps {
   private int failures;
 
   SequenceSteps(
-      ServedDatabase database, Request request, List<StatementCall> calls, DrawnNumbers drawn) {
-    this.database = database;
+      ServedDatabase database,
+      SequenceDraws draws,
+      Request request,
+      List<StatementCall> calls,
+      DrawnNumbers drawn) {
+    this.draws = draws;
+    this.uses = new SequenceUses(database.analyzer());
     this.request = request;
     this.calls = calls;
     this.drawn = drawn;
@@ -69,18 +61,7 @@ final class SequenceSteps {
     if (drawn.takesAsRow(query.sequence(), this::stepMayUse) || !take(query.sequence(), 1)) {
       return null;
     }
-    WireWriter row = new WireWriter();
-    Values.writeInteger(row, ranges.get(0).first());
-    StatementResult.RowSet rows =
-        new StatementResult.RowSet(
-            false,
-            List.of(new Column(query.label(), "", "")),
-            new RowBatch(1, row.buffer(), 0, row.size()),
-            0);
-    return new ServerMessage.Executed(
-        database.replica().appliedIndex(),
-        false,
-        List.of(new StatementResult(new long[] {1}, rows)));
+    return draws.answer(query, ranges.get(0).first());
   }
 
   /** Gets so many more numbers of each sequence, so many times. Blocks. */
@@ -110,7 +91,7 @@ final class SequenceSteps {
 
   private boolean isRow(String sequence) throws SQLException {
     for (StatementCall call : calls) {
-      if (mayUse(call.sql(), sequence)) {
+      if (uses.ofText(call.sql()).test(sequence)) {
         return true;
       }
     }
@@ -123,11 +104,9 @@ final class SequenceSteps {
   private boolean take(String sequence, long count) throws RefusedException {
     long missing = count - takeLeft(sequence, count);
     if (missing > 0) {
-      SequenceDraws draws = new SequenceDraws(database);
-      long besides = drawn.beforeDraw(sequence, missing);
-      NumberRange range = draws.draw(request, sequence, missing + besides);
-      if (range == null && besides > 0) {
-        range = draws.draw(request, sequence, missing);
+      NumberRange range = draws.drawAtOnce(sequence, missing);
+      if (range == null) {
+        range = draw(sequence, missing);
       }
       if (range == null) {
         return false;
@@ -136,6 +115,12 @@ final class SequenceSteps {
       takeLeft(sequence, missing);
     }
     return true;
+  }
+
+  private NumberRange draw(String sequence, long count) throws RefusedException {
+    long besides = drawn.beforeDraw(sequence, count);
+    NumberRange range = draws.draw(request, sequence, count + besides);
+    return range == null && besides > 0 ? draws.draw(request, sequence, count) : range;
   }
 
   private long takeLeft(String sequence, long countMax) {
@@ -149,40 +134,6 @@ final class SequenceSteps {
 
   /** Whether a statement of a step may read or change a table. */
   private boolean stepMayUse(String sql, String table) throws SQLException {
-    return sql.length() > RowAccesses.CHARACTERS_MAX ? names(sql, table) : mayUse(sql, table);
-  }
-
-  /**
-   * The same of a client's text, whose {@code NEXT VALUE FOR} names a table that it leaves alone.
-   */
-  private boolean mayUse(String text, String table) throws SQLException {
-    try {
-      for (AnalyzedStatement statement : database.analyzer().analyze(text).statements()) {
-        RowAccess access = database.analyzer().rowAccess(statement);
-        if (access.isKnown() ? access.touches(table) : names(statement.sql(), table)) {
-          return true;
-        }
-      }
-      return false;
-    } catch (StatementException e) {
-      return names(text, table);
-    }
-  }
-
-  /**
-   * Whether the name stands where a table does: a column is often called like its sequence. A use
-   * that this misses can cost the transaction a 40001, and nothing else.
-   */
-  private static boolean names(String sql, String table) {
-    boolean expected = false;
-    for (SqlToken token : SqlTokens.of(sql)) {
-      String word = SqlNames.lower(token.unquoted(sql));
-      if (expected && token.isName() && SqlNames.same(word, table)) {
-        return true;
-      }
-      expected =
-          BEFORE_TABLE.contains(word) || expected && (word.equals("main") || word.equals("."));
-    }
-    return false;
+    return uses.ofStep(sql).test(table);
   }
 }

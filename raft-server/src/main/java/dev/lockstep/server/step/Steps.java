@@ -92,7 +92,8 @@ public final class Steps {
     ProvisionalTransaction provisional = transaction.provisional();
     Foreseen foreseen = foresee(request, execute, provisional);
     SequenceSteps sequences =
-        new SequenceSteps(database, request, execute.calls(), provisional.numbers());
+        new SequenceSteps(
+            database, writes.draws(), request, execute.calls(), provisional.numbers());
     try {
       ServerMessage answer =
           foreseen == null ? null : reserve(foreseen, sequences, provisional.isLong());

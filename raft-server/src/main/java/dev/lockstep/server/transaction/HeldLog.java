@@ -1,5 +1,8 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.command.StatementCommand;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -21,6 +24,9 @@ final class HeldLog {
 
   /** Written with the monitor held; null while the log is free. */
   private volatile LogHold hold;
+
+  /** The latest one, which may still be ending; of the thread that works. */
+  private LogHold last;
 
   // Guarded by this.
   private long lookedNanos;
@@ -68,29 +74,43 @@ final class HeldLog {
    * Holds the log, unless it does, or others have waited enough. Blocks; not to be called with the
    * writer's lock.
    *
+   * @param next what the present request runs
    * @param wanted whether the request goes on; for any thread
    */
-  void hold(String sql, BooleanSupplier wanted) {
+  void hold(String sql, List<StatementCommand> next, BooleanSupplier wanted) {
     synchronized (this) {
       if (hold != null || patience.isUsedUp()) {
         return;
       }
     }
-    LogHold made =
-        registry.hold(
-            transaction.start().session(),
-            sql,
-            () -> wanted.getAsBoolean() && !registry.isOver(transaction),
-            this::look);
+    List<StatementCommand> statements = new ArrayList<>(next);
+    transaction.steps().forEach(step -> statements.addAll(step.statements()));
+    BooleanSupplier goesOn = () -> wanted.getAsBoolean() && !registry.isOver(transaction);
+    LogHold made = registry.hold(transaction.start().session(), sql, goesOn, this::look);
     if (made == null) {
       return;
+    }
+    try {
+      made.setNumbersAside(statements, goesOn);
+    } catch (RuntimeException | Error e) {
+      made.close();
+      throw e;
     }
     synchronized (this) {
       lookedNanos = registry.nanoTime();
       hold = made;
     }
+    last = made;
     if (registry.isOver(transaction)) {
       letGo();
+    }
+  }
+
+  /** As {@link LogHold#expect}, if the log was ever held. */
+  void expect(List<StatementCommand> statements, BooleanSupplier wanted) {
+    LogHold present = last;
+    if (present != null) {
+      present.expect(statements, () -> wanted.getAsBoolean() && !registry.isOver(transaction));
     }
   }
 

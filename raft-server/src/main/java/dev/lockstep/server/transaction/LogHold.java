@@ -1,6 +1,8 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.command.StatementCommand;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -22,6 +24,21 @@ public interface LogHold extends AutoCloseable {
      */
     LogHold hold(SessionId session, String sql, BooleanSupplier wanted, Runnable look);
   }
+
+  /**
+   * Has the log set aside numbers of sequences, for those who ask meanwhile. To be called first,
+   * once. Blocks; not to be called with the writer's lock.
+   *
+   * @param statements what the transaction has run or is about to; their sequences are left alone
+   * @param wanted as for {@link Source#hold}
+   */
+  default void setNumbersAside(List<StatementCommand> statements, BooleanSupplier wanted) {}
+
+  /**
+   * The transaction runs these statements next. If they would see that numbers are set aside, these
+   * are given back first. Blocks like {@link #setNumbersAside}.
+   */
+  default void expect(List<StatementCommand> statements, BooleanSupplier wanted) {}
 
   /** Whether somebody waits for the end. */
   boolean isWaitedFor();

@@ -35,6 +35,9 @@ final class WriterRun implements WriterLock.Interruptible {
   /** What the present request runs, for those who wait for it. */
   private String sql = "";
 
+  /** Its statements, until they have run. */
+  private List<StatementCommand> expected = List.of();
+
   private volatile boolean mayHang;
 
   /** Time that the steps take if they must be run again. */
@@ -108,6 +111,7 @@ final class WriterRun implements WriterLock.Interruptible {
   /** The next request runs these statements. */
   void expect(List<StatementCommand> statements) {
     sql = statements.get(0).call().sql();
+    expected = statements;
     if (Script.containsDefinition(statements)) {
       allow(StepPatience.LONGEST_MILLIS);
     }
@@ -127,8 +131,10 @@ final class WriterRun implements WriterLock.Interruptible {
   <T> T run(Work<T> work, Wish wish) throws TransactionLostException, GivenUp {
     log.works();
     try {
+      log.expect(expected, () -> !wish.cancelled());
       return runAgain(work, wish);
     } finally {
+      expected = List.of();
       log.rests(stepsNanos);
     }
   }
@@ -159,7 +165,7 @@ final class WriterRun implements WriterLock.Interruptible {
         access.lock().unlock();
       }
       if (hold) {
-        Blocking.run(() -> log.hold(sql, () -> !wish.cancelled()));
+        Blocking.run(() -> log.hold(sql, expected, () -> !wish.cancelled()));
         held = true;
       }
     }

@@ -8,6 +8,7 @@ import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.transaction.LogHold;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -82,7 +83,7 @@ final class LogHolds implements LogHold.Source {
   }
 
   @Override
-  public LogHold hold(SessionId session, String sql, BooleanSupplier wanted, Runnable look) {
+  public Hold hold(SessionId session, String sql, BooleanSupplier wanted, Runnable look) {
     if (!free.tryAcquire()) {
       return null;
     }
@@ -119,6 +120,10 @@ final class LogHolds implements LogHold.Source {
     /** Whose named locks are to be kept. */
     private volatile Set<SessionId> locked = Set.of();
 
+    // Guarded by this.
+    private Runnable lastEntry = () -> {};
+    private boolean ending;
+
     private Hold(ReplicatedLog.Hold kept) {
       this.kept = kept;
     }
@@ -137,19 +142,32 @@ final class LogHolds implements LogHold.Source {
       }
       Barrier barrier = new Barrier(renewal.apply(session), new CompletableFuture<>());
       log.propose(status.term(), barrier);
+      return await(barrier.passed, wanted).orElse(false);
+    }
+
+    /** Waits for what comes of a proposal that has passed; empty if that is in vain. */
+    <T> Optional<T> await(CompletableFuture<T> outcome, BooleanSupplier wanted) {
       while (wanted.getAsBoolean() && log.status().leads()) {
         try {
-          return barrier.passed.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+          return Optional.ofNullable(outcome.get(LOOK_MILLIS, TimeUnit.MILLISECONDS));
         } catch (TimeoutException e) {
           giveUpLate();
         } catch (ExecutionException e) {
-          throw new IllegalStateException("a barrier passes or not", e);
+          throw new IllegalStateException("a proposal is applied or not", e);
         } catch (InterruptedException e) {
           Thread.currentThread().interrupt();
-          return false;
+          break;
         }
       }
-      return false;
+      return Optional.empty();
+    }
+
+    /** What this proposes is the hold's last entry, before those that were kept back. */
+    synchronized void endWith(Runnable proposal) {
+      lastEntry = proposal;
+      if (ending) {
+        proposal.run();
+      }
     }
 
     private void watch(Runnable look) {
@@ -182,9 +200,14 @@ final class LogHolds implements LogHold.Source {
 
     @Override
     public boolean pass(BooleanSupplier proposal) {
+      return passing(proposal::getAsBoolean);
+    }
+
+    /** As {@link #pass}. One thread at a time, for the log lets only one through. */
+    synchronized <T> T passing(Supplier<T> proposal) {
       kept.letPass(Thread.currentThread());
       try {
-        return proposal.getAsBoolean();
+        return proposal.get();
       } finally {
         kept.letPass(null);
       }
@@ -208,17 +231,24 @@ final class LogHolds implements LogHold.Source {
         present.cancel(false);
       }
       try {
-        renewLocks();
+        proposeLast();
       } catch (RuntimeException e) {
-        LOG.error("sessions with named locks were not renewed", e);
+        LOG.error("numbers were not given back, or sessions with named locks not renewed", e);
       } finally {
-        // Whatever became of the locks: else nobody could write any more.
+        // Whatever became of these: else nobody could write any more.
         try {
           kept.close();
         } finally {
           free.release();
         }
       }
+    }
+
+    private synchronized void proposeLast() {
+      ending = true;
+      kept.letPass(Thread.currentThread());
+      lastEntry.run();
+      renewLocks();
     }
 
     /**
@@ -231,7 +261,6 @@ final class LogHolds implements LogHold.Source {
           || System.nanoTime() - begun < TimeUnit.MILLISECONDS.toNanos(RENEWALS_WAIT_MILLIS)) {
         return;
       }
-      kept.letPass(Thread.currentThread());
       for (SessionId holder : locked) {
         log.propose(status.term(), new Barrier(renewal.apply(holder), new CompletableFuture<>()));
       }

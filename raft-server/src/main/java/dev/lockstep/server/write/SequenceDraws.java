@@ -1,9 +1,15 @@
 package dev.lockstep.server.write;
 
+import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.NumberRange;
+import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowReader;
+import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.protocol.Values;
+import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.command.CloseSession;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandProposal;
@@ -19,8 +25,11 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.standard.SequenceUpdate;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Takes numbers of sequences for open transactions, by a write that is no part of them. So a number
@@ -29,13 +38,24 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class SequenceDraws {
   private final ServedDatabase database;
+  private final NumberStock stock;
 
-  public SequenceDraws(ServedDatabase database) {
+  SequenceDraws(ServedDatabase database, NumberStock stock) {
     this.database = database;
+    this.stock = stock;
   }
 
-  /** What came of a proposal: one of the two is null. */
-  private record Outcome(CommandResult result, LogFailure failure) {}
+  /**
+   * What came of a draw.
+   *
+   * @param failure null unless the log has failed
+   */
+  private record Outcome(List<NumberRange> ranges, LogFailure failure) {}
+
+  /** Takes so many numbers if they are set aside already; else returns null. Does not block. */
+  public NumberRange drawAtOnce(String sequence, long count) {
+    return stock.take(sequence, count);
+  }
 
   /**
    * Takes so many numbers, and waits until the log has that.
@@ -43,37 +63,17 @@ public final class SequenceDraws {
    * @return null if it is no sequence, or has not so many left
    */
   public NumberRange draw(Request request, String sequence, long count) throws RefusedException {
-    StatementCall call =
-        new StatementCall(
-            SequenceUpdate.ofRange(sequence), List.<Object[]>of(new Object[] {count}));
-    CommandResult result = run(request, new StatementCommand(call, Kind.CHANGE, Rows.RESULT, 0));
-    if (!(result instanceof CommandResult.Executed executed)) {
-      return null;
-    }
-    RowReader row = new RowReader(executed.results().get(0).rows().batch(), 2);
-    return row.next()
-            && row.value(0) instanceof Long first
-            && row.value(1) instanceof Long increment
-        ? new NumberRange(sequence, first, increment, count)
-        : null;
-  }
-
-  private CommandResult run(Request request, StatementCommand update) throws RefusedException {
     database.requireLeader();
     long term = database.log().status().term();
-    SessionId session = SessionId.random();
-    String name = database.name();
-    long now = database.clockMillis();
     CompletableFuture<Outcome> drawn = new CompletableFuture<>();
-    propose(term, new OpenSession(name, session, now), new CompletableFuture<>());
-    propose(
-        term,
-        new ExecuteCommand(name, session, 1, now, database.nextSeed(), false, List.of(update)),
-        drawn);
-    propose(term, new CloseSession(name, session, now), new CompletableFuture<>());
+    stock.take(
+        sequence,
+        count,
+        range -> drawn.complete(new Outcome(List.of(range), null)),
+        () -> take(term, Map.of(sequence, count), drawn::complete));
     Outcome outcome = request.await(drawn);
     if (outcome.failure() == null) {
-      return outcome.result();
+      return outcome.ranges().isEmpty() ? null : outcome.ranges().get(0);
     }
     // Nothing of the transaction is in doubt: the client asks again.
     throw new RefusedException(
@@ -82,12 +82,101 @@ public final class SequenceDraws {
             : Failures.of(outcome.failure(), database.topology()));
   }
 
-  private void propose(long term, Command command, CompletableFuture<Outcome> outcome) {
-    CommandProposal proposal =
-        CommandProposal.of(
-            command,
-            (result, index) -> outcome.complete(new Outcome(result, null)),
-            failure -> outcome.complete(new Outcome(null, failure)));
-    database.log().propose(term, proposal);
+  /** The answer to a query that has got this number. */
+  public ServerMessage answer(SequenceUpdate.Query query, long number) {
+    WireWriter row = new WireWriter();
+    Values.writeInteger(row, number);
+    StatementResult.RowSet rows =
+        new StatementResult.RowSet(
+            false,
+            List.of(new Column(query.label(), "", "")),
+            new RowBatch(1, row.buffer(), 0, row.size()),
+            0);
+    return new ServerMessage.Executed(
+        database.replica().appliedIndex(),
+        false,
+        List.of(new StatementResult(new long[] {1}, rows)));
+  }
+
+  /** Proposes to take so many numbers of each sequence. The future has those that were taken. */
+  CompletableFuture<List<NumberRange>> take(long term, Map<String, Long> counts) {
+    CompletableFuture<List<NumberRange>> taken = new CompletableFuture<>();
+    take(term, counts, outcome -> taken.complete(outcome.ranges()));
+    return taken;
+  }
+
+  private void take(long term, Map<String, Long> counts, Consumer<Outcome> done) {
+    List<Map.Entry<String, Long>> wanted = List.copyOf(counts.entrySet());
+    write(
+        term,
+        wanted.stream()
+            .map(each -> update(SequenceUpdate.ofRange(each.getKey()), each.getValue()))
+            .toList(),
+        result -> done.accept(new Outcome(rangesOf(wanted, result), null)),
+        failure -> done.accept(new Outcome(List.of(), failure)));
+  }
+
+  private static List<NumberRange> rangesOf(
+      List<Map.Entry<String, Long>> wanted, CommandResult result) {
+    if (!(result instanceof CommandResult.Executed executed)) {
+      return List.of();
+    }
+    List<NumberRange> ranges = new ArrayList<>();
+    for (int i = 0; i < wanted.size(); i++) {
+      RowReader row = new RowReader(executed.results().get(i).rows().batch(), 2);
+      if (row.next()
+          && row.value(0) instanceof Long first
+          && row.value(1) instanceof Long increment) {
+        Map.Entry<String, Long> each = wanted.get(i);
+        ranges.add(new NumberRange(each.getKey(), first, increment, each.getValue()));
+      }
+    }
+    return ranges;
+  }
+
+  /** Proposes to give back the last numbers that were taken. If that fails, they are a gap. */
+  CompletableFuture<?> giveBack(long term, List<NumberRange> unused) {
+    CompletableFuture<Object> done = new CompletableFuture<>();
+    write(
+        term,
+        unused.stream()
+            .map(
+                range ->
+                    update(
+                        SequenceUpdate.ofReturn(range.sequence()),
+                        range.first(),
+                        range.number(range.count()),
+                        range.increment()))
+            .toList(),
+        done::complete,
+        done::complete);
+    return done;
+  }
+
+  private static StatementCommand update(String sql, Object... parameters) {
+    StatementCall call = new StatementCall(sql, List.<Object[]>of(parameters));
+    return new StatementCommand(call, Kind.CHANGE, Rows.RESULT, 0);
+  }
+
+  private void write(
+      long term,
+      List<StatementCommand> updates,
+      Consumer<CommandResult> applied,
+      Consumer<LogFailure> failed) {
+    SessionId session = SessionId.random();
+    String name = database.name();
+    long now = database.clockMillis();
+    Command write = new ExecuteCommand(name, session, 1, now, database.nextSeed(), false, updates);
+    propose(term, new OpenSession(name, session, now), result -> {}, failure -> {});
+    propose(term, write, applied, failed);
+    propose(term, new CloseSession(name, session, now), result -> {}, failure -> {});
+  }
+
+  private void propose(
+      long term, Command command, Consumer<CommandResult> applied, Consumer<LogFailure> failed) {
+    database
+        .log()
+        .propose(
+            term, CommandProposal.of(command, (result, index) -> applied.accept(result), failed));
   }
 }

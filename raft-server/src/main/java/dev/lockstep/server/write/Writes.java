@@ -27,6 +27,7 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.DrawnKeys;
 import dev.lockstep.sql.rows.KeyedInsert;
 import dev.lockstep.sql.rows.RowAccess;
+import dev.lockstep.sql.standard.SequenceUpdate;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -49,6 +50,8 @@ public final class Writes implements AutoCloseable {
   private final Outcomes outcomes;
   private final FaultyLeader faultyLeader;
   private final DrawnKeys keys;
+  private final NumberStock stock;
+  private final SequenceDraws draws;
 
   /** Held from drawing keys until the log has them, so that it has them in their order. */
   private final Object drawing = new Object();
@@ -79,7 +82,9 @@ public final class Writes implements AutoCloseable {
             database, proposals, holds, new Followers(() -> replica.members().members(), others));
     this.outcomes = new Outcomes(database, freshness, proposals, room, longWrites);
     this.faultyLeader = new FaultyLeader(database.membership(), database.log(), replica);
-    replica.transactions().useHolds(holds);
+    this.stock = new NumberStock(term -> leads(database.log().status(), term), System::nanoTime);
+    this.draws = new SequenceDraws(database, stock);
+    replica.transactions().useHolds(new StockedHolds(database, holds, stock, draws));
     replica.addListener(lockWaits);
     replica.addListener(
         new ReplicaListener() {
@@ -88,6 +93,14 @@ public final class Writes implements AutoCloseable {
             keys.schemaChanged();
           }
         });
+  }
+
+  private static boolean leads(LogStatus status, long term) {
+    return status.leads() && status.term() == term;
+  }
+
+  public SequenceDraws draws() {
+    return draws;
   }
 
   public Proposals proposals() {
@@ -104,6 +117,36 @@ public final class Writes implements AutoCloseable {
    * @param foreignKeys whether foreign keys are enforced
    */
   public void execute(
+      Request request, Execute execute, Plan plan, ClientZone zone, boolean foreignKeys)
+      throws RefusedException {
+    SequenceUpdate.Query query = queryOfNumber(plan);
+    if (query == null) {
+      write(request, execute, plan, zone, foreignKeys);
+      return;
+    }
+    request.park(why -> outcomes.notDone(request, why));
+    stock.take(
+        query.sequence(),
+        1,
+        range -> request.answer(draws.answer(query, range.first())),
+        () -> {
+          try {
+            write(request, execute, plan, zone, foreignKeys);
+          } catch (RefusedException e) {
+            outcomes.refuse(request, e.failure());
+          }
+        });
+  }
+
+  /** The plan as a query of the next number of a sequence; null if it is something else. */
+  private static SequenceUpdate.Query queryOfNumber(Plan plan) {
+    StatementCall call = plan.statements().get(0).call();
+    return plan.statements().size() == 1 && call.parameterRows().size() == 1
+        ? SequenceUpdate.queryOf(call.sql())
+        : null;
+  }
+
+  private void write(
       Request request, Execute execute, Plan plan, ClientZone zone, boolean foreignKeys)
       throws RefusedException {
     if (execute.session().isNone()) {

@@ -1,6 +1,12 @@
 package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.SqlNames;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -42,6 +48,10 @@ public final class SequenceUpdate {
 
   /** The query of such a translation; null for any other statement. */
   public static Query queryOf(String sql) {
+    if (!sql.startsWith("UPDATE `")) {
+      // It is asked of every write.
+      return null;
+    }
     Matcher update = OF_QUERY.matcher(sql);
     return update.matches()
         ? new Query(
@@ -59,5 +69,34 @@ public final class SequenceUpdate {
         + " SET next_val = next_val + increment_by * ?1"
         + " WHERE typeof(next_val + increment_by * ?1) = 'integer'"
         + " RETURNING next_val - increment_by * ?1, increment_by";
+  }
+
+  /**
+   * Gives back a range, if the sequence is as taking it has left it. The parameters are its first
+   * number, the one behind its last, and the increment.
+   */
+  public static String ofReturn(String sequence) {
+    return "UPDATE "
+        + Words.name(sequence)
+        + " SET next_val = ?1 WHERE next_val = ?2 AND increment_by = ?3 RETURNING next_val";
+  }
+
+  /** The tables that {@code CREATE SEQUENCE} has made and that have no trigger, in lower case. */
+  public static Set<String> sequencesIn(Connection connection, int countMax) throws SQLException {
+    try (PreparedStatement query =
+        connection.prepareStatement(
+            "SELECT name FROM sqlite_schema WHERE type = 'table' AND sql GLOB ? AND lower(name)"
+                + " NOT IN (SELECT lower(tbl_name) FROM sqlite_schema WHERE type = 'trigger')"
+                + " LIMIT ?")) {
+      query.setString(1, "* " + Sequences.COLUMNS);
+      query.setInt(2, countMax);
+      try (ResultSet rows = query.executeQuery()) {
+        Set<String> names = new LinkedHashSet<>();
+        while (rows.next()) {
+          names.add(SqlNames.lower(rows.getString(1)));
+        }
+        return names;
+      }
+    }
   }
 }

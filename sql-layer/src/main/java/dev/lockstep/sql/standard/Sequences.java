@@ -16,6 +16,9 @@ final class Sequences {
   private static final String NEXT = "next_val";
   private static final String INCREMENT = "increment_by";
 
+  /** What the definition of such a table ends with. */
+  static final String COLUMNS = "(" + NEXT + " BIGINT NOT NULL, " + INCREMENT + " BIGINT NOT NULL)";
+
   private Sequences() {}
 
   /** {@code CREATE SEQUENCE [IF NOT EXISTS] name …}. */
@@ -40,8 +43,7 @@ final class Sequences {
    */
   static List<String> statements(String sequence, boolean ifNotExists, SequenceOptions options) {
     return List.of(
-        "CREATE TABLE %s%s (%s BIGINT NOT NULL, %s BIGINT NOT NULL)"
-            .formatted(ifNotExists ? "IF NOT EXISTS " : "", sequence, NEXT, INCREMENT),
+        "CREATE TABLE %s%s %s".formatted(ifNotExists ? "IF NOT EXISTS " : "", sequence, COLUMNS),
         "INSERT INTO %s (%s, %s) SELECT %d, %d WHERE NOT EXISTS (SELECT 1 FROM %s)"
             .formatted(sequence, NEXT, INCREMENT, options.start(), options.increment(), sequence));
   }

@@ -2,6 +2,7 @@ package dev.lockstep.testkit.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Path;
@@ -20,7 +21,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,6 +38,11 @@ final class SequencesIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String NEXT = "SELECT nextval('numbers')";
   private static final String IDS = "SELECT id FROM item ORDER BY id";
+  private static final String COUNTING =
+      "WITH RECURSIVE n (i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n %s)"
+          + " INSERT INTO item SELECT count(*), %d FROM n";
+  private static final String SLOW = COUNTING.formatted("WHERE i < 400000", 1);
+  private static final String ENDLESS = COUNTING.formatted("", 2);
 
   @TempDir static Path directory;
   private static LocalCluster nodes;
@@ -144,6 +152,110 @@ final class SequencesIT {
         .containsExactly(16L, 17L);
   }
 
+  /** A statement without end in the first transaction, for which the log is held. */
+  private final class Work implements AutoCloseable {
+    private final Statement statement = first.createStatement();
+    private final FutureTask<Boolean> running = new FutureTask<>(() -> statement.execute(ENDLESS));
+
+    /** The numbers that were asked for to interrupt it, until the leader had enough of that. */
+    private final List<Long> seen = new ArrayList<>();
+
+    Work(String query, List<String> before) throws Exception {
+      String leader = nodes.awaitLeader(PATIENCE);
+      long enough = counter(leader, "stepsInterrupted") + 3;
+      for (String sql : before) {
+        execute(first, sql);
+      }
+      new Thread(running).start();
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () -> {
+                seen.addAll(numbers(autocommit, query));
+                return counter(leader, "stepsInterrupted") >= enough;
+              });
+    }
+
+    @Override
+    public void close() throws SQLException {
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () -> {
+                statement.cancel();
+                return running.isDone();
+              });
+      statement.close();
+    }
+  }
+
+  private static List<Long> from(long start, int count) {
+    return LongStream.range(start, start + count).boxed().toList();
+  }
+
+  @Test
+  void numbersComeWhileAnotherTransactionWorksAndLeaveNoGap() throws Exception {
+    execute(autocommit, "CREATE SEQUENCE unused START WITH -1 INCREMENT BY -2");
+    List<Long> seen = new ArrayList<>();
+
+    try (Work work = new Work(NEXT, List.of());
+        Connection fresh = DriverManager.getConnection(nodes.jdbcUrl())) {
+      seen.addAll(work.seen);
+      for (Connection connection : List.of(autocommit, second, fresh, second, autocommit)) {
+        seen.addAll(numbers(connection, NEXT));
+      }
+      assertThat(numbers(second, "SELECT NEXT VALUE FOR unused")).containsExactly(-1L);
+      second.commit();
+      assertThat(work.running).isNotDone();
+    }
+    execute(first, "INSERT INTO item (name) VALUES ('a')");
+    first.commit();
+
+    seen.addAll(numbers(autocommit, IDS));
+    seen.addAll(numbers(autocommit, "INSERT INTO item (name) VALUES ('b') RETURNING id"));
+    assertThat(seen).isEqualTo(from(10, seen.size()));
+    assertThat(numbers(autocommit, "SELECT next_val FROM unused")).containsExactly(-3L);
+    execute(autocommit, "DROP SEQUENCE unused");
+  }
+
+  @Test
+  void nextLeaderRepeatsNoNumberThatCameWhileATransactionWorked() throws Exception {
+    List<Long> seen = new ArrayList<>();
+    String leader = nodes.awaitLeader(PATIENCE);
+
+    try (Work work = new Work(NEXT, List.of())) {
+      seen.addAll(work.seen);
+      seen.addAll(numbers(autocommit, NEXT));
+      assertThat(work.running).isNotDone();
+      // So it cannot give back what is left.
+      nodes.partition(leader);
+      nodes.kill(leader);
+      nodes.awaitLeader(PATIENCE);
+      nodes.start(leader);
+      nodes.heal(leader);
+    }
+
+    seen.addAll(numbers(second, NEXT));
+    assertThat(seen).isSorted().doesNotHaveDuplicates();
+  }
+
+  /** After its statement was cancelled, the log is held for each of its further steps. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void transactionThatWorksLongSeesNothingOfNumbersThatAreSetAside(boolean readsFirst)
+      throws Exception {
+    String state = "SELECT next_val FROM numbers";
+    execute(autocommit, "CREATE SEQUENCE IF NOT EXISTS other");
+    new Work("SELECT nextval('other')", readsFirst ? List.of(SLOW, state) : List.of(SLOW)).close();
+
+    execute(first, "DELETE FROM item WHERE id = 2");
+    assertThat(numbers(first, state)).containsExactly(10L);
+    execute(first, "UPDATE numbers SET next_val = max(next_val, 500)");
+    first.commit();
+
+    assertThat(numbers(autocommit, NEXT)).containsExactly(500L);
+  }
+
   @Test
   void triggerTakesNumbersOfSeveralSequences() throws SQLException {
     execute(autocommit, "CREATE SEQUENCE down START WITH -1 INCREMENT BY -2");
@@ -210,7 +322,11 @@ final class SequencesIT {
   }
 
   private static long replays(String leader) throws Exception {
-    return Long.parseLong(nodes.status(leader).values().get("transactions.replays"));
+    return counter(leader, "replays");
+  }
+
+  private static long counter(String leader, String name) {
+    return Long.parseLong(nodes.status(leader).values().get("transactions." + name));
   }
 
   @Test

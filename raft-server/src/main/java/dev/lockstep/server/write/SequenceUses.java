@@ -1,0 +1,71 @@
+package dev.lockstep.server.write;
+
+import dev.lockstep.sql.AnalyzedStatement;
+import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.SqlToken;
+import dev.lockstep.sql.SqlTokens;
+import dev.lockstep.sql.StatementAnalyzer;
+import dev.lockstep.sql.StatementException;
+import dev.lockstep.sql.rows.RowAccess;
+import dev.lockstep.sql.rows.RowAccesses;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Tells which tables of sequences a text may read or change, other than by {@code nextval()}. The
+ * answers take names in lower case. Blocks; safe for use by several threads.
+ */
+public final class SequenceUses {
+  private static final Set<String> BEFORE_TABLE = Set.of("from", "join", "update", "into");
+
+  private final StatementAnalyzer analyzer;
+
+  public SequenceUses(StatementAnalyzer analyzer) {
+    this.analyzer = analyzer;
+  }
+
+  /** Of a statement of a step. */
+  public Predicate<String> ofStep(String sql) throws SQLException {
+    return sql.length() > RowAccesses.CHARACTERS_MAX ? named(sql)::contains : ofText(sql);
+  }
+
+  /** Of a client's text, whose {@code NEXT VALUE FOR} names a table that it leaves alone. */
+  public Predicate<String> ofText(String text) throws SQLException {
+    try {
+      Set<String> named = new HashSet<>();
+      Set<RowAccess> known = new HashSet<>();
+      for (AnalyzedStatement statement : analyzer.analyze(text).statements()) {
+        RowAccess access = analyzer.rowAccess(statement);
+        if (access.isKnown()) {
+          known.add(access);
+        } else {
+          named.addAll(named(statement.sql()));
+        }
+      }
+      return table ->
+          named.contains(table) || known.stream().anyMatch(access -> access.touches(table));
+    } catch (StatementException e) {
+      return named(text)::contains;
+    }
+  }
+
+  /**
+   * The names that stand where a table does: a column is often called like its sequence. A use that
+   * this misses can cost the transaction a 40001, or the sequence a gap.
+   */
+  private static Set<String> named(String sql) {
+    Set<String> tables = new HashSet<>();
+    boolean expected = false;
+    for (SqlToken token : SqlTokens.of(sql)) {
+      String word = SqlNames.lower(token.unquoted(sql));
+      if (expected && token.isName()) {
+        tables.add(word);
+      }
+      expected =
+          BEFORE_TABLE.contains(word) || expected && (word.equals("main") || word.equals("."));
+    }
+    return tables;
+  }
+}
