@@ -34,7 +34,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -58,11 +57,6 @@ final class ShortMemoryIT {
   private Process node;
   private int port;
   private String term;
-
-  @BeforeEach
-  void start() throws Exception {
-    start(256);
-  }
 
   private void start(int heapMib) throws Exception {
     start(heapMib, "64g");
@@ -122,6 +116,7 @@ final class ShortMemoryIT {
   @ParameterizedTest
   @CsvSource({"2000000, 10", "12000000, 3"})
   void nobodyWaitsForEverAndNothingStaysTaken(int blobBytes, int blobs) throws Exception {
+    start(256);
     byte[] blob = blob(blobBytes);
     try (ProtocolClient client = connect()) {
       client.execute("CREATE TABLE large(v BLOB)");
@@ -151,6 +146,7 @@ final class ShortMemoryIT {
 
   @Test
   void openTransactionsShareTheHeap() throws Exception {
+    start(256);
     List<ProtocolClient> clients = new ArrayList<>();
     byte[] blob = blob(2_000_000);
     TransactionOptions optimistic =
@@ -202,6 +198,7 @@ final class ShortMemoryIT {
 
   @Test
   void theLargestTextsAndBatchesAreAnsweredOrRefused() throws Exception {
+    start(256);
     int size = Limits.SQL_BYTES_MAX;
     List<String> texts =
         List.of(
@@ -236,7 +233,6 @@ final class ShortMemoryIT {
   @Test
   @EnabledOnOs(OS.LINUX)
   void queryThatWouldExceedTheMemoryOfTheProcessFailsAndItsTransactionGoesOn() throws Exception {
-    node.destroyForcibly().waitFor();
     start(256, "768m");
     String huge = "SELECT randomblob(20000000)" + ", randomblob(20000000)".repeat(99);
     String growing =
@@ -274,7 +270,6 @@ final class ShortMemoryIT {
 
   @Test
   void aMillionUpdateCountsFitASmallHeap() throws Exception {
-    node.destroyForcibly().waitFor();
     start(80);
     try (ProtocolClient client = connect()) {
       client.socket().setSoTimeout((int) PATIENCE.toMillis());
@@ -287,7 +282,6 @@ final class ShortMemoryIT {
 
   @Test
   void onlyWhoLosesNothingIsToldToSendTheSameAgain() throws Exception {
-    node.destroyForcibly().waitFor();
     start(60);
     String large = "length(randomblob(67000000))";
     try (ProtocolClient client = connect()) {
