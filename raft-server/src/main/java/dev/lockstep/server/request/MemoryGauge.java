@@ -26,7 +26,10 @@ final class MemoryGauge {
 
   private final long limitBytes;
 
-  /** With a full heap: it may grow at any time, whatever queries have taken. */
+  /**
+   * With a full heap: it may grow at any time, whatever queries have taken. But a heap that cannot
+   * be full within the limit counts less, or the process would be killed before anything is judged.
+   */
   private final long nodeBytes;
 
   private long residentBytes;
@@ -38,7 +41,9 @@ final class MemoryGauge {
 
   MemoryGauge(long limitBytes, long heapBytesMax, long residentBytes) {
     this.limitBytes = limitBytes;
-    this.nodeBytes = Math.min(heapBytesMax, limitBytes) + BESIDE_HEAP_BYTES;
+    long roomMin = Math.min(NEWCOMER_BYTES, limitBytes / 4);
+    this.nodeBytes =
+        Math.min(Math.min(heapBytesMax, limitBytes) + BESIDE_HEAP_BYTES, limitBytes - roomMin);
     this.residentBytes = residentBytes;
     this.quietBytes = residentBytes;
   }

@@ -6,13 +6,14 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The places for queries that may be about to take much memory, and who waits for one. Those that
- * are known to be greedy get half of the places, and get them last: a new query of an operator does
- * not wait behind them. Safe for use by several threads.
+ * are known to be greedy get half of the places at most, and get them last: a new query of an
+ * operator does not wait behind them. Safe for use by several threads.
  */
 final class Newcomers {
   private final Deque<Waiter> unknown = new ArrayDeque<>();
   private final Deque<Waiter> greedy = new ArrayDeque<>();
   private long places;
+  private boolean greedyOneByOne;
   private int taken;
 
   private record Waiter(CompletableFuture<Boolean> admitted, long sinceNanos) {}
@@ -37,15 +38,20 @@ final class Newcomers {
     admit();
   }
 
-  /** Who has a place keeps it. */
-  synchronized void setPlaces(long count) {
+  /**
+   * Who has a place keeps it.
+   *
+   * @param oneByOne whether a greedy query gets a place only if no other place is taken
+   */
+  synchronized void setPlaces(long count, boolean oneByOne) {
     places = count;
+    greedyOneByOne = oneByOne;
     admit();
   }
 
   private void admit() {
     admit(unknown, places);
-    admit(greedy, places / 2);
+    admit(greedy, greedyOneByOne ? Math.min(1, places / 2) : places / 2);
   }
 
   private void admit(Deque<Waiter> waiters, long takenMax) {

@@ -47,6 +47,12 @@ public final class QueryWatch {
   /** What a query has taken may be there for a moment after its end. */
   private static final long AFTERMATH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /**
+   * How long greedy queries begin one by one after several have exhausted the memory. All of those
+   * were ended, and if they were repeated together none might ever finish.
+   */
+  private static final long ONE_BY_ONE_NANOS = TimeUnit.SECONDS.toNanos(60);
+
   private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /** Null where memory cannot be watched. */
@@ -57,6 +63,9 @@ public final class QueryWatch {
 
   /** When a query was last seen during which the process has grown. */
   private long hungryNanos;
+
+  /** When several queries have last exhausted the memory together. */
+  private long collidedNanos;
 
   /** Whether nothing ran at the end of the last look: what has come since is not of queries. */
   private boolean rested = true;
@@ -167,6 +176,7 @@ public final class QueryWatch {
     this.nanoTime = nanoTime;
     this.later = later;
     this.hungryNanos = nanoTime.getAsLong() - AFTERMATH_NANOS;
+    this.collidedNanos = nanoTime.getAsLong() - ONE_BY_ONE_NANOS;
   }
 
   static QueryWatch ofThisProcess(ScheduledExecutorService timer) {
@@ -264,7 +274,10 @@ public final class QueryWatch {
             .toList();
     measure(oldestFirst, now);
     MemoryGauge.Level level = gauge.level();
-    newcomers.setPlaces(gauge.newcomersMax());
+    if (level == MemoryGauge.Level.EXHAUSTED && oldestFirst.size() > 1) {
+      collidedNanos = now;
+    }
+    newcomers.setPlaces(gauge.newcomersMax(), now - collidedNanos < ONE_BY_ONE_NANOS);
     newcomers.refuseSince(now - WAIT_NANOS);
     for (Query query : oldestFirst) {
       if (now - query.beganNanos >= query.newcomerNanos()) {

@@ -271,6 +271,42 @@ final class QueryWatchTest {
   }
 
   @Test
+  void queriesThatHaveEndedEachOtherAreRepeatedOneByOneForAWhile() throws Exception {
+    Client first = send("SELECT 'greedy'");
+    Client second = send("SELECT 'greedy'");
+    look(20, 200);
+    look(20, 1_750);
+    assertThat(first.end()).isEqualTo(QueryWatch.GIVES_WAY);
+    assertThat(second.end()).isEqualTo(QueryWatch.GIVES_WAY);
+    look(20, 200);
+
+    Client firstAgain = send("SELECT 'greedy'");
+    Client secondAgain = send("SELECT 'greedy'");
+    look(20, 900);
+    assertThat(secondAgain.waits()).isTrue();
+    assertThat(send("SELECT 'of an operator'").end()).isNull();
+    look(20, 200);
+    assertThat(firstAgain.end()).isNull();
+    secondAgain.decided();
+    look(20, 900);
+    assertThat(secondAgain.end()).isNull();
+
+    look(60_000, 200);
+    send("SELECT 'greedy'");
+    assertThat(send("SELECT 'greedy'").waits()).isFalse();
+  }
+
+  @Test
+  void heapThatIsLargerThanTheLimitDoesNotHideWhatQueriesTake() {
+    MemoryGauge gauge = new MemoryGauge(768L << 20, 1024L << 20, 200L << 20);
+
+    gauge.measured(500L << 20, false);
+    assertThat(gauge.level()).isEqualTo(MemoryGauge.Level.AMPLE);
+    gauge.measured(700L << 20, false);
+    assertThat(gauge.level()).isEqualTo(MemoryGauge.Level.EXHAUSTED);
+  }
+
+  @Test
   void queryThatIsCancelledWhileItWaitsTakesNoPlace() throws Exception {
     Queue<Client> running = fillAllPlaces();
     Client cancelled = send("SELECT 'cancelled'");
