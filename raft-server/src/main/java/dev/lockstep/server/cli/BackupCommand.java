@@ -7,7 +7,6 @@ import dev.lockstep.server.backup.StoreMirror;
 import dev.lockstep.server.backup.StoredBackup;
 import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.node.ClusterBackup;
-import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,12 +58,7 @@ final class BackupCommand implements Callable<Integer> {
               + " temporary files.")
   private String file;
 
-  @Option(
-      names = "--database",
-      defaultValue = NodeConfig.DEFAULT_DATABASE,
-      paramLabel = "NAME",
-      description = "Name of the database. Default: ${DEFAULT-VALUE}.")
-  private String database;
+  @Mixin private DatabaseFlag database;
 
   @Option(
       names = "--with-system-tables",
@@ -144,7 +138,7 @@ final class BackupCommand implements Callable<Integer> {
             new ClusterBackup.Request(
                 login.open(),
                 Addresses.parse(spec.commandLine(), address),
-                database,
+                database.name(),
                 target,
                 withSystemTables ? Form.STATE : Form.PLAIN,
                 anyState,

@@ -96,6 +96,7 @@ public final class Main {
         return refuse(e);
       }
     }
+    DatabaseFlag.useEnvironment(commandLine, environment);
     return commandLine.execute(args);
   }
 

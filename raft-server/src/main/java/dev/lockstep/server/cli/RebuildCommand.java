@@ -1,11 +1,11 @@
 package dev.lockstep.server.cli;
 
-import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.RebuildRequest;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -28,21 +28,18 @@ final class RebuildCommand implements Callable<Integer> {
       description = "The node's data directory.")
   private Path data;
 
-  @Option(
-      names = "--database",
-      defaultValue = NodeConfig.DEFAULT_DATABASE,
-      paramLabel = "NAME",
-      description = "Name of the database. Default: ${DEFAULT-VALUE}.")
-  private String database;
+  @Mixin private DatabaseFlag database;
 
   @Override
   public Integer call() {
     try {
-      RebuildRequest.write(data, database);
+      RebuildRequest.write(data, database.name());
       spec.commandLine()
           .getOut()
           .println(
-              "when it starts, the node copies the state of " + database + " from another node");
+              "when it starts, the node copies the state of "
+                  + database.name()
+                  + " from another node");
       return ExitCodes.OK;
     } catch (NodeStartException e) {
       spec.commandLine().getErr().println("lockstep: " + e.getMessage());

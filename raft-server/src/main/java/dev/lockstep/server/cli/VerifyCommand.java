@@ -4,7 +4,6 @@ import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.node.ContentVerification;
-import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.PeerClient;
 import dev.lockstep.server.node.PeerLogin;
 import java.io.IOException;
@@ -41,12 +40,7 @@ final class VerifyCommand implements Callable<Integer> {
       description = "Address for clients of any node. The others are found from it.")
   private String address;
 
-  @Option(
-      names = "--database",
-      defaultValue = NodeConfig.DEFAULT_DATABASE,
-      paramLabel = "NAME",
-      description = "Name of the database. Default: ${DEFAULT-VALUE}.")
-  private String database;
+  @Mixin private DatabaseFlag database;
 
   @Option(
       names = "--timeout-millis",
@@ -118,7 +112,7 @@ final class VerifyCommand implements Callable<Integer> {
 
   private PeerClient.Opened open(String host, int port) throws IOException {
     try {
-      return PeerClient.open(opened, host, port, database, timeoutMillis);
+      return PeerClient.open(opened, host, port, database.name(), timeoutMillis);
     } catch (PeerClient.RefusedException e) {
       throw e;
     } catch (IOException e) {

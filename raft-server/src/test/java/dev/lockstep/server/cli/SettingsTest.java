@@ -48,6 +48,18 @@ final class SettingsTest {
   }
 
   @Test
+  void otherCommandsTakeTheDatabaseFromTheEnvironmentUnlessAFlagNamesIt() {
+    Map<String, String> environment = Map.of("LOCKSTEP_DATABASE", "books");
+    String data = "--data=" + directory;
+
+    assertThat(CommandRun.in(environment, "rebuild", data).err()).contains("with database books");
+    assertThat(CommandRun.in(environment, "rebuild", data, "--database=films").err())
+        .contains("with database films");
+    assertThat(CommandRun.in(Map.of("LOCKSTEP_DATABASE", " "), "rebuild", data).err())
+        .contains("with database shop");
+  }
+
+  @Test
   void environmentCanNameTheFile() throws IOException {
     Path file = Files.writeString(directory.resolve("n1.properties"), COMPLETE);
 
