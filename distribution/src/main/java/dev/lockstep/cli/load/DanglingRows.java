@@ -27,16 +27,19 @@ final class DanglingRows {
                 + " GROUP BY \"table\", parent LIMIT "
                 + SENTENCES_MAX)) {
       while (rows.next()) {
+        long count = rows.getLong(2);
         String first = rows.getString(4);
         sentences.add(
             "table "
                 + rows.getString(1)
                 + ": "
-                + rows.getLong(2)
-                + " rows refer to rows of "
+                + count
+                + (count == 1 ? " row refers to a row of " : " rows refer to rows of ")
                 + rows.getString(3)
-                + " that are not there"
-                + (first == null ? "" : ", such as that with rowid " + first));
+                + (count == 1 ? " that is not there" : " that are not there")
+                + (first == null
+                    ? ""
+                    : (count == 1 ? ": rowid " : ", such as that with rowid ") + first));
       }
     }
     return sentences;

@@ -202,10 +202,12 @@ final class DatabaseCopy {
       }
     }
     staged.finish(statement -> finish(statement, tables));
-    return definitions.stream().filter(Definition::isTable).count()
-        + " tables with "
-        + rows
-        + " rows were imported";
+    long count = definitions.stream().filter(Definition::isTable).count();
+    return Counts.of(count, "table")
+        + " with "
+        + Counts.of(rows, "row")
+        + (count == 1 ? " was" : " were")
+        + " imported";
   }
 
   /** Makes what has no rows of its own, and moves on what SQLite itself counts. */

@@ -59,7 +59,7 @@ public final class RowImport implements Import {
           });
       batch.send();
     }
-    return batch.done() + " rows were imported into " + table + rows.remarks();
+    return Counts.withVerb(batch.done(), "row") + " imported into " + table + rows.remarks();
   }
 
   private static void add(PreparedStatement insert, List<Object> values) throws SQLException {

@@ -180,7 +180,7 @@ final class DumpImportIT {
         "INSERT INTO one VALUES ('#the statement that begins here has no end",
         "INSERT INTO one VALUES ('It\\'s')#5:29 a backslash stands before a quote, as MySQL",
         "INSERT INTO none VALUES (1)#no such table: none",
-        "INSERT INTO two VALUES (9)#table two: 1 rows refer to rows of one",
+        "INSERT INTO two VALUES (9)#table two: 1 row refers to a row of one",
         "CREATE TABLE x(a UNIQUE ON CONFLICT ROLLBACK)#table x: conflict resolution ROLLBACK",
         "CREATE TABLE there(a)#the database has a there already",
         "ROLLBACK#the file rolls back its own statements",
@@ -227,7 +227,8 @@ final class DumpImportIT {
       assertThat(cluster.query(TABLES)).isEqualTo("v");
 
       // The view lacks its table until then, so that SQLite would rename nothing.
-      assertThat(tables.run(connection, (doing, how) -> {})).contains("1 tables with 12000 rows");
+      assertThat(tables.run(connection, (doing, how) -> {}))
+          .contains("1 table with 12000 rows was imported");
     }
     assertThat(cluster.query("SELECT count(*) FROM v")).isEqualTo("12000");
     assertThat(cluster.load(file).err())
@@ -241,7 +242,7 @@ final class DumpImportIT {
     String child = "CREATE TABLE line(id INTEGER PRIMARY KEY, ord REFERENCES ord)";
 
     assertThat(load("sql", child, "INSERT INTO line VALUES (1, 1), (2, 5)").err())
-        .contains("table line: 1 rows refer to rows of ord", "such as that with rowid 2")
+        .contains("table line: 1 row refers to a row of ord", "that is not there: rowid 2")
         .contains("--accept-dangling-rows");
     assertThat(cluster.query(TABLES)).isEqualTo("ord");
     Run run = cluster.load(directory.resolve("a.sql"), "--accept-dangling-rows");
@@ -331,7 +332,7 @@ final class DumpImportIT {
     Run run = cluster.load(file);
 
     assertThat(run.exitCode()).as(run.err()).isZero();
-    assertThat(run.out()).contains("Now table child: 1 rows refer to rows of parent");
+    assertThat(run.out()).contains("Now table child: 1 row refers to a row of parent");
     assertThat(cluster.query("SELECT id FROM child ORDER BY id")).isEqualTo("10|20|30");
   }
 
