@@ -81,7 +81,10 @@ public final class SequenceUpdate {
         + " SET next_val = ?1 WHERE next_val = ?2 AND increment_by = ?3 RETURNING next_val";
   }
 
-  /** The tables that {@code CREATE SEQUENCE} has made and that have no trigger, in lower case. */
+  /**
+   * The tables that {@code CREATE SEQUENCE} has made, in lower case, unless they have a trigger or
+   * further rows: {@link #ofReturn} would not undo what {@link #ofRange} does to those.
+   */
   public static Set<String> sequencesIn(Connection connection, int countMax) throws SQLException {
     try (PreparedStatement query =
         connection.prepareStatement(
@@ -93,10 +96,22 @@ public final class SequenceUpdate {
       try (ResultSet rows = query.executeQuery()) {
         Set<String> names = new LinkedHashSet<>();
         while (rows.next()) {
-          names.add(SqlNames.lower(rows.getString(1)));
+          String name = SqlNames.lower(rows.getString(1));
+          if (!hasSecondRow(connection, name)) {
+            names.add(name);
+          }
         }
         return names;
       }
+    }
+  }
+
+  private static boolean hasSecondRow(Connection connection, String table) throws SQLException {
+    try (PreparedStatement query =
+            connection.prepareStatement(
+                "SELECT 1 FROM " + Words.name(table) + " LIMIT 1 OFFSET 1");
+        ResultSet rows = query.executeQuery()) {
+      return rows.next();
     }
   }
 }

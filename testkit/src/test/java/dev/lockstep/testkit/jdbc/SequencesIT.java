@@ -219,6 +219,24 @@ final class SequencesIT {
   }
 
   @Test
+  void tableOfSeveralCountersIsLeftAloneWhileATransactionWorks() throws Exception {
+    execute(
+        autocommit,
+        "CREATE TABLE counters (next_val BIGINT NOT NULL, increment_by BIGINT NOT NULL)");
+    execute(autocommit, "INSERT INTO counters VALUES (1, 1), (70, 1)");
+
+    try (Work work = new Work(NEXT, List.of())) {
+      numbers(autocommit, NEXT);
+      assertThat(work.running).isNotDone();
+    }
+    first.commit();
+
+    assertThat(numbers(autocommit, "DELETE FROM counters RETURNING next_val"))
+        .containsExactlyInAnyOrder(1L, 70L);
+    execute(autocommit, "DROP TABLE counters");
+  }
+
+  @Test
   void nextLeaderRepeatsNoNumberThatCameWhileATransactionWorked() throws Exception {
     List<Long> seen = new ArrayList<>();
     String leader = nodes.awaitLeader(PATIENCE);
