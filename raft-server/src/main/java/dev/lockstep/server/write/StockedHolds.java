@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,9 @@ import org.slf4j.LoggerFactory;
  */
 final class StockedHolds implements LogHold.Source {
   private static final Logger LOG = LoggerFactory.getLogger(StockedHolds.class);
+
+  /** After so long a request that has ended leaves its numbers a gap: the disk may be full. */
+  private static final long TAKE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final ServedDatabase database;
   private final LogHolds holds;
@@ -124,7 +128,12 @@ final class StockedHolds implements LogHold.Source {
         if (!counts.isEmpty()) {
           moved = counts.keySet();
           CompletableFuture<List<NumberRange>> taken = hold.passing(() -> draws.take(term, counts));
-          ranges = hold.await(taken, wanted).orElse(List.of());
+          // Only numbers that are known can be given back, so a cancel waits for them.
+          long begun = System.nanoTime();
+          ranges =
+              hold.await(
+                      taken, () -> wanted.getAsBoolean() || System.nanoTime() - begun < TAKE_NANOS)
+                  .orElse(List.of());
         }
       } finally {
         synchronized (hold) {

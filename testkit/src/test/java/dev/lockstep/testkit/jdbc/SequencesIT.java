@@ -236,6 +236,32 @@ final class SequencesIT {
     execute(autocommit, "DROP TABLE counters");
   }
 
+  /** The hold begins with the third interruption; the cancel comes at several moments after it. */
+  @Test
+  void cancelWhileNumbersAreSetAsideLeavesNoGap() throws Exception {
+    String leader = nodes.awaitLeader(PATIENCE);
+    List<Long> seen = new ArrayList<>();
+
+    for (int millis : new int[] {0, 1, 2, 4, 8, 16}) {
+      try (Statement statement = first.createStatement()) {
+        long enough = counter(leader, "stepsInterrupted") + 3;
+        FutureTask<Boolean> running = new FutureTask<>(() -> statement.execute(ENDLESS));
+        new Thread(running).start();
+        while (counter(leader, "stepsInterrupted") < enough && !running.isDone()) {
+          seen.addAll(numbers(autocommit, NEXT));
+        }
+        while (!running.isDone()) {
+          Thread.sleep(millis);
+          statement.cancel();
+        }
+      }
+      first.rollback();
+    }
+
+    seen.addAll(numbers(autocommit, "INSERT INTO item (name) VALUES ('a') RETURNING id"));
+    assertThat(seen).isEqualTo(from(10, seen.size()));
+  }
+
   @Test
   void nextLeaderRepeatsNoNumberThatCameWhileATransactionWorked() throws Exception {
     List<Long> seen = new ArrayList<>();
