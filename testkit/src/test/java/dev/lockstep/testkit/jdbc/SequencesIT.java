@@ -219,6 +219,50 @@ final class SequencesIT {
   }
 
   @Test
+  void tableOfSeveralCountersIsLeftAloneWhileATransactionWorks() throws Exception {
+    execute(
+        autocommit,
+        "CREATE TABLE counters (next_val BIGINT NOT NULL, increment_by BIGINT NOT NULL)");
+    execute(autocommit, "INSERT INTO counters VALUES (1, 1), (70, 1)");
+
+    try (Work work = new Work(NEXT, List.of())) {
+      numbers(autocommit, NEXT);
+      assertThat(work.running).isNotDone();
+    }
+    first.commit();
+
+    assertThat(numbers(autocommit, "DELETE FROM counters RETURNING next_val"))
+        .containsExactlyInAnyOrder(1L, 70L);
+    execute(autocommit, "DROP TABLE counters");
+  }
+
+  /** The hold begins with the third interruption; the cancel comes at several moments after it. */
+  @Test
+  void cancelWhileNumbersAreSetAsideLeavesNoGap() throws Exception {
+    String leader = nodes.awaitLeader(PATIENCE);
+    List<Long> seen = new ArrayList<>();
+
+    for (int millis : new int[] {0, 1, 2, 4, 8, 16}) {
+      try (Statement statement = first.createStatement()) {
+        long enough = counter(leader, "stepsInterrupted") + 3;
+        FutureTask<Boolean> running = new FutureTask<>(() -> statement.execute(ENDLESS));
+        new Thread(running).start();
+        while (counter(leader, "stepsInterrupted") < enough && !running.isDone()) {
+          seen.addAll(numbers(autocommit, NEXT));
+        }
+        while (!running.isDone()) {
+          Thread.sleep(millis);
+          statement.cancel();
+        }
+      }
+      first.rollback();
+    }
+
+    seen.addAll(numbers(autocommit, "INSERT INTO item (name) VALUES ('a') RETURNING id"));
+    assertThat(seen).isEqualTo(from(10, seen.size()));
+  }
+
+  @Test
   void nextLeaderRepeatsNoNumberThatCameWhileATransactionWorked() throws Exception {
     List<Long> seen = new ArrayList<>();
     String leader = nodes.awaitLeader(PATIENCE);
