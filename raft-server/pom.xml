@@ -15,7 +15,7 @@
   <description>A node: the replicated log, the apply loop, and the server of the client protocol.</description>
 
   <properties>
-    <test.jvms>4</test.jvms>
+    <test.jvms>5</test.jvms>
   </properties>
 
   <dependencies>
@@ -128,6 +128,29 @@
 
   <build>
     <plugins>
+      <!-- The longest generated test runs beside the integration tests, which mostly wait. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <excludes>
+            <exclude>**/*$*</exclude>
+            <exclude>**/GeneratedLogPropertyTest.java</exclude>
+          </excludes>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <includes combine.children="append">
+            <include>**/GeneratedLogPropertyTest.java</include>
+          </includes>
+          <systemPropertyVariables>
+            <lockstep.generator.cases>${lockstep.generator.cases}</lockstep.generator.cases>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -16,6 +16,8 @@
 
   <properties>
     <test.jvms>4</test.jvms>
+    <!-- Long histories of processes that are killed again and again: .ci/run has them. -->
+    <excludedGroups>history</excludedGroups>
     <!-- It would stay when the build has ended. -->
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
     <!-- What Spring Boot comes with; the tests are compiled against ${hibernate.version}. -->

@@ -3,9 +3,11 @@ package dev.lockstep.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The files that are delivered beside the program, as the programs see them that read them. */
+@Tag("slow")
 final class DeployedFilesIT {
   @Test
   void alertsFireWhenTheyShould() throws Exception {

@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator does on the first evening, with the archive alone. */
+@Tag("slow")
 final class InstalledClusterIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** As in a container with a read-only root and one volume: no temporary files, and no home. */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 final class ReadOnlySystemIT {
   /** Runs its arguments where only $0 can be written of all that Java and SQLite would try. */
   private static final String CONFINED =

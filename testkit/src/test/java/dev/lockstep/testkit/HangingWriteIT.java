@@ -11,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Writes in which SQLite computes for long without looking whether they are to end. Here it is for
  * some half a minute, so that it ends with the test; it could be for days.
  */
+@Tag("slow")
 final class HangingWriteIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 

@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Writes that take long, or have no end, beside those of others. */
+@Tag("slow")
 final class LongWriteIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String ENDLESS =

@@ -16,10 +16,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that archives into a bucket, which is away for a while, and is killed meanwhile. */
+@Tag("slow")
 final class ArchiveInBucketIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final String NODE = "n1";

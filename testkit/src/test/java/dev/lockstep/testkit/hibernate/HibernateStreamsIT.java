@@ -12,9 +12,11 @@ import org.hibernate.Session;
 import org.hibernate.query.NativeQuery;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Queries whose rows are read one after another: 100 MB of them. */
+@Tag("slow")
 final class HibernateStreamsIT extends HibernateOnNodes {
   private static final int ROWS = 50_000;
   private static final long HEAP_BYTES_MORE = 32L << 20;

@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
  * longer.
  */
 @Tag("slow")
+@Tag("history")
 final class HistoryIT {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryIT.class);
   private static final Duration PATIENCE = Duration.ofMinutes(5);

@@ -24,10 +24,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Large results: what they take of client and node while they are read, and what is left then. */
+@Tag("slow")
 final class StreamingIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int CURSOR_IDLE_MILLIS = 4_000;

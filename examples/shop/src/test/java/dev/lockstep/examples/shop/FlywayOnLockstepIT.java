@@ -29,11 +29,13 @@ import org.flywaydb.core.api.FlywayException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Flyway's commands on a cluster, with our plug-in and with Flyway's own SQLite type. */
+@Tag("slow")
 final class FlywayOnLockstepIT {
   private static final int MIGRATIONS = 3;
   private static final String HISTORY =

@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demonstration as its user starts it, a process of its own, but for a short time. */
+@Tag("slow")
 final class ShopDemoIT {
   private static final int LIMIT_SECONDS = 600;
 

@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Entries that take longer than the election timeout to be sent. */
 @Timeout(120)
+@Tag("slow")
 final class LargeEntriesIT {
   /** So slow that a large entry takes twice the election timeout. */
   private static final long BYTES_PER_SECOND = 2_400_000;
