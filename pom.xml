@@ -46,6 +46,7 @@
     <module>migrations</module>
     <module>hibernate</module>
     <module>testkit</module>
+    <module>tests</module>
     <module>spring-boot</module>
     <module>metrics</module>
     <module>distribution</module>
@@ -130,9 +131,9 @@
     <lockstep.transactions.seeds>15</lockstep.transactions.seeds>
     <!--
       Each leaked Netty buffer is reported with the place that took it; targetRecords=20 would add who used it, slowly. The quick
-      compiler alone: what runs for seconds does not earn the time of the other.
+      compiler alone: what runs for seconds does not earn the time of the other. A test that hangs fails, with the stacks of all threads.
     -->
-    <test.jvm.arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0 -Djqwik.database=target/jqwik-database-${surefire.forkNumber}</test.jvm.arguments>
+    <test.jvm.arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0 -Djqwik.database=target/jqwik-database-${surefire.forkNumber} -Djunit.jupiter.execution.timeout.default=15m -Djunit.jupiter.execution.timeout.threaddump.enabled=true</test.jvm.arguments>
   </properties>
 
   <dependencyManagement>
@@ -634,7 +635,7 @@
             <useModulePath>false</useModulePath>
             <argLine>${test.jvm.arguments}</argLine>
             <forkCount>${test.jvms}</forkCount>
-            <!-- The same on every machine; in testkit it begins with the longest. -->
+            <!-- The same on every machine. -->
             <runOrder>alphabetical</runOrder>
             <!-- What several JVMs say at once is no use on the console: target/*-reports/CLASS-output.txt. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -659,7 +660,7 @@
             <useModulePath>false</useModulePath>
             <argLine>${test.jvm.arguments}</argLine>
             <forkCount>${test.jvms}</forkCount>
-            <!-- The same on every machine; in testkit it begins with the longest. -->
+            <!-- The same on every machine. -->
             <runOrder>alphabetical</runOrder>
             <!-- What several JVMs say at once is no use on the console: target/*-reports/CLASS-output.txt. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -804,13 +805,6 @@
           </plugins>
         </pluginManagement>
       </build>
-    </profile>
-    <!-- Modules with tests of further libraries; testkit and examples/jobs have more in it. -->
-    <profile>
-      <id>library-versions</id>
-      <modules>
-        <module>libraries</module>
-      </modules>
     </profile>
     <!-- What Maven Central wants beside the jars; CONTRIBUTING.md. -->
     <profile>

@@ -62,20 +62,6 @@
       <artifactId>lockstep-test</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only to be tested later: CompatibilityIT reads the reports of its tests. -->
-    <dependency>
-      <groupId>dev.lockstep</groupId>
-      <artifactId>lockstep-spring-boot-starter</artifactId>
-      <version>0.1.0</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
     <!-- For the rules of the architecture. -->
     <dependency>
       <groupId>dev.lockstep</groupId>
@@ -83,28 +69,6 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <!-- The same for what is tested in this profile only. -->
-    <profile>
-      <id>library-versions</id>
-      <dependencies>
-        <dependency>
-          <groupId>dev.lockstep</groupId>
-          <artifactId>lockstep-library-tests</artifactId>
-          <version>0.1.0</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 
   <build>
     <plugins>

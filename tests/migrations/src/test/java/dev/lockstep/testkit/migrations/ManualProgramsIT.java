@@ -1,0 +1,80 @@
+package dev.lockstep.testkit.migrations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.testkit.junit.LockstepExtension;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The programs of the manual compile, and the first one prints what it should. */
+final class ManualProgramsIT {
+  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode();
+
+  private static final String URL_OF_THE_README = "jdbc:lockstep://127.0.0.1:7400/shop";
+
+  @TempDir private Path directory;
+
+  @Test
+  void firstProgramMigratesAndCounts() throws Exception {
+    String program = block("../../README.md", "java");
+    assertThat(program).contains(URL_OF_THE_README);
+    compile("Shop", program.replace(URL_OF_THE_README, LOCKSTEP.jdbcUrl()));
+    Path migrations = Files.createDirectories(directory.resolve("db/migration"));
+    Files.writeString(migrations.resolve("V1__product.sql"), block("../../README.md", "sql"));
+
+    assertThat(run("Shop")).contains("1 products");
+  }
+
+  @Test
+  void loopThatRunsTransactionsAgainCompiles() throws Exception {
+    String imports = "import java.sql.*; import javax.sql.DataSource;";
+    compile("Loop", imports + "class Loop {" + block("../../docs/JDBC.md", "java") + "}");
+  }
+
+  /** The first block of code of a page in a language. */
+  private static String block(String page, String language) throws IOException {
+    Matcher block =
+        Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
+            .matcher(Files.readString(Path.of(page)));
+    assertThat(block.find()).as("%s in %s", language, page).isTrue();
+    return block.group(1);
+  }
+
+  private void compile(String name, String source) throws IOException {
+    Path file = Files.writeString(directory.resolve(name + ".java"), source);
+    ByteArrayOutputStream errors = new ByteArrayOutputStream();
+    int result =
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, errors, errors, "-proc:none", "-d", directory.toString(), file.toString());
+    assertThat(result).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+  }
+
+  /** What the program prints; Flyway finds its migrations beside it. */
+  private String run(String name) throws Exception {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    PrintStream console = System.out;
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    try (URLClassLoader loader = new URLClassLoader(new URL[] {directory.toUri().toURL()})) {
+      thread.setContextClassLoader(loader);
+      System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+      loader.loadClass(name).getMethod("main", String[].class).invoke(null, (Object) new String[0]);
+    } finally {
+      System.setOut(console);
+      thread.setContextClassLoader(before);
+    }
+    return printed.toString(StandardCharsets.UTF_8);
+  }
+}
