@@ -20,7 +20,7 @@ final class PeerAnswer implements RpcContext {
   @Override
   public void sendResponse(Object response) {
     try {
-      outbox.add(PeerMessage.encode(ByteBufAllocator.DEFAULT, number, (Message) response));
+      outbox.add(PeerMessage.encode(ByteBufAllocator.DEFAULT, number, (Message) response), 0);
     } catch (RuntimeException | Error e) {
       // Nobody is to wait for an answer that never comes; whoever is hung up on asks again.
       PeerComplaints.warn(caller, "cannot be answered, and is disconnected: " + e);

@@ -23,6 +23,9 @@ final class PeerCall {
   /** Of its frame. */
   private volatile int bytes;
 
+  /** Of the entries that it carries, if any. */
+  private volatile long firstIndex = Long.MAX_VALUE;
+
   PeerCall(InvokeCallback callback, long timeoutMillis) {
     this.callback = callback;
     this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
@@ -37,6 +40,14 @@ final class PeerCall {
   boolean isLate(long nowNanos, boolean patient, long movedNanos) {
     long since = patient && movedNanos - begunNanos > 0 ? movedNanos : begunNanos;
     return nowNanos - since > timeoutNanos;
+  }
+
+  void firstIndex(long index) {
+    firstIndex = index;
+  }
+
+  long firstIndex() {
+    return firstIndex;
   }
 
   void bytes(int frameBytes) {

@@ -29,6 +29,8 @@ final class PeerClient implements RpcClient {
   private static final int LOOK_FOR_LATE_MILLIS = 50;
   private static final int LOOK_FOR_LATE_ENTRIES_MILLIS = 500;
 
+  private final SpareMember spare = new SpareMember(System::nanoTime);
+
   private MemberOptions options;
   private ReplicatorGroup replicators;
 
@@ -130,19 +132,10 @@ final class PeerClient implements RpcClient {
       return;
     }
     try {
-      boolean entries = request instanceof AppendEntriesRequest append && hasEntries(append);
-      if (entries
-          || request instanceof GetFileRequest
-          || request instanceof InstallSnapshotRequest) {
-        if (entries) {
-          // A member that catches up is sent entries that were announced long ago.
-          announce(((AppendEntriesRequest) request).getData().size());
-        }
-        PeerConnection connection = bulk.to(to);
-        connection.send((Message) request, call);
-        if (entries) {
-          SendWindow.sent(connection);
-        }
+      if (request instanceof AppendEntriesRequest append && append.getEntriesCount() > 0) {
+        sendEntries(bulk.to(to), append, call);
+      } else if (request instanceof GetFileRequest || request instanceof InstallSnapshotRequest) {
+        bulk.to(to).send((Message) request, call);
       } else {
         urgent.to(to).send((Message) request, call);
       }
@@ -150,6 +143,14 @@ final class PeerClient implements RpcClient {
       PeerComplaints.warn("a request to " + to, "could not be made, and is tried again: " + e);
       call.failed(e);
     }
+  }
+
+  private void sendEntries(PeerConnection connection, AppendEntriesRequest request, PeerCall call) {
+    // A member that catches up is sent entries that were announced long ago.
+    announce(request.getData().size());
+    call.firstIndex(request.getPrevLogIndex() + 1);
+    connection.send(request, call, spare.delayNanos(request, connection::owesAnswerFor));
+    SendWindow.sent(connection);
   }
 
   /** Has all members be patient, if entries of this size ask for it. Waits for nobody. */
@@ -163,10 +164,6 @@ final class PeerClient implements RpcClient {
           Patience.announcement(bytes),
           new PeerCall((answer, failure) -> {}, options.getRpcDefaultTimeout()));
     }
-  }
-
-  private static boolean hasEntries(AppendEntriesRequest request) {
-    return request.getEntriesCount() > 0;
   }
 
   @Override

@@ -115,6 +115,11 @@ final class PeerConnection extends PeerFrames {
     return unansweredBytes.get() >= UNANSWERED_BYTES_MAX;
   }
 
+  /** Whether a request with entries up to this index has no answer yet. */
+  boolean owesAnswerFor(long index) {
+    return calls.values().stream().anyMatch(call -> call.firstIndex() <= index);
+  }
+
   boolean isIdle() {
     return calls.isEmpty();
   }
@@ -129,12 +134,17 @@ final class PeerConnection extends PeerFrames {
    * @throws RuntimeException if the request cannot be sent; an Error if memory is missing
    */
   void send(Message request, PeerCall call) {
+    send(request, call, 0);
+  }
+
+  /** As {@link #send(Message, PeerCall)}; the request may wait so long for further ones. */
+  void send(Message request, PeerCall call, long delayNanos) {
     int number = lastNumber.incrementAndGet();
     ByteBuf frame = PeerMessage.encode(ByteBufAllocator.DEFAULT, number, request, checked);
     call.bytes(frame.readableBytes());
     unansweredBytes.addAndGet(call.bytes());
     calls.put(number, call);
-    outbox.add(frame);
+    outbox.add(frame, delayNanos);
     if (end != null) {
       // Closed since: nobody else may have seen this call.
       failAll();

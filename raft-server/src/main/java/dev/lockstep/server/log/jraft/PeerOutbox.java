@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -14,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class PeerOutbox {
   private final Queue<ByteBuf> frames = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean scheduled = new AtomicBoolean();
+  private final AtomicBoolean delayed = new AtomicBoolean();
 
   private volatile Channel channel;
   private volatile boolean closed;
@@ -51,7 +53,10 @@ final class PeerOutbox {
     }
   }
 
-  void add(ByteBuf frame) {
+  /**
+   * @param delayNanos how long it may wait for others; a later frame that may not takes it along
+   */
+  void add(ByteBuf frame, long delayNanos) {
     try {
       frames.add(frame);
     } catch (OutOfMemoryError e) {
@@ -60,9 +65,27 @@ final class PeerOutbox {
     }
     if (closed) {
       releaseAll();
+    } else if (delayNanos > 0) {
+      scheduleLater(delayNanos);
     } else {
       schedule();
     }
+  }
+
+  private void scheduleLater(long delayNanos) {
+    Channel to = channel;
+    if (to != null && delayed.compareAndSet(false, true)) {
+      try {
+        to.eventLoop().schedule(this::drainDelayed, delayNanos, TimeUnit.NANOSECONDS);
+      } catch (RejectedExecutionException e) {
+        close();
+      }
+    }
+  }
+
+  private void drainDelayed() {
+    delayed.set(false);
+    drain();
   }
 
   private void schedule() {
