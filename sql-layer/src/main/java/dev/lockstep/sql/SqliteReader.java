@@ -31,6 +31,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
 
   private final SQLiteConnection connection;
   private final StatementContext context = new StatementContext();
+  private final ReaderProgress progress = new ReaderProgress();
   private final Object closing = new Object();
   private boolean closed;
   private ReplacedFunctions functions;
@@ -68,6 +69,8 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   }
 
   private void prepareOwn() throws SQLException {
+    progress.install(connection);
+    context.stopWhen(progress::isInterrupted);
     functions =
         ReplacedFunctions.register(connection, context, ReplacedFunctions.Session.OF_THE_CLIENT);
     statements = new StatementCache(connection, STATEMENTS_MAX);
@@ -88,7 +91,6 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
    * @return the schema version of that state
    */
   public int begin() throws SQLException {
-    context.setInterrupted(false);
     if (!pinned) {
       if (!inTransaction) {
         begin.execute();
@@ -102,7 +104,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
 
   /**
    * As {@link #begin}, two statements cheaper: a query that stays on its row holds the state. But
-   * an {@link #interrupt} then stays in force until {@link #end}.
+   * an {@link #interrupt} then stays in force until {@link #end}, in spite of {@link #resume}.
    */
   public void beginOneRequest() throws SQLException {
     if (!pinned) {
@@ -121,6 +123,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
 
   /** Lets the pinned state go; result sets still open end in an error. Idempotent. */
   public void end() throws SQLException {
+    resume();
     pinned = false;
     if (inTransaction) {
       inTransaction = false;
@@ -214,14 +217,22 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     return 0;
   }
 
-  /** Ends what the connection is doing with SQLITE_INTERRUPT. For any thread. */
+  /**
+   * Ends what the connection is doing with SQLITE_INTERRUPT, and whatever takes long on it until
+   * {@link #resume} or {@link #end}. For any thread.
+   */
   public void interrupt() throws SQLException {
     synchronized (closing) {
       if (!closed) {
-        context.setInterrupted(true);
+        progress.setInterrupted(true);
         connection.getDatabase().interrupt();
       }
     }
+  }
+
+  /** Takes an {@link #interrupt} back. To be called before others can interrupt the next work. */
+  public void resume() {
+    progress.setInterrupted(false);
   }
 
   /** Gives back all cached statements and the connection; idempotent. */
@@ -237,6 +248,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
       if (statements != null) {
         statements.close();
       }
+      ReaderProgress.remove(connection);
     } finally {
       try {
         connection.close();

@@ -32,7 +32,6 @@ final class StatementContext {
   private SQLException fault;
   private ReservedNumbers numbers = ReservedNumbers.NONE;
   private LongToIntFunction zone;
-  private volatile boolean interrupted;
   private BooleanSupplier stopping = () -> false;
 
   /** From what the following statements draw; null for the generator of format 1. */
@@ -49,26 +48,15 @@ final class StatementContext {
     this.clockMillis = Math.max(CLOCK_MILLIS_MIN, Math.min(CLOCK_MILLIS_MAX, clockMillis));
     isoNow = null;
     random.start(key, clockMillis, seed, statementNumber);
-    setInterrupted(false);
   }
 
-  /**
-   * Whether the statement is to end. SQLite asks only between rows, and one row can take gigabytes.
-   * For any thread.
-   */
-  void setInterrupted(boolean now) {
-    if (interrupted != now) {
-      interrupted = now;
-    }
-  }
-
-  /** For a connection that is not interrupted, but asks whether it is to stop. */
+  /** Whether the statement is to end. SQLite asks only between rows, and one can take gigabytes. */
   void stopWhen(BooleanSupplier condition) {
     stopping = condition;
   }
 
   boolean isInterrupted() {
-    return interrupted || stopping.getAsBoolean();
+    return stopping.getAsBoolean();
   }
 
   /** What {@code localtime} means from now on; see {@link ScriptConnection#setZone}. */

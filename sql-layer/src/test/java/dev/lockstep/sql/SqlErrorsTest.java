@@ -130,6 +130,7 @@ final class SqlErrorsTest {
         interrupter.join();
       }
       // It is usable again: what the interrupt finalized is prepared anew.
+      reader.resume();
       reader.begin();
       assertThat(reader.prepare("SELECT 1").executeQuery().next()).isTrue();
       reader.end();

@@ -89,6 +89,7 @@ public final class Reads {
       ServerMessage answer;
       try {
         SqliteReader reader = lease.reader(request);
+        reader.resume();
         request.enter(() -> interrupt(reader));
         answer = work.run(results);
       } catch (SQLException e) {
@@ -138,6 +139,7 @@ public final class Reads {
     RowBatch ahead = null;
     try (RowsMemory rows = new RowsMemory(memory)) {
       request.await(cursor.ready());
+      cursor.reader().resume();
       request.enter(() -> interrupt(cursor.reader()));
       RowBatch batch = cursor.next(fetch.fetchSize(), rows, false);
       keep = !cursor.exhausted();

@@ -234,7 +234,7 @@ public final class RequestOutcome {
   }
 
   /**
-   * Repeats an interruption that was in vain: SQLite forgets one that comes before its statement.
+   * Repeats an interruption that was in vain: a transaction forgets one that comes before its step.
    * To be called now and then.
    */
   public void interruptAgain() {

@@ -21,8 +21,6 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -115,6 +113,7 @@ final class PinnedSnapshot implements AutoCloseable {
       if (closed) {
         throw new Interrupted();
       }
+      reader.resume();
       running = true;
     }
     try {
@@ -181,20 +180,11 @@ final class PinnedSnapshot implements AutoCloseable {
       }
       closed = true;
       if (running) {
-        interruptUntilEnded();
+        interrupt();
         return;
       }
     }
     closeReader();
-  }
-
-  /** SQLite forgets an interrupt that comes just before a statement begins. */
-  private synchronized void interruptUntilEnded() {
-    if (running) {
-      interrupt();
-      CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS, Runnable::run)
-          .execute(this::interruptUntilEnded);
-    }
   }
 
   private void closeReader() {
