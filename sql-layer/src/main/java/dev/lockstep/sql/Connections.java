@@ -36,7 +36,7 @@ final class Connections {
   /** Negative: in KiB. */
   private static final int WRITER_CACHE = -32_768;
 
-  private static final int READER_CACHE = -4_096;
+  static final int READER_CACHE_KIB = 4_096;
 
   private Connections() {}
 
@@ -60,7 +60,7 @@ final class Connections {
     SQLiteConfig config = common();
     config.setReadOnly(true);
     config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
-    config.setCacheSize(READER_CACHE);
+    config.setCacheSize(-READER_CACHE_KIB);
     SQLiteConnection connection = withoutOwnCommits(open(file, config));
     try (Statement statement = connection.createStatement()) {
       statement.execute("PRAGMA query_only = ON");

@@ -64,6 +64,7 @@ final class Program {
   private boolean readsRootPages;
   private boolean writesVirtualTable;
   private boolean namesPlace;
+  private boolean sorts;
 
   /**
    * A column of a virtual table that is read.
@@ -110,6 +111,7 @@ final class Program {
         }
       }
       case "Function", "PureFunc", "AggStep", "AggStep1" -> addFunction(row.getString(6));
+      case "SorterOpen" -> sorts = true;
       case "String8" -> namesPlace |= DateRules.isPlace(row.getString(6));
       case "Halt", "HaltIfNull" -> rollsBack |= p1 != 0 && p2 == ROLLBACK;
       case "VUpdate" -> {
@@ -214,6 +216,11 @@ final class Program {
 
   boolean usesTemp() {
     return usesTemp;
+  }
+
+  /** Whether it uses SQLite's merge sort, which an ORDER BY with a LIMIT does not. */
+  boolean sorts() {
+    return sorts;
   }
 
   boolean rollsBack() {

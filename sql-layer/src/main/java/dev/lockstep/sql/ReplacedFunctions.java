@@ -14,9 +14,6 @@ import org.sqlite.core.DB;
  * <p>The native side of the functions is freed by SQLite when the connection is closed.
  */
 final class ReplacedFunctions implements AutoCloseable {
-  /** The greatest {@code randomblob()}: SQLite's own limit would let a statement take the heap. */
-  static final int RANDOM_BLOB_BYTES_MAX = Connections.VALUE_BYTES_MAX;
-
   /** SQLite's codes of types (sqlite.org/c3ref/c_blob.html). */
   private static final int INTEGER = 1;
 
@@ -195,8 +192,8 @@ final class ReplacedFunctions implements AutoCloseable {
     @Override
     void call() throws SQLException {
       long length = Math.max(1, value_long(0));
-      if (length > RANDOM_BLOB_BYTES_MAX) {
-        error("string or blob too big");
+      if (length > context.valueBytesMax()) {
+        error(SqlErrors.TOO_BIG);
         return;
       }
       if (context.isInterrupted()) {

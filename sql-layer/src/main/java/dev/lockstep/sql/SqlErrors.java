@@ -24,6 +24,9 @@ public final class SqlErrors {
   /** The same for a function that has noticed an interruption before SQLite has. */
   static final String INTERRUPTED = "interrupted: " + UUID.randomUUID();
 
+  /** SQLite's words for SQLITE_TOOBIG, which a function in Java cannot return as a code. */
+  static final String TOO_BIG = "string or blob too big";
+
   private record Wording(String beginning, String part, String sqlState) {
     boolean fits(String message) {
       return message.startsWith(beginning) && message.contains(part);
@@ -108,6 +111,12 @@ public final class SqlErrors {
     }
     SqlError error = new SqlError(sqlState(code, message), code.code & PRIMARY_CODE_MASK, message);
     return new SqlFailure(kind(code), error);
+  }
+
+  /** Whether a text, blob or row was larger than the connection allows. */
+  static boolean isTooBig(SQLException failure) {
+    return failure.getErrorCode() == SQLiteErrorCode.SQLITE_TOOBIG.code
+        || String.valueOf(failure.getMessage()).contains(TOO_BIG);
   }
 
   /** What GRANT and its kin violate is a constraint of the table that keeps users. */

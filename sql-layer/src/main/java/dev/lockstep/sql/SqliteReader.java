@@ -5,10 +5,14 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongToIntFunction;
 import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+import org.sqlite.SQLiteLimits;
 
 /**
  * A read-only connection to a node's file. Time and chance are real (the time zone is UTC); 'now'
@@ -161,6 +165,79 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   public PreparedStatement prepare(String sql) throws SQLException {
     context.begin(OWN_KEY, System.currentTimeMillis(), OWN_SEEDS.getAndIncrement(), 0);
     return statements.prepare(sql);
+  }
+
+  /** Runs queries from their beginning; if it fails, it leaves nothing behind. */
+  public interface Attempt<T, E extends Exception> {
+    T run() throws SQLException, E;
+  }
+
+  /**
+   * Runs queries with values no larger than the room allows, and again in a wider room if they turn
+   * out to have larger ones. To be called inside a snapshot. Rows that are taken after the return
+   * may have any size.
+   *
+   * @param texts of the queries
+   * @throws SQLException SQLITE_INTERRUPT if the room ends them
+   */
+  public <T, E extends Exception> T within(
+      QueryRoom room, List<String> texts, Attempt<T, E> attempt) throws SQLException, E {
+    if (room == QueryRoom.UNCOUNTED) {
+      return attempt.run();
+    }
+    while (true) {
+      int bytesMax = room.valueBytesMax();
+      try {
+        return attemptWithin(room, bytesMax, texts, attempt);
+      } catch (SQLException e) {
+        if (bytesMax == QueryRoom.VALUE_BYTES_MAX || !SqlErrors.isTooBig(e)) {
+          throw e;
+        }
+      }
+      if (!room.holdSort(0) || !room.widen()) {
+        throw new SQLiteException("interrupted", SQLiteErrorCode.SQLITE_INTERRUPT);
+      }
+    }
+  }
+
+  private <T, E extends Exception> T attemptWithin(
+      QueryRoom room, int bytesMax, List<String> texts, Attempt<T, E> attempt)
+      throws SQLException, E {
+    boolean followed = bytesMax > QueryRoom.SMALL_BYTES && sorts(texts);
+    if (followed) {
+      long pageBytes = Stepping.queryLong(statements.prepare("PRAGMA page_size"));
+      progress.follow(connection, new SortForecast(pageBytes), room);
+    }
+    try {
+      limitValues(bytesMax);
+      return attempt.run();
+    } finally {
+      limitValues(QueryRoom.VALUE_BYTES_MAX);
+      if (followed) {
+        progress.install(connection);
+      }
+    }
+  }
+
+  private boolean sorts(List<String> texts) throws SQLException {
+    for (String text : texts) {
+      try {
+        if (Program.explain(connection, text).sorts()) {
+          return true;
+        }
+      } catch (SQLException e) {
+        // An EXPLAIN cannot be explained, and a query that is wrong says so when it runs.
+        if (SqlErrors.classify(e).kind() != SqlFailure.Kind.STATEMENT) {
+          throw e;
+        }
+      }
+    }
+    return false;
+  }
+
+  private void limitValues(int bytes) throws SQLException {
+    connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, bytes);
+    context.setValueBytesMax(bytes);
   }
 
   /**

@@ -32,6 +32,7 @@ final class StatementContext {
   private SQLException fault;
   private ReservedNumbers numbers = ReservedNumbers.NONE;
   private LongToIntFunction zone;
+  private int valueBytesMax = Connections.VALUE_BYTES_MAX;
   private BooleanSupplier stopping = () -> false;
 
   /** From what the following statements draw; null for the generator of format 1. */
@@ -57,6 +58,15 @@ final class StatementContext {
 
   boolean isInterrupted() {
     return stopping.getAsBoolean();
+  }
+
+  /** What SQLite accepts at present: a function need not compute more. */
+  void setValueBytesMax(int bytes) {
+    valueBytesMax = bytes;
+  }
+
+  int valueBytesMax() {
+    return valueBytesMax;
   }
 
   /** What {@code localtime} means from now on; see {@link ScriptConnection#setZone}. */

@@ -70,6 +70,9 @@ public final class Cursor implements OpenRows {
   /** What this has taken of {@link ReaderPool.Lease#openRows}. */
   private long heldBytes;
 
+  /** Gives back the memory of its sorts; null if they have none to speak of. */
+  private Runnable onRelease;
+
   private Cursor(
       ReaderPool.Lease lease,
       PreparedStatement statement,
@@ -341,6 +344,13 @@ public final class Cursor implements OpenRows {
     }
   }
 
+  /**
+   * @param action for when SQLite has let go of the rows; may be null
+   */
+  void onRelease(Runnable action) {
+    onRelease = action;
+  }
+
   /** Whether all rows were taken. */
   boolean exhausted() {
     return (ahead == null || ahead.isEmpty()) && !onRow;
@@ -384,6 +394,9 @@ public final class Cursor implements OpenRows {
     } finally {
       if (ahead != null) {
         ahead.clear();
+      }
+      if (onRelease != null) {
+        onRelease.run();
       }
       lease.openRows().release(heldBytes);
       lease.releaseCursor();

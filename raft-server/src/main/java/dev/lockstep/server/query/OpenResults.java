@@ -11,7 +11,9 @@ import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.MemoryBudget;
+import dev.lockstep.server.request.QueryWatch;
 import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.sql.QueryRoom;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -25,13 +27,24 @@ public final class OpenResults implements AutoCloseable {
   private final List<StatementResult> results = new ArrayList<>(1);
   private final MemoryBudget budget;
   private final RowsMemory memory;
+  private final QueryWatch.Query query;
 
   /**
    * @param budget accounts the rows until this is closed
    */
-  OpenResults(MemoryBudget budget) {
+  OpenResults(MemoryBudget budget, QueryWatch.Query query) {
+    this.query = query;
     this.budget = budget;
     this.memory = new RowsMemory(budget);
+  }
+
+  /** Other results of the same request, which the caller closes. */
+  public OpenResults others() {
+    return new OpenResults(budget, query);
+  }
+
+  QueryRoom room() {
+    return query.room();
   }
 
   /** What was executed, as it was planned under the schema that was read; null before that. */
@@ -82,12 +95,26 @@ public final class OpenResults implements AutoCloseable {
     plan = executed;
   }
 
-  /** Takes a cursor over, and the first of its rows that the client does not have yet. */
+  /**
+   * Takes a cursor over, and the first of its rows that the client does not have yet. If that
+   * fails, the cursor is closed.
+   */
   void add(Cursor cursor, Execute execute) throws SQLException, RefusedException {
-    cursors.add(cursor);
+    try {
+      StatementResult result = first(cursor, execute);
+      cursor.onRelease(query.handOverSort());
+      results.add(result);
+      cursors.add(cursor);
+    } catch (SQLException | RefusedException | RuntimeException | Error e) {
+      cursor.close();
+      throw e;
+    }
+  }
+
+  private StatementResult first(Cursor cursor, Execute execute)
+      throws SQLException, RefusedException {
     if (!cursor.hasRows()) {
-      results.add(StatementResult.ofCounts(0));
-      return;
+      return StatementResult.ofCounts(0);
     }
     if (execute.seen().count() > 0) {
       skip(cursor, execute.seen());
@@ -95,8 +122,7 @@ public final class OpenResults implements AutoCloseable {
     // Whole: what a transaction has seen must not depend on the memory of this node.
     RowBatch batch = cursor.next(execute.fetchSize(), memory, true);
     cursor.stayOpen();
-    results.add(
-        StatementResult.ofRows(new StatementResult.RowSet(false, cursor.columns(), batch, 0)));
+    return StatementResult.ofRows(new StatementResult.RowSet(false, cursor.columns(), batch, 0));
   }
 
   /** The answer, given the index of the state that was read. */

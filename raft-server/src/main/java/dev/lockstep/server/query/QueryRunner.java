@@ -2,13 +2,16 @@ package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.state.SessionState;
+import dev.lockstep.sql.ColumnInfo;
 import dev.lockstep.sql.SqliteReader;
 import dev.lockstep.sql.SystemContent;
 import dev.lockstep.sql.SystemRead;
 import java.sql.SQLException;
+import java.util.List;
 
 /** Runs the queries of one connection in the snapshot of a reader. */
 public final class QueryRunner {
@@ -33,8 +36,8 @@ public final class QueryRunner {
 
   /** Chance and time of the statements of a read-only transaction. */
   public interface StatementClock {
-    /** To be called before each statement. */
-    void fix(SqliteReader reader);
+    /** Counts a statement; returns what gives the reader its time and chance before each try. */
+    Runnable next(SqliteReader reader);
   }
 
   /**
@@ -71,18 +74,21 @@ public final class QueryRunner {
     for (Plan.Statement statement : plan.statements()) {
       permissions.check(statement.analyzed(), results.statement(), reader, state.schemaVersion());
       showSystem(statement.analyzed().systemRead(), lease);
-      if (clock != null) {
-        clock.fix(reader);
-      }
-      Cursor cursor =
-          Cursor.open(
-              lease,
-              statement.call(),
-              plan.schemaVersion() == state.schemaVersion() ? statement.analyzed().columns() : null,
-              typed == null ? statement.call().sql() : typed,
-              plan.statements().size() == 1 && clock == null,
-              execute.maxRows());
-      results.add(cursor, execute);
+      Runnable fixClock = clock == null ? () -> {} : clock.next(reader);
+      StatementCall call = statement.call();
+      List<ColumnInfo> columns =
+          plan.schemaVersion() == state.schemaVersion() ? statement.analyzed().columns() : null;
+      String counted = typed == null ? call.sql() : typed;
+      boolean alone = plan.statements().size() == 1 && clock == null;
+      reader.within(
+          results.room(),
+          List.of(call.sql()),
+          () -> {
+            fixClock.run();
+            results.add(
+                Cursor.open(lease, call, columns, counted, alone, execute.maxRows()), execute);
+            return null;
+          });
     }
     return results.executed(state.index());
   }

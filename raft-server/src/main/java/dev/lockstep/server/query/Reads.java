@@ -66,31 +66,27 @@ public final class Reads {
     }
   }
 
-  /** Results that the caller closes. */
-  public OpenResults newResults() {
-    return new OpenResults(memory);
-  }
-
   /** Does work that an end of the request interrupts. Cursors that stay open retain the lease. */
   public ServerMessage run(Request request, ReaderPool.Lease lease, Work work)
       throws RefusedException {
     QueryWatch.Query query = database.queries().begin(request);
     try {
-      return runNow(request, lease, work);
+      return runNow(request, query, lease, work);
     } finally {
       query.end();
     }
   }
 
-  private ServerMessage runNow(Request request, ReaderPool.Lease lease, Work work)
+  private ServerMessage runNow(
+      Request request, QueryWatch.Query query, ReaderPool.Lease lease, Work work)
       throws RefusedException {
     request.begun(System.nanoTime());
-    try (OpenResults results = newResults()) {
+    try (OpenResults results = new OpenResults(memory, query)) {
       ServerMessage answer;
       try {
         SqliteReader reader = lease.reader(request);
         reader.resume();
-        request.enter(() -> interrupt(reader));
+        query.enter(() -> interrupt(reader));
         answer = work.run(results);
       } catch (SQLException e) {
         answer = failure(e, results.statement(), lease);

@@ -68,7 +68,11 @@ public final class SystemQuery {
         PinnedState state = PinnedState.of(database, reader, 0);
         zone.use(reader);
         reader.showSystem(read.tables(), system);
-        StatementResult result = read(reader, statement, maxRows, bytesMax);
+        StatementResult result =
+            reader.within(
+                transaction.room(),
+                List.of(statement.call().sql()),
+                () -> read(reader, statement, maxRows, bytesMax));
         return new ServerMessage.Executed(state.index(), false, List.of(result));
       } finally {
         finish();

@@ -9,11 +9,8 @@ final class MemoryGauge {
   /** What a node needs beside its heap. */
   private static final long BESIDE_HEAP_BYTES = 200L << 20;
 
-  /** What a query may take before it can be interrupted: a few copies of the largest value. */
-  private static final long NEWCOMER_BYTES = 256L << 20;
-
-  /** So that one long query does not keep all others from beginning. */
-  private static final int NEWCOMERS_MIN = 2;
+  /** The room of a node whose heap would leave less, unless it is a quarter of the limit. */
+  private static final long ROOM_BYTES_MIN = 256L << 20;
 
   /** How much of the room is taken. The second half is for queries on their way to their end. */
   enum Level {
@@ -41,7 +38,7 @@ final class MemoryGauge {
 
   MemoryGauge(long limitBytes, long heapBytesMax, long residentBytes) {
     this.limitBytes = limitBytes;
-    long roomMin = Math.min(NEWCOMER_BYTES, limitBytes / 4);
+    long roomMin = Math.min(ROOM_BYTES_MIN, limitBytes / 4);
     this.nodeBytes =
         Math.min(Math.min(heapBytesMax, limitBytes) + BESIDE_HEAP_BYTES, limitBytes - roomMin);
     this.residentBytes = residentBytes;
@@ -72,14 +69,9 @@ final class MemoryGauge {
     return residentBytes > nodeBytes;
   }
 
-  /** How many queries of unknown appetite may run at a time. */
-  long newcomersMax() {
-    long free = limitBytes - Math.max(nodeBytes, residentBytes);
-    return switch (level()) {
-      case AMPLE -> Math.max(NEWCOMERS_MIN, free / NEWCOMER_BYTES);
-      case CROWDED -> NEWCOMERS_MIN;
-      case EXHAUSTED -> 0;
-    };
+  /** What queries may take together, however full the heap is. */
+  long roomBytes() {
+    return Math.max(0, limitBytes - Math.max(nodeBytes, quietBytes));
   }
 
   /** The sum of all increases so far: what one query frees does not hide what another takes. */

@@ -3,7 +3,7 @@ package dev.lockstep.server.request;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage.Failure;
-import dev.lockstep.server.request.Appetites.Appetite;
+import dev.lockstep.sql.QueryRoom;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -14,14 +14,15 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps queries from taking the process beyond its limit of memory. While any run, it looks at what
- * the process has, and interrupts the youngest when that is too much. A query may take hundreds of
- * MB before SQLite notices an interruption, so only as many {@link Newcomers} begin at once as
- * there is room for; a text that is known to be modest never waits. Writes are not its concern:
- * they must have one result on all replicas. Safe for use by several threads.
+ * Keeps queries from taking the process beyond its limit of memory. It shares the room out before
+ * it is taken: SQLite gives a query no large value without one of the {@link Permits}, and a sort
+ * of such values asks for the memory of its last step. For whatever else grows, it looks at what
+ * the process has while queries run, and interrupts the youngest when that is too much. Writes are
+ * not its concern: they must have one result on all replicas. Safe for use by several threads.
  */
 public final class QueryWatch {
   static final Failure TOO_LARGE =
@@ -38,18 +39,21 @@ public final class QueryWatch {
   /** Growth of the process, while a query runs, that says nothing against it. */
   private static final long MODEST_BYTES = 16L << 20;
 
-  /** How long a query is a newcomer: if the process does not grow, if it does, and a greedy one. */
-  private static final long MODEST_NEWCOMER_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  /** Up to this size, many queries can have their values at a time. */
+  private static final int MEDIUM_BYTES = 4 << 20;
 
-  private static final long NEWCOMER_NANOS = TimeUnit.SECONDS.toNanos(2);
-  private static final long GREEDY_NEWCOMER_NANOS = TimeUnit.SECONDS.toNanos(30);
+  /** So that a few long queries do not keep all others from their values. */
+  private static final int MEDIUM_PERMITS_MIN = 4;
+
+  /** A row on its way through a sort: as values, as a record, in the sort, and out of it. */
+  private static final long COPIES = 4;
 
   /** What a query has taken may be there for a moment after its end. */
   private static final long AFTERMATH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * How long greedy queries begin one by one after several have exhausted the memory. All of those
-   * were ended, and if they were repeated together none might ever finish.
+   * How long queries with large values run one by one after several have exhausted the memory. All
+   * of those were ended, and if they were repeated together none might ever finish.
    */
   private static final long ONE_BY_ONE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
@@ -72,8 +76,13 @@ public final class QueryWatch {
 
   private final LongSupplier nanoTime;
   private final Executor later;
-  private final Appetites appetites = new Appetites();
-  private final Newcomers newcomers;
+  private final Permits medium = new Permits(MEDIUM_BYTES);
+  private final Permits large = new Permits(QueryRoom.VALUE_BYTES_MAX);
+
+  /** Of sorts that run, and of those whose rows are still being fetched. */
+  private final AtomicLong sortedBytes = new AtomicLong();
+
+  private volatile long sortedBytesMax;
   private final Set<Query> running = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean looking = new AtomicBoolean();
 
@@ -86,56 +95,115 @@ public final class QueryWatch {
   /** Whether a query has ended since the last look whose memory the allocator may keep. */
   private final AtomicBoolean freed = new AtomicBoolean();
 
-  /** One that is running. */
-  public final class Query {
+  /** One that is running. For the thread that carries out its request. */
+  public final class Query implements QueryRoom {
     private final Request request;
-    private final int text;
-    private final Appetite expected;
-    private final AtomicBoolean newcomer = new AtomicBoolean();
+    private Runnable interrupt = () -> {};
 
-    // Set before other threads know it.
-    private long beganNanos;
-    private long grownBefore;
+    /** Of which it has one; null while its values are small. */
+    private Permits permits;
 
-    /** Whether memory was short while it ran. */
-    private volatile boolean crowded;
+    /** Its part of {@link #sortedBytes}. */
+    private long sortBytes;
+
+    // Set while it is not among those that run.
+    private volatile long beganNanos;
+    private volatile long grownBefore;
 
     private Query(Request request) {
       this.request = request;
-      this.text = Appetites.textOf(request.message());
-      this.expected = appetites.of(text);
+    }
+
+    /** As {@link Request#enter}, also for the time after a wait for a permit. */
+    public void enter(Runnable newInterrupt) throws RefusedException {
+      interrupt = newInterrupt;
+      request.enter(newInterrupt);
+    }
+
+    /** What it runs {@linkplain dev.lockstep.sql.SqliteReader#within within}. */
+    public QueryRoom room() {
+      return memory == null ? UNCOUNTED : this;
+    }
+
+    @Override
+    public int valueBytesMax() {
+      return permits == null ? SMALL_BYTES : permits.valueBytesMax();
+    }
+
+    @Override
+    public boolean widen() {
+      Permits wanted = permits == null ? medium : large;
+      // Who waits holds nothing that others wait for, and would not help them by giving way.
+      end();
+      try {
+        if (!awaitPermit(wanted)) {
+          // Nothing runs, and an interruption would hit the other cursors of its transaction.
+          request.check();
+          request.outcome().end(GIVES_WAY);
+          return false;
+        }
+        run();
+        request.enter(interrupt);
+        return true;
+      } catch (RefusedException e) {
+        // The request remembers why it has ended.
+        return false;
+      }
+    }
+
+    private boolean awaitPermit(Permits wanted) throws RefusedException {
+      CompletableFuture<Boolean> admitted = wanted.take(nanoTime.getAsLong());
+      try {
+        keepLooking();
+        return request.await(admitted);
+      } finally {
+        // However the wait has ended: a permit that was given is the query's, and none comes later.
+        permits = !admitted.cancel(false) && admitted.join() ? wanted : null;
+      }
+    }
+
+    @Override
+    public boolean holdSort(long bytes) {
+      long more = bytes - sortBytes;
+      long all = sortedBytes.addAndGet(more);
+      if (more > 0 && all > sortedBytesMax) {
+        sortedBytes.addAndGet(-more);
+        request.outcome().end(bytes > sortedBytesMax ? TOO_LARGE : GIVES_WAY);
+        return false;
+      }
+      sortBytes = bytes;
+      return true;
+    }
+
+    /**
+     * Hands the memory of the last statement's sorts over to its cursor.
+     *
+     * @return gives it back, for any thread and once; null if there is none
+     */
+    public Runnable handOverSort() {
+      long bytes = sortBytes;
+      sortBytes = 0;
+      return bytes == 0 ? null : () -> sortedBytes.addAndGet(-bytes);
+    }
+
+    private void run() {
+      beganNanos = nanoTime.getAsLong();
+      grownBefore = grownBytes;
+      running.add(this);
+      keepLooking();
     }
 
     /** SQLite has stopped working for it. */
     public void end() {
-      if (running.remove(this)) {
-        Appetite shown = shown();
-        if (shown != expected) {
-          appetites.note(text, shown);
-        }
-        leavePlace();
-        if (!isModest()) {
-          freed.set(true);
-          lookLater();
-        }
+      if (permits != null) {
+        holdSort(0);
+        permits.giveBack();
+        permits = null;
       }
-    }
-
-    private Appetite shown() {
-      if (isModest()) {
-        // One that was ended early has not shown what it would have taken.
-        return request.isOver() ? expected : Appetite.MODEST;
+      if (running.remove(this) && !isModest()) {
+        freed.set(true);
+        lookLater();
       }
-      if (crowded) {
-        return Appetite.GREEDY;
-      }
-      return expected == Appetite.MODEST && isLong(nanoTime.getAsLong())
-          ? Appetite.UNKNOWN
-          : expected;
-    }
-
-    private boolean isLong(long now) {
-      return now - beganNanos >= LONG_NANOS;
     }
 
     private boolean isModest() {
@@ -145,19 +213,6 @@ public final class QueryWatch {
     /** The driver cannot ask again for the rows of a cursor that was interrupted. */
     private boolean isRepeatable() {
       return !(request.message() instanceof ClientMessage.Fetch);
-    }
-
-    private long newcomerNanos() {
-      if (expected == Appetite.GREEDY) {
-        return GREEDY_NEWCOMER_NANOS;
-      }
-      return isModest() ? MODEST_NEWCOMER_NANOS : NEWCOMER_NANOS;
-    }
-
-    private void leavePlace() {
-      if (newcomer.get() && newcomer.getAndSet(false)) {
-        newcomers.leave();
-      }
     }
   }
 
@@ -172,11 +227,13 @@ public final class QueryWatch {
             ? null
             : new MemoryGauge(
                 memory.limitBytes(), memory.heapBytesMax(), memory.residentBytes().getAsLong());
-    this.newcomers = new Newcomers(gauge == null ? 0 : gauge.newcomersMax());
     this.nanoTime = nanoTime;
     this.later = later;
     this.hungryNanos = nanoTime.getAsLong() - AFTERMATH_NANOS;
     this.collidedNanos = nanoTime.getAsLong() - ONE_BY_ONE_NANOS;
+    if (gauge != null) {
+      shareOut(false);
+    }
   }
 
   static QueryWatch ofThisProcess(ScheduledExecutorService timer) {
@@ -187,44 +244,39 @@ public final class QueryWatch {
   }
 
   /**
-   * Begins a query, which may have to wait for that, and may be ended with 53200. The caller says
-   * afterwards by {@link Request#enter} how it is interrupted.
+   * Begins a query, which may be ended with 53200. The caller says afterwards by {@link
+   * Query#enter} how it is interrupted.
    *
    * @return what the caller must end
    */
-  public Query begin(Request request) throws RefusedException {
+  public Query begin(Request request) {
     Query query = new Query(request);
     if (memory == null) {
       return query;
     }
     try {
-      if (query.expected != Appetite.MODEST) {
-        awaitPlace(query);
-      }
-      query.beganNanos = nanoTime.getAsLong();
-      query.grownBefore = grownBytes;
-      running.add(query);
-      keepLooking();
+      query.run();
       return query;
     } catch (RuntimeException | Error e) {
       running.remove(query);
-      query.leavePlace();
       throw e;
     }
   }
 
-  private void awaitPlace(Query query) throws RefusedException {
-    CompletableFuture<Boolean> admitted =
-        newcomers.enter(query.expected == Appetite.GREEDY, nanoTime.getAsLong());
-    try {
-      keepLooking();
-      if (!query.request.await(admitted)) {
-        throw new RefusedException(GIVES_WAY);
-      }
-    } finally {
-      // However the wait has ended: a place that was given is the query's, and none comes later.
-      query.newcomer.set(!admitted.cancel(false) && admitted.join());
-    }
+  /** An eighth of the room is for medium values, three for large ones, and half for sorts. */
+  private void shareOut(boolean oneByOne) {
+    long eighth = gauge.roomBytes() / 8;
+    long mediumCount = Math.max(MEDIUM_PERMITS_MIN, eighth / (COPIES * medium.valueBytesMax()));
+    long largeCount = oneByOne ? 1 : Math.max(1, 3 * eighth / (COPIES * large.valueBytesMax()));
+    boolean exhausted = gauge.level() == MemoryGauge.Level.EXHAUSTED;
+    medium.setCount(exhausted ? 0 : mediumCount);
+    large.setCount(exhausted ? 0 : largeCount);
+    sortedBytesMax = 4 * eighth;
+  }
+
+  private void refuseSince(long nanos) {
+    medium.refuseSince(nanos);
+    large.refuseSince(nanos);
   }
 
   private void keepLooking() {
@@ -244,7 +296,7 @@ public final class QueryWatch {
       scheduled = true;
     } catch (RejectedExecutionException e) {
       // The node has stopped.
-      newcomers.refuseSince(nanoTime.getAsLong());
+      refuseSince(nanoTime.getAsLong());
     } finally {
       if (!scheduled) {
         looking.set(false);
@@ -260,33 +312,35 @@ public final class QueryWatch {
     } finally {
       rested = running.isEmpty();
       looking.set(false);
-      if (wasUsed || freed.get() || !running.isEmpty() || newcomers.hasWaiters()) {
+      if (wasUsed
+          || freed.get()
+          || !running.isEmpty()
+          || medium.hasWaiters()
+          || large.hasWaiters()) {
         lookLater();
       }
     }
   }
 
   private void judge(long now) {
+    // One may begin anew meanwhile, and a sort needs keys that stand still.
+    record Aged(Query query, long nanos) {}
     List<Query> oldestFirst =
         running.stream()
-            .filter(query -> query.isLong(now))
-            .sorted(Comparator.comparingLong(query -> query.beganNanos - now))
+            .map(query -> new Aged(query, now - query.beganNanos))
+            .filter(aged -> aged.nanos() >= LONG_NANOS)
+            .sorted(Comparator.comparingLong(Aged::nanos).reversed())
+            .map(Aged::query)
             .toList();
     measure(oldestFirst, now);
     MemoryGauge.Level level = gauge.level();
     if (level == MemoryGauge.Level.EXHAUSTED && oldestFirst.size() > 1) {
       collidedNanos = now;
     }
-    newcomers.setPlaces(gauge.newcomersMax(), now - collidedNanos < ONE_BY_ONE_NANOS);
-    newcomers.refuseSince(now - WAIT_NANOS);
-    for (Query query : oldestFirst) {
-      if (now - query.beganNanos >= query.newcomerNanos()) {
-        query.leavePlace();
-      }
-      if (level != MemoryGauge.Level.AMPLE) {
-        query.crowded = true;
-        query.request.outcome().interruptAgain();
-      }
+    shareOut(now - collidedNanos < ONE_BY_ONE_NANOS);
+    refuseSince(now - WAIT_NANOS);
+    if (level != MemoryGauge.Level.AMPLE) {
+      oldestFirst.forEach(query -> query.request.outcome().interruptAgain());
     }
     if (level == MemoryGauge.Level.CROWDED) {
       endYoungest(oldestFirst);

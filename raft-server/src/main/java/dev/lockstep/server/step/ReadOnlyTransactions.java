@@ -138,7 +138,7 @@ public final class ReadOnlyTransactions {
         request,
         snapshot,
         Steps.executeOf(resume, resume.steps().get(0)),
-        (lease, results, indexMin) -> replay(request, resume, snapshot, lease, indexMin));
+        (lease, results, indexMin) -> replay(request, resume, snapshot, lease, results, indexMin));
   }
 
   /** Work in a snapshot. */
@@ -224,7 +224,7 @@ public final class ReadOnlyTransactions {
       throws SQLException, RefusedException {
     try {
       ServerMessage.Executed executed =
-          runner.run(execute, plan, lease, results, snapshot::fixClock, indexMin);
+          runner.run(execute, plan, lease, results, snapshot::nextClock, indexMin);
       check(snapshot, executed.appliedIndex());
       if (results.plan().isOfTheNode()) {
         // Another node would answer something else: no step.
@@ -249,11 +249,13 @@ public final class ReadOnlyTransactions {
       Resume resume,
       SnapshotTransaction snapshot,
       ReaderPool.Lease lease,
+      OpenResults results,
       long indexMin)
       throws SQLException, RefusedException {
     for (ScriptStep step : resume.steps()) {
       Execute execute = Steps.executeOf(resume, step);
-      if (request.isOver() || !isAsBefore(execute, step, snapshot, lease, indexMin)) {
+      if (request.isOver()
+          || !isAsBefore(execute, step, snapshot, lease, results.others(), indexMin)) {
         snapshot.end();
         return Failures.transactionLost(Steps.CHANGED);
       }
@@ -266,10 +268,10 @@ public final class ReadOnlyTransactions {
       ScriptStep step,
       SnapshotTransaction snapshot,
       ReaderPool.Lease lease,
+      OpenResults results,
       long indexMin)
       throws SQLException, RefusedException {
-    OpenResults results = reads.newResults();
-    try {
+    try (results) {
       Plan plan = statements.analyze(execute, Plan.Purpose.TRANSACTION, Patience.ENDLESS);
       ServerMessage answer = step(execute, plan, snapshot, lease, results, indexMin);
       if (!(answer instanceof ServerMessage.Stepped stepped)
@@ -289,8 +291,6 @@ public final class ReadOnlyTransactions {
       }
       // It was not refused then: a table is gone, or is another one now.
       return false;
-    } finally {
-      results.close();
     }
   }
 

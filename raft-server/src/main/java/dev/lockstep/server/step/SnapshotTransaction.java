@@ -51,9 +51,10 @@ final class SnapshotTransaction {
     return new Receipt(clockMillis, seed, seen);
   }
 
-  /** Gives the reader time and chance for the next statement. */
-  void fixClock(SqliteReader reader) {
-    reader.fixClock(clockMillis, seed, statements++);
+  /** What gives the reader time and chance for the next statement. */
+  Runnable nextClock(SqliteReader reader) {
+    int statement = statements++;
+    return () -> reader.fixClock(clockMillis, seed, statement);
   }
 
   /** How many statements had their time and chance. */

@@ -37,6 +37,7 @@ import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.write.Writes;
 import dev.lockstep.sql.Analysis;
 import dev.lockstep.sql.NextValueFunction;
+import dev.lockstep.sql.QueryRoom;
 import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.StatementAnalyzer;
 import dev.lockstep.sql.StatementException;
@@ -164,16 +165,19 @@ public final class Steps {
         intent,
         transaction,
         interrupt,
-        reads ? () -> watched(request, interrupt, step) : step);
+        reads ? () -> watched(request, transaction.provisional(), interrupt, step) : step);
   }
 
-  private ServerMessage watched(Request request, Runnable interrupt, Work work)
+  private ServerMessage watched(
+      Request request, ProvisionalTransaction provisional, Runnable interrupt, Work work)
       throws TransactionLostException, RefusedException, SQLException {
     QueryWatch.Query query = database.queries().begin(request);
     try {
-      request.enter(interrupt);
+      query.enter(interrupt);
+      provisional.setRoom(query.room());
       return work.run();
     } finally {
+      provisional.setRoom(QueryRoom.UNCOUNTED);
       query.end();
     }
   }

@@ -102,12 +102,12 @@ final class CertifiedReads {
       }
     }
     SnapshotReads reads = snapshot;
-    if (reads == null || !reads.showSame(steps.list())) {
+    if (reads == null || !reads.showSame(steps.list(), transaction.room())) {
       registry.check(transaction);
       throw transaction.conflict();
     }
     certainIndex = snapshotIndex;
-    StepResult result = reads.run(statements, transaction.limits(), large);
+    StepResult result = reads.run(statements, transaction.limits(), large, transaction.room());
     if (result.seen() != null) {
       steps.add(new Step(large.form(statements), result.seen()), bytes);
     }
@@ -125,7 +125,7 @@ final class CertifiedReads {
       SnapshotReads now = new SnapshotReads(transaction.start(), registry.access());
       snapshot = now;
       registry.check(transaction);
-      if (!now.showSame(steps.list())) {
+      if (!now.showSame(steps.list(), transaction.room())) {
         throw transaction.conflict();
       }
     } catch (Interrupted e) {

@@ -14,6 +14,7 @@ import dev.lockstep.server.execute.StepDigest;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.SchemaAccess;
+import dev.lockstep.sql.QueryRoom;
 import dev.lockstep.sql.SqlErrors;
 import dev.lockstep.sql.SqlFailure;
 import dev.lockstep.sql.SqliteReader;
@@ -104,10 +105,12 @@ final class PinnedSnapshot implements AutoCloseable {
    *
    * @param resultBytesMax bytes of the rows that it may show
    * @param sink takes those of a result of any size
-   * @throws Interrupted if {@link #interrupt} or {@link #close} came between
+   * @throws Interrupted if {@link #interrupt} or {@link #close} came between, or the room has ended
+   *     it
    * @throws ReplicaFault if it failed for a reason that is this node's own
    */
-  StepResult runStep(List<StatementCommand> step, Script script, int resultBytesMax, RowSink sink)
+  StepResult runStep(
+      List<StatementCommand> step, Script script, int resultBytesMax, RowSink sink, QueryRoom room)
       throws Interrupted {
     synchronized (this) {
       if (closed) {
@@ -118,7 +121,7 @@ final class PinnedSnapshot implements AutoCloseable {
     }
     try {
       statements.sendRowsTo(sink);
-      CommandResult result = run(step, script, resultBytesMax);
+      CommandResult result = run(step, script, resultBytesMax, room);
       return new StepResult(result, digest.of(result));
     } catch (SQLException e) {
       throw ReplicaFault.of(e);
@@ -134,25 +137,41 @@ final class PinnedSnapshot implements AutoCloseable {
     }
   }
 
-  private CommandResult run(List<StatementCommand> step, Script script, int resultBytesMax)
+  private CommandResult run(
+      List<StatementCommand> step, Script script, int resultBytesMax, QueryRoom room)
       throws SQLException, Interrupted {
-    StatementRunner.Run run = statements.begin(script, resultBytesMax, 0);
+    int before = script.statementsRun();
+    StatementRunner.Run[] run = {statements.begin(script, resultBytesMax, 0)};
+    try {
+      return reader.within(
+          room,
+          step.stream().map(statement -> statement.call().sql()).toList(),
+          () -> {
+            script.setStatementsRun(before);
+            run[0] = statements.begin(script, resultBytesMax, 0);
+            return runAll(step, run[0]);
+          });
+    } catch (SQLException e) {
+      SqlFailure failure = SqlErrors.classify(e);
+      switch (failure.kind()) {
+        case STATEMENT:
+          return ScriptRunner.failed(failure.error(), run[0]);
+        case INTERRUPTED:
+          throw new Interrupted();
+        default:
+          throw e;
+      }
+    }
+  }
+
+  private CommandResult runAll(List<StatementCommand> step, StatementRunner.Run run)
+      throws SQLException {
     try {
       List<StatementResult> results = new ArrayList<>(step.size());
       for (StatementCommand statement : step) {
         results.add(statements.run(statement, run));
       }
       return new CommandResult.Executed(results);
-    } catch (SQLException e) {
-      SqlFailure failure = SqlErrors.classify(e);
-      switch (failure.kind()) {
-        case STATEMENT:
-          return ScriptRunner.failed(failure.error(), run);
-        case INTERRUPTED:
-          throw new Interrupted();
-        default:
-          throw e;
-      }
     } catch (StatementRefused e) {
       return ScriptRunner.failed(e, run);
     } catch (RowidDoubt e) {

@@ -21,6 +21,7 @@ import dev.lockstep.server.execute.UnchangedReads;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.sql.Analysis;
 import dev.lockstep.sql.DescribedStatement;
+import dev.lockstep.sql.QueryRoom;
 import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.SchemaDescriber;
 import dev.lockstep.sql.SqliteWriter;
@@ -117,6 +118,9 @@ public final class ProvisionalTransaction {
 
   /** For the rows of the next step; null if it has no results of any size. */
   private Supplier<RowSink> sinks;
+
+  /** For reads beside the writer; of the thread that works. */
+  private QueryRoom room = QueryRoom.UNCOUNTED;
 
   /** Work for a request that can be cancelled, and is begun again when others come between. */
   private final WriterRun.Wish again = wish(() -> cancelled, true);
@@ -230,6 +234,15 @@ public final class ProvisionalTransaction {
     if (limits.resultBytesMax() == TransactionLimits.RESULT_BYTES_MAX) {
       sinks = () -> sinkOfStep.apply(steps.count());
     }
+  }
+
+  /** What its reads may take from now on, where they do not run on the writer. */
+  public void setRoom(QueryRoom newRoom) {
+    room = newRoom;
+  }
+
+  public QueryRoom room() {
+    return room;
   }
 
   /** The client reads on in a result, so the transaction is not idle. Never blocks. */

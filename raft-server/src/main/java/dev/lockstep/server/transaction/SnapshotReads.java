@@ -8,6 +8,7 @@ import dev.lockstep.server.execute.Script;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.sql.QueryRoom;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -36,14 +37,18 @@ final class SnapshotReads implements AutoCloseable {
   }
 
   /** Whether the steps show here what they have shown; each is run once. */
-  boolean showSame(List<Step> steps) throws Interrupted {
+  boolean showSame(List<Step> steps, QueryRoom room) throws Interrupted {
     while (shown < steps.size()) {
       Step step = steps.get(shown);
       int statements = script.statementsRun();
       try {
         StepResult now =
             snapshot.runStep(
-                step.statements(), script, TransactionLimits.RESULT_BYTES_MAX, RowSink.NOWHERE);
+                step.statements(),
+                script,
+                TransactionLimits.RESULT_BYTES_MAX,
+                RowSink.NOWHERE,
+                room);
         if (!now.seen().equals(step.seen())) {
           return false;
         }
@@ -61,7 +66,8 @@ final class SnapshotReads implements AutoCloseable {
    *
    * @param limits if its rows take more, it is no step of the script, and nothing was seen
    */
-  StepResult run(List<StatementCommand> step, TransactionLimits limits, LargeResult large)
+  StepResult run(
+      List<StatementCommand> step, TransactionLimits limits, LargeResult large, QueryRoom room)
       throws Interrupted {
     int statements = script.statementsRun();
     try {
@@ -70,7 +76,7 @@ final class SnapshotReads implements AutoCloseable {
       do {
         script.setStatementsRun(statements);
         tried = large.form(step);
-        result = snapshot.runStep(tried, script, limits.resultBytesMax(), large.sink());
+        result = snapshot.runStep(tried, script, limits.resultBytesMax(), large.sink(), room);
       } while (large.turnsOutLarge(tried, result.result()));
       if (limits.refuse(result.result()) || large.sink().hasRefused()) {
         script.setStatementsRun(statements);

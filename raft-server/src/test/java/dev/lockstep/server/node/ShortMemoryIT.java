@@ -257,11 +257,55 @@ final class ShortMemoryIT {
       assertThat(client.query("SELECT n, length(randomblob(8)) FROM number"))
           .hasToString("[[7, 8]]");
     }
+    assertThat(peakMib()).isLessThan(1_500);
+    assertNothingIsTaken();
+  }
+
+  /** The last step of each would take 1 GB, and cannot be interrupted. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void sortsOfLargeRowsStayWithinTheLimitOfTheProcess() throws Exception {
+    start(128, "600m");
+    String sort =
+        "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < %d)"
+            + " SELECT i, zeroblob(10000000) FROM n ORDER BY -i";
+    List<Future<ServerMessage>> answers = new ArrayList<>();
+    for (int i = 0; i < 2; i++) {
+      boolean inTransaction = i == 0;
+      answers.add(
+          threads.submit(
+              () -> {
+                try (ProtocolClient client = connect()) {
+                  client.socket().setSoTimeout((int) PATIENCE.toMillis());
+                  var call = client.call(sort.formatted(100));
+                  return client.ask(
+                      (inTransaction ? call.transaction(1).readOnly() : call).build());
+                }
+              }));
+    }
+    for (Future<ServerMessage> answer : answers) {
+      assertTooLarge(answer.get());
+    }
+    assertThat(peakMib()).isLessThan(600);
+
+    try (ProtocolClient client = connect()) {
+      // Two of these fit only one after the other.
+      ServerMessage first = client.execute(sort.formatted(9));
+      assertThat(first).isInstanceOf(Executed.class);
+      assertRefused(client.execute(sort.formatted(9)), FailureKind.BUSY);
+      Fetch fetch = new Fetch(((Executed) first).results().get(0).rows().cursor(), 0);
+      for (int row = 1; row < 9; row++) {
+        assertThat(client.ask(fetch)).isInstanceOf(ServerMessage.Rows.class);
+      }
+      assertThat(client.execute(sort.formatted(9))).isInstanceOf(Executed.class);
+    }
+  }
+
+  private long peakMib() throws IOException {
     String peak =
         Files.readString(Path.of("/proc/" + node.pid() + "/status"))
             .replaceAll("(?s).*VmHWM:\\s*(\\d+).*", "$1");
-    assertThat(Long.parseLong(peak) >> 10).as("MiB").isLessThan(1_500);
-    assertNothingIsTaken();
+    return Long.parseLong(peak) >> 10;
   }
 
   private static void assertTooLarge(ServerMessage answer) {

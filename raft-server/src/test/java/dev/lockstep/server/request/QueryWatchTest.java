@@ -11,7 +11,7 @@ import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
-import java.util.ArrayDeque;
+import dev.lockstep.sql.QueryRoom;
 import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
@@ -22,36 +22,50 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A container of 2 GiB with a heap of 800 MiB: four newcomers at a time, crowded from 1,262 MiB on,
- * exhausted from 1,524. Memory, time and looks are the test's.
+ * A container of 2 GiB with a heap of 800 MiB: eight permits for medium values, one for large ones,
+ * 524 MiB for sorts; crowded from 1,262 MiB on, exhausted from 1,524. Memory, time and looks are
+ * the test's.
  */
 @Timeout(300)
 final class QueryWatchTest {
+  private static final int MEDIUM = 1 << 20;
+  private static final int LARGE = 33 << 20;
+
   private final AtomicLong resident = new AtomicLong(200L << 20);
   private final AtomicLong trims = new AtomicLong();
   private final AtomicLong nanos = new AtomicLong();
   private final Queue<Runnable> looks = new ConcurrentLinkedQueue<>();
-  private final QueryWatch watch =
-      new QueryWatch(
-          new ProcessMemory(
-              2048L << 20, 800L << 20, resident::get, () -> trims.incrementAndGet() > 0),
-          nanos::get,
-          looks::add);
+  private QueryWatch watch = watchOf(2_048);
 
-  /** A request with a thread that begins its query. */
+  private QueryWatch watchOf(long limitMib) {
+    return new QueryWatch(
+        new ProcessMemory(
+            limitMib << 20, 800L << 20, resident::get, () -> trims.incrementAndGet() > 0),
+        nanos::get,
+        looks::add);
+  }
+
+  /** A request with a thread that begins its query, and asks for room for its values. */
   private final class Client extends Request {
     private final Thread thread = new Thread(this::begin);
     private volatile QueryWatch.Query query;
     private volatile Failure refusal;
+    private volatile boolean interrupted;
+    private final int valueBytes;
 
-    Client(ClientMessage message) {
+    Client(ClientMessage message, int valueBytes) {
       super(1, message);
+      this.valueBytes = valueBytes;
     }
 
     private void begin() {
       try {
         start();
         query = watch.begin(this);
+        query.enter(() -> interrupted = true);
+        while (query.valueBytesMax() < valueBytes && refusal == null) {
+          refusal = query.widen() ? null : leave();
+        }
       } catch (RefusedException e) {
         refusal = e.failure();
       }
@@ -63,7 +77,7 @@ final class QueryWatchTest {
     }
 
     boolean waits() {
-      return query == null && refusal == null && thread.getState() == Thread.State.WAITING;
+      return thread.getState() == Thread.State.WAITING;
     }
 
     /** Ends the query; returns why it was interrupted, or null. */
@@ -78,9 +92,9 @@ final class QueryWatchTest {
     public void settled() {}
   }
 
-  private Client send(ClientMessage message) {
+  private Client send(ClientMessage message, int valueBytes) {
     nanos.incrementAndGet();
-    Client client = new Client(message);
+    Client client = new Client(message, valueBytes);
     client.thread.setDaemon(true);
     client.thread.start();
     await()
@@ -91,6 +105,10 @@ final class QueryWatchTest {
   }
 
   private Client send(String sql) {
+    return send(sql, 0);
+  }
+
+  private Client send(String sql, int valueBytes) {
     return send(
         new ClientMessage.Execute(
             SessionId.NONE,
@@ -107,23 +125,14 @@ final class QueryWatchTest {
             0,
             0,
             RowsSeen.NONE,
-            List.of(new StatementCall(sql, Collections.singletonList(new Object[0])))));
+            List.of(new StatementCall(sql, Collections.singletonList(new Object[0])))),
+        valueBytes);
   }
 
   private void look(long afterMillis, long residentMib) {
     nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(afterMillis));
     resident.set(residentMib << 20);
     looks.remove().run();
-  }
-
-  private Queue<Client> fillAllPlaces() {
-    Queue<Client> clients = new ArrayDeque<>();
-    for (int i = 0; i < 4; i++) {
-      Client client = send("SELECT " + i);
-      assertThat(client.waits()).isFalse();
-      clients.add(client);
-    }
-    return clients;
   }
 
   @Test
@@ -144,7 +153,7 @@ final class QueryWatchTest {
     Client oldest = send("SELECT 1");
     Client middle = send("SELECT 2");
     Client youngest = send("SELECT 3");
-    Client fetch = send(new ClientMessage.Fetch(1, 0));
+    Client fetch = send(new ClientMessage.Fetch(1, 0), 0);
     look(20, 200);
     look(20, 1_250);
     assertThat(youngest.isOver()).isFalse();
@@ -218,70 +227,90 @@ final class QueryWatchTest {
   }
 
   @Test
-  void onlyAsManyNewQueriesBeginAsThereIsRoomForButModestOnesNeverWait() throws Exception {
-    send("SELECT 'modest'").end();
-    Queue<Client> running = fillAllPlaces();
+  void onlyAsManyHaveLargeValuesAsThereIsRoomForButSmallOnesNeverWait() throws Exception {
+    Client large = send("SELECT v", LARGE);
+    Client second = send("SELECT v", LARGE);
+    for (int i = 0; i < 8; i++) {
+      assertThat(send("SELECT v", MEDIUM).waits()).isFalse();
+    }
 
-    Client fifth = send("SELECT 'new'");
-    assertThat(fifth.waits()).isTrue();
-    assertThat(send("SELECT 'modest'").end()).isNull();
-    assertThat(fifth.waits()).isTrue();
-    running.remove().end();
+    look(4_000, 200);
 
-    assertThat(fifth.end()).isNull();
+    assertThat(second.waits()).isTrue();
+    assertThat(send("SELECT v", MEDIUM).waits()).isTrue();
+    assertThat(send("SELECT v", QueryRoom.SMALL_BYTES).end()).isNull();
+    assertThat(large.end()).isNull();
+    assertThat(second.end()).isNull();
   }
 
   @Test
-  void longQueriesThatTakeNothingMakeRoomForOthers() throws Exception {
-    fillAllPlaces();
-    Client fifth = send("SELECT 'new'");
+  void queryThatWaitsTooLongIsRefusedAndInterruptsNothing() throws Exception {
+    send("SELECT v", LARGE);
+    Client second = send("SELECT v", LARGE);
 
-    look(100, 205);
+    look(5_000, 200);
 
-    assertThat(fifth.end()).isNull();
+    assertThat(second.decided().refusal).isEqualTo(QueryWatch.GIVES_WAY);
+    assertThat(second.interrupted).isFalse();
   }
 
   @Test
-  void textThatHasBecomeHungryWaitsAgain() throws Exception {
-    send("SELECT ?").end();
-    Client hungry = send("SELECT ?");
-    look(20, 500);
-    hungry.end();
-    fillAllPlaces();
-
-    assertThat(send("SELECT ?").waits()).isTrue();
-  }
-
-  @Test
-  void greedyQueriesLeavePlacesToOthersAndAreRefusedInTheEnd() throws Exception {
-    Client first = send("SELECT 'greedy'");
-    look(20, 200);
-    look(20, 1_400);
+  void queryThatHasWaitedCanBeInterrupted() throws Exception {
+    Client first = send("SELECT v", LARGE);
+    Client second = send("SELECT v", LARGE);
     first.end();
+
+    second.decided().outcome().end(Failures.statement("57014", "cancelled"));
+
+    assertThat(second.interrupted).isTrue();
+  }
+
+  @Test
+  void queriesThatWaitAreNoReasonToRepeatOneThatIsTooLarge() throws Exception {
+    Client first = send("SELECT v", LARGE);
+    Client second = send("SELECT v", LARGE);
     look(20, 200);
-    send("SELECT 'greedy'");
-    send("SELECT 'greedy'");
 
-    Client third = send("SELECT 'greedy'");
-    assertThat(third.waits()).isTrue();
-    assertThat(send("SELECT 'of an operator'").end()).isNull();
-    look(5_000, 900);
+    look(20, 1_750);
 
-    assertThat(third.decided().refusal).isEqualTo(QueryWatch.GIVES_WAY);
+    assertThat(first.end()).isEqualTo(QueryWatch.TOO_LARGE);
+    assertThat(second.waits()).isTrue();
+    look(20, 200);
+    assertThat(second.end()).isNull();
+  }
+
+  @Test
+  void sortsShareHalfOfTheRoomUntilTheirCursorsAreClosed() throws Exception {
+    Client open = send("SELECT v", MEDIUM);
+    assertThat(open.query.holdSort(400L << 20)).isTrue();
+    Runnable closeCursor = open.query.handOverSort();
+    open.end();
+
+    Client second = send("SELECT v", MEDIUM);
+    assertThat(second.query.holdSort(100L << 20)).isTrue();
+    assertThat(second.query.holdSort(200L << 20)).isFalse();
+    assertThat(second.end()).isEqualTo(QueryWatch.GIVES_WAY);
+    closeCursor.run();
+
+    Client alone = send("SELECT v", MEDIUM);
+    assertThat(alone.query.holdSort(524L << 20)).isTrue();
+    assertThat(alone.query.holdSort(525L << 20)).isFalse();
+    assertThat(alone.end()).isEqualTo(QueryWatch.TOO_LARGE);
   }
 
   @Test
   void queriesThatHaveEndedEachOtherAreRepeatedOneByOneForAWhile() throws Exception {
-    Client first = send("SELECT 'greedy'");
-    Client second = send("SELECT 'greedy'");
+    watch = watchOf(3_072);
+    Client first = send("SELECT v", LARGE);
+    Client second = send("SELECT v", LARGE);
     look(20, 200);
-    look(20, 1_750);
+    look(20, 2_500);
     assertThat(first.end()).isEqualTo(QueryWatch.GIVES_WAY);
     assertThat(second.end()).isEqualTo(QueryWatch.GIVES_WAY);
     look(20, 200);
 
-    Client firstAgain = send("SELECT 'greedy'");
-    Client secondAgain = send("SELECT 'greedy'");
+    Client firstAgain = send("SELECT v", LARGE);
+    Client secondAgain = send("SELECT v", LARGE);
     look(20, 900);
     assertThat(secondAgain.waits()).isTrue();
     assertThat(send("SELECT 'of an operator'").end()).isNull();
@@ -292,8 +321,8 @@ final class QueryWatchTest {
     assertThat(secondAgain.end()).isNull();
 
     look(60_000, 200);
-    send("SELECT 'greedy'");
-    assertThat(send("SELECT 'greedy'").waits()).isFalse();
+    send("SELECT v", LARGE);
+    assertThat(send("SELECT v", LARGE).waits()).isFalse();
   }
 
   @Test
@@ -307,16 +336,16 @@ final class QueryWatchTest {
   }
 
   @Test
-  void queryThatIsCancelledWhileItWaitsTakesNoPlace() throws Exception {
-    Queue<Client> running = fillAllPlaces();
-    Client cancelled = send("SELECT 'cancelled'");
+  void queryThatIsCancelledWhileItWaitsTakesNoPermit() throws Exception {
+    Client running = send("SELECT v", LARGE);
+    Client cancelled = send("SELECT 'cancelled'", LARGE);
     Failure why = Failures.statement("57014", "cancelled");
 
     cancelled.outcome().end(why);
     assertThat(cancelled.decided().refusal).isEqualTo(why);
-    running.remove().end();
+    running.end();
 
-    assertThat(send("SELECT 'next'").waits()).isFalse();
+    assertThat(send("SELECT 'next'", LARGE).waits()).isFalse();
   }
 
   @Test

@@ -1,0 +1,67 @@
+package dev.lockstep.server.request;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The permits for queries with values up to one size, and who waits for one. Safe for use by
+ * several threads.
+ */
+final class Permits {
+  private final int valueBytesMax;
+  private final Deque<Waiter> waiters = new ArrayDeque<>();
+  private long count;
+  private int taken;
+
+  private record Waiter(CompletableFuture<Boolean> admitted, long sinceNanos) {}
+
+  Permits(int valueBytesMax) {
+    this.valueBytesMax = valueBytesMax;
+  }
+
+  int valueBytesMax() {
+    return valueBytesMax;
+  }
+
+  /**
+   * @return true when the caller has a permit, which it must {@link #giveBack}; false if it has
+   *     waited too long. May be cancelled
+   */
+  synchronized CompletableFuture<Boolean> take(long nanoTime) {
+    Waiter waiter = new Waiter(new CompletableFuture<>(), nanoTime);
+    waiters.add(waiter);
+    admit();
+    return waiter.admitted();
+  }
+
+  synchronized void giveBack() {
+    taken--;
+    admit();
+  }
+
+  /** Who has a permit keeps it. */
+  synchronized void setCount(long newCount) {
+    count = newCount;
+    admit();
+  }
+
+  private void admit() {
+    while (taken < count && !waiters.isEmpty()) {
+      if (waiters.poll().admitted().complete(true)) {
+        taken++;
+      }
+    }
+  }
+
+  /** Refuses those who have waited since then, or longer. */
+  synchronized void refuseSince(long nanoTime) {
+    while (!waiters.isEmpty() && nanoTime - waiters.peek().sinceNanos() >= 0) {
+      waiters.poll().admitted().complete(false);
+    }
+  }
+
+  synchronized boolean hasWaiters() {
+    return !waiters.isEmpty();
+  }
+}
