@@ -1,6 +1,5 @@
 package dev.lockstep.server.cli;
 
-import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
 import dev.lockstep.server.state.NativeLibraries;
 import java.io.IOException;
@@ -28,9 +27,6 @@ final class MachineExamination {
   private static final long FORCE_BAD_MICROS = 50_000;
 
   private static final long GIB = 1L << 30;
-
-  /** What {@code -Xmx256m} gives, with some collectors. */
-  private static final long HEAP_MIN = 240L << 20;
 
   private static final long FILES_WARNING = 4_096;
 
@@ -64,7 +60,7 @@ final class MachineExamination {
     }
     libraries(existing);
     files();
-    memory();
+    HeapExamination.ofThisProcess().ifPresent(heap -> heap.report(findings));
     clock();
   }
 
@@ -78,32 +74,6 @@ final class MachineExamination {
           "no native library can be loaded from " + directory + " or " + system,
           "one of them must be writable, and not be mounted with noexec; or set"
               + " JAVA_OPTS=-Dorg.sqlite.tmpdir=DIR");
-    }
-  }
-
-  /** Beside the heap Netty and SQLite take memory, under load as much again. */
-  private void memory() {
-    if (!(ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean os)) {
-      return;
-    }
-    long heap = Runtime.getRuntime().maxMemory();
-    // In a container what this may use.
-    long total = os.getTotalMemorySize();
-    String text =
-        String.format(
-            Locale.ROOT,
-            "with these JAVA_OPTS the heap takes up to %.1f of %.1f GiB",
-            (double) heap / GIB,
-            (double) total / GIB);
-    if (heap < HEAP_MIN) {
-      findings.warning("memory", text, "values of many MB need more: JAVA_OPTS=-Xmx256m, or more");
-    } else if (heap > total / 2) {
-      findings.warning(
-          "memory",
-          text,
-          "values of many MB take as much again beside it: -XX:MaxRAMPercentage=40");
-    } else {
-      findings.good("memory", text);
     }
   }
 

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -159,6 +160,9 @@ final class StartCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     log.apply();
+    HeapExamination.ofThisProcess()
+        .flatMap(HeapExamination::warning)
+        .ifPresent(LoggerFactory.getLogger(StartCommand.class)::warn);
     Optional<MetricsCollector> metrics = MetricsCollector.find();
     LockstepNode running;
     try (MonitorFlags.Opening monitor = openMonitor(metrics)) {

@@ -6,12 +6,6 @@ package dev.lockstep.server.request;
  * node, is not held against them. For one thread at a time.
  */
 final class MemoryGauge {
-  /** What a node needs beside its heap. */
-  private static final long BESIDE_HEAP_BYTES = 200L << 20;
-
-  /** The room of a node whose heap would leave less, unless it is a quarter of the limit. */
-  private static final long ROOM_BYTES_MIN = 256L << 20;
-
   /** How much of the room is taken. The second half is for queries on their way to their end. */
   enum Level {
     AMPLE,
@@ -38,9 +32,11 @@ final class MemoryGauge {
 
   MemoryGauge(long limitBytes, long heapBytesMax, long residentBytes) {
     this.limitBytes = limitBytes;
-    long roomMin = Math.min(ROOM_BYTES_MIN, limitBytes / 4);
+    long roomMin = Math.min(ProcessMemory.ROOM_BYTES_MIN, limitBytes / 4);
     this.nodeBytes =
-        Math.min(Math.min(heapBytesMax, limitBytes) + BESIDE_HEAP_BYTES, limitBytes - roomMin);
+        Math.min(
+            Math.min(heapBytesMax, limitBytes) + ProcessMemory.BESIDE_HEAP_BYTES,
+            limitBytes - roomMin);
     this.residentBytes = residentBytes;
     this.quietBytes = residentBytes;
   }

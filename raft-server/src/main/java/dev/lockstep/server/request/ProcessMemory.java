@@ -24,8 +24,14 @@ import org.slf4j.LoggerFactory;
  *     back; negative if it cannot be told at the moment
  * @param trim begins to give back what was freed; false if it is to be asked again
  */
-record ProcessMemory(
+public record ProcessMemory(
     long limitBytes, long heapBytesMax, LongSupplier residentBytes, BooleanSupplier trim) {
+  /** What a node needs beside its heap. */
+  public static final long BESIDE_HEAP_BYTES = 200L << 20;
+
+  /** What one query with the largest values needs. */
+  public static final long ROOM_BYTES_MIN = 256L << 20;
+
   private static final Logger LOG = LoggerFactory.getLogger(ProcessMemory.class);
   private static final String ANONYMOUS = "RssAnon:";
 
@@ -47,7 +53,7 @@ record ProcessMemory(
   }
 
   /** That of the container or else of the machine, unless {@code -XX:MaxRAM} says less. */
-  private static long limit() {
+  public static long limit() {
     long total =
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     return Math.min(total, maxRam());

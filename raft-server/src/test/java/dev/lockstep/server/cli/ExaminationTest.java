@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code lockstep doctor} makes of what it finds. */
 final class ExaminationTest {
@@ -42,6 +44,25 @@ final class ExaminationTest {
   private String examine(int members) {
     new ClusterExamination(findings).run(members, answers);
     return text.toString();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "819, 2048, ok, false",
+    "300, 768, ok, false",
+    "1200, 2048, warning, false",
+    "256, 512, warning, true",
+    "700, 768, BAD, true",
+    "1024, 768, BAD, true"
+  })
+  void heapMustLeaveRoomForTheRestOfTheNode(
+      long heapMib, long limitMib, String verdict, boolean warnsAtStart) {
+    HeapExamination heap = new HeapExamination(heapMib << 20, limitMib << 20);
+
+    heap.report(findings);
+
+    assertThat(text.toString()).startsWith(verdict).contains(heapMib + " of " + limitMib + " MiB");
+    assertThat(heap.warning().isPresent()).isEqualTo(warnsAtStart);
   }
 
   @Test
