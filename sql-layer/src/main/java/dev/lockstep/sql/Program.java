@@ -6,6 +6,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -84,6 +85,25 @@ final class Program {
       }
     }
     return program;
+  }
+
+  /**
+   * Whether one of the queries uses SQLite's merge sort, which an ORDER BY with a LIMIT does not.
+   */
+  static boolean anySorts(Connection connection, List<String> texts) throws SQLException {
+    for (String text : texts) {
+      try {
+        if (explain(connection, text).sorts) {
+          return true;
+        }
+      } catch (SQLException e) {
+        // An EXPLAIN cannot be explained, and a query that is wrong says so when it runs.
+        if (SqlErrors.classify(e).kind() != SqlFailure.Kind.STATEMENT) {
+          throw e;
+        }
+      }
+    }
+    return false;
   }
 
   private void add(ResultSet row) throws SQLException {
@@ -216,11 +236,6 @@ final class Program {
 
   boolean usesTemp() {
     return usesTemp;
-  }
-
-  /** Whether it uses SQLite's merge sort, which an ORDER BY with a LIMIT does not. */
-  boolean sorts() {
-    return sorts;
   }
 
   boolean rollsBack() {

@@ -8,6 +8,9 @@ public interface QueryRoom {
   /** Values and rows up to this size need no permission. */
   int SMALL_BYTES = 256 << 10;
 
+  /** Up to this size, many queries can have their values at a time. */
+  int MEDIUM_BYTES = 4 << 20;
+
   /** The greatest text, blob or row that SQLite handles at all. */
   int VALUE_BYTES_MAX = Connections.VALUE_BYTES_MAX;
 

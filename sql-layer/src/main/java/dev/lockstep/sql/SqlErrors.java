@@ -115,8 +115,12 @@ public final class SqlErrors {
 
   /** Whether a text, blob or row was larger than the connection allows. */
   static boolean isTooBig(SQLException failure) {
-    return failure.getErrorCode() == SQLiteErrorCode.SQLITE_TOOBIG.code
-        || String.valueOf(failure.getMessage()).contains(TOO_BIG);
+    return isTooBig(failure.getErrorCode(), String.valueOf(failure.getMessage()));
+  }
+
+  /** The same of a {@link SqlError}. */
+  public static boolean isTooBig(int vendorCode, String message) {
+    return vendorCode == SQLiteErrorCode.SQLITE_TOOBIG.code || message.contains(TOO_BIG);
   }
 
   /** What GRANT and its kin violate is a constraint of the table that keeps users. */

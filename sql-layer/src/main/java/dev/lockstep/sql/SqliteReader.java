@@ -203,7 +203,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   private <T, E extends Exception> T attemptWithin(
       QueryRoom room, int bytesMax, List<String> texts, Attempt<T, E> attempt)
       throws SQLException, E {
-    boolean followed = bytesMax > QueryRoom.SMALL_BYTES && sorts(texts);
+    boolean followed = bytesMax > QueryRoom.SMALL_BYTES && Program.anySorts(connection, texts);
     if (followed) {
       long pageBytes = Stepping.queryLong(statements.prepare("PRAGMA page_size"));
       progress.follow(connection, new SortForecast(pageBytes), room);
@@ -217,22 +217,6 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
         progress.install(connection);
       }
     }
-  }
-
-  private boolean sorts(List<String> texts) throws SQLException {
-    for (String text : texts) {
-      try {
-        if (Program.explain(connection, text).sorts()) {
-          return true;
-        }
-      } catch (SQLException e) {
-        // An EXPLAIN cannot be explained, and a query that is wrong says so when it runs.
-        if (SqlErrors.classify(e).kind() != SqlFailure.Kind.STATEMENT) {
-          throw e;
-        }
-      }
-    }
-    return false;
   }
 
   private void limitValues(int bytes) throws SQLException {

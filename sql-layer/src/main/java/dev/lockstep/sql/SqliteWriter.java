@@ -7,10 +7,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.LongToIntFunction;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteLimits;
 
 /**
  * The one connection of a node that applies commands. SQLite's functions of time and chance are
@@ -50,6 +52,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   private OwnStatement deleteRowid;
   private OwnStatement deleteNoRowid;
   private OwnStatement readSchemaVersion;
+  private OwnStatement loadSchema;
   private StoredPlaces places;
 
   /** Version of the schema that is committed. */
@@ -90,6 +93,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     deleteRowid = new OwnStatement(connection, "DELETE FROM " + ROWID_TABLE);
     deleteNoRowid = new OwnStatement(connection, "DELETE FROM " + ROWID_TABLE + " WHERE 0");
     readSchemaVersion = new OwnStatement(connection, "PRAGMA schema_version");
+    loadSchema = new OwnStatement(connection, "SELECT 1 FROM " + ROWID_TABLE + " WHERE 0");
     places = new StoredPlaces(connection);
     committedSchema = schemaVersion();
     readRandomKey();
@@ -131,6 +135,31 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   public SQLException causeOf(SQLException failure) {
     SQLException fault = context.takeFault();
     return fault == null ? failure : fault;
+  }
+
+  /**
+   * Has SQLite refuse larger texts, blobs and rows. Only for a query whose failure then counts for
+   * nothing; {@link #allowAllValues} must follow before anything else runs, also if this fails.
+   */
+  public void limitValues(int bytesMax) throws SQLException {
+    // Under the limit SQLite would leave large statistics out, and plan unlike other replicas.
+    loadSchema.execute();
+    setValueBytesMax(bytesMax);
+  }
+
+  /** Takes {@link #limitValues} back. */
+  public void allowAllValues() throws SQLException {
+    setValueBytesMax(Connections.VALUE_BYTES_MAX);
+  }
+
+  private void setValueBytesMax(int bytes) throws SQLException {
+    connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, bytes);
+    context.setValueBytesMax(bytes);
+  }
+
+  /** Whether one of the queries sorts rows without a LIMIT. */
+  public boolean anySorts(List<String> texts) throws SQLException {
+    return Program.anySorts(connection, texts);
   }
 
   /** Executes a statement without parameters and result. */

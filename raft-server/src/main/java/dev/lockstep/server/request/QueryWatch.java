@@ -39,9 +39,6 @@ public final class QueryWatch {
   /** Growth of the process, while a query runs, that says nothing against it. */
   private static final long MODEST_BYTES = 16L << 20;
 
-  /** Up to this size, many queries can have their values at a time. */
-  private static final int MEDIUM_BYTES = 4 << 20;
-
   /** So that a few long queries do not keep all others from their values. */
   private static final int MEDIUM_PERMITS_MIN = 4;
 
@@ -76,7 +73,7 @@ public final class QueryWatch {
 
   private final LongSupplier nanoTime;
   private final Executor later;
-  private final Permits medium = new Permits(MEDIUM_BYTES);
+  private final Permits medium = new Permits(QueryRoom.MEDIUM_BYTES);
   private final Permits large = new Permits(QueryRoom.VALUE_BYTES_MAX);
 
   /** Of sorts that run, and of those whose rows are still being fetched. */

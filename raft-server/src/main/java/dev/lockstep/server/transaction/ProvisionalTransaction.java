@@ -119,7 +119,7 @@ public final class ProvisionalTransaction {
   /** For the rows of the next step; null if it has no results of any size. */
   private Supplier<RowSink> sinks;
 
-  /** For reads beside the writer; of the thread that works. */
+  /** For its reads, until it has written; of the thread that works. */
   private QueryRoom room = QueryRoom.UNCOUNTED;
 
   /** Work for a request that can be cancelled, and is begun again when others come between. */
@@ -236,7 +236,7 @@ public final class ProvisionalTransaction {
     }
   }
 
-  /** What its reads may take from now on, where they do not run on the writer. */
+  /** What its reads may take from now on, as long as it has only read. */
   public void setRoom(QueryRoom newRoom) {
     room = newRoom;
   }
@@ -424,7 +424,7 @@ public final class ProvisionalTransaction {
     }
     writer.expect(statements);
     int size = bytes;
-    boolean onlyReads = steps.onlyPlainReads() && PinnedSnapshot.canRun(statements);
+    boolean onlyReads = mayGoToSnapshot(statements);
     if (!onlyReads) {
       leaveSnapshot();
     }
@@ -458,6 +458,10 @@ public final class ProvisionalTransaction {
       }
     }
     return new StepResult(cancelledStatement(), null);
+  }
+
+  private boolean mayGoToSnapshot(List<StatementCommand> statements) {
+    return steps.onlyPlainReads() && PinnedSnapshot.canRun(statements);
   }
 
   private static WriterRun.Wish wish(BooleanSupplier cancelled, boolean again) {
@@ -507,14 +511,18 @@ public final class ProvisionalTransaction {
     CommandResult result;
     runner.sendRowsTo(large.sink());
     try {
-      result = runner.runStep(statements, script, limits.resultBytesMax());
+      result =
+          room != QueryRoom.UNCOUNTED && statements.size() == 1 && mayGoToSnapshot(statements)
+              ? new SmallRead(registry.access().connection().writer(), runner, statements, script)
+                  .run(limits.resultBytesMax())
+              : runner.runStep(statements, script, limits.resultBytesMax());
     } finally {
       runner.sendRowsTo(RowSink.NOWHERE);
       operations += runner.stepOperations();
     }
     boolean lacked = numbers.lacked(runner);
     if (!lacked && large.turnsOutLarge(statements, result)) {
-      if (steps.onlyPlainReads() && PinnedSnapshot.canRun(statements)) {
+      if (mayGoToSnapshot(statements)) {
         // It goes to a snapshot like any long read, where what others write does it no harm.
         throw new Interrupted();
       }

@@ -270,19 +270,12 @@ final class ShortMemoryIT {
         "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < %d)"
             + " SELECT i, zeroblob(10000000) FROM n ORDER BY -i";
     List<Future<ServerMessage>> answers = new ArrayList<>();
-    for (int i = 0; i < 2; i++) {
-      boolean inTransaction = i == 0;
-      answers.add(
-          threads.submit(
-              () -> {
-                try (ProtocolClient client = connect()) {
-                  client.socket().setSoTimeout((int) PATIENCE.toMillis());
-                  var call = client.call(sort.formatted(100));
-                  return client.ask(
-                      (inTransaction ? call.transaction(1).readOnly() : call).build());
-                }
-              }));
-    }
+    String huge = sort.formatted(100);
+    answers.add(threads.submit(() -> ask(client -> client.execute(huge))));
+    answers.add(threads.submit(() -> ask(client -> client.inTransaction(1, huge))));
+    answers.add(
+        threads.submit(
+            () -> ask(client -> client.ask(client.call(huge).transaction(1).readOnly().build()))));
     for (Future<ServerMessage> answer : answers) {
       assertTooLarge(answer.get());
     }
@@ -298,6 +291,17 @@ final class ShortMemoryIT {
         assertThat(client.ask(fetch)).isInstanceOf(ServerMessage.Rows.class);
       }
       assertThat(client.execute(sort.formatted(9))).isInstanceOf(Executed.class);
+    }
+  }
+
+  private interface Question {
+    ServerMessage askOf(ProtocolClient client) throws IOException;
+  }
+
+  private ServerMessage ask(Question question) throws IOException {
+    try (ProtocolClient client = connect()) {
+      client.socket().setSoTimeout((int) PATIENCE.toMillis());
+      return question.askOf(client);
     }
   }
 

@@ -11,6 +11,7 @@ import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
+import dev.lockstep.sql.QueryRoom;
 import java.nio.file.Path;
 import java.util.AbstractList;
 import java.util.List;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.sqlite.SQLiteCommitListener;
 import org.sqlite.SQLiteConnection;
 
@@ -82,6 +85,48 @@ final class StepMemoryTest {
     cluster.registry().expire(TimeUnit.HOURS.toNanos(1));
 
     assertThat(alone.provisional.steps()).isEmpty();
+  }
+
+  /** Gives whatever is asked for. */
+  private static final class Room implements QueryRoom {
+    int valueBytesMax = SMALL_BYTES;
+
+    @Override
+    public int valueBytesMax() {
+      return valueBytesMax;
+    }
+
+    @Override
+    public boolean widen() {
+      valueBytesMax *= 16;
+      return true;
+    }
+
+    @Override
+    public boolean holdSort(long bytes) {
+      return true;
+    }
+  }
+
+  /** The commit shows that the follower, which has no room to ask, has drawn the same. */
+  @ParameterizedTest
+  @CsvSource({
+    "SELECT hex(randomblob(9)) || length(randomblob(300000)), false",
+    "SELECT hex(randomblob(9)) || length(randomblob(5000000)), true",
+    "SELECT randomblob(300000) FROM sqlite_schema WHERE name = 't' ORDER BY 1, true"
+  })
+  void readThatTakesMuchAsksForRoomBesideTheWriter(String query, boolean asks) throws Exception {
+    TestTransaction transaction = begin(alice);
+    Room room = new Room();
+    transaction.provisional.setRoom(room);
+
+    assertThat(transaction.step(query)).isInstanceOf(Executed.class);
+
+    assertThat(room.valueBytesMax > QueryRoom.SMALL_BYTES).isEqualTo(asks);
+    assertThat(transaction.step(INSERT, new byte[LARGE])).isInstanceOf(Executed.class);
+    assertThat(transaction.commit()).isTrue();
+    cluster.deliverAll();
+    assertThat(transaction.committed()).isSameAs(Done.INSTANCE);
   }
 
   @Test
