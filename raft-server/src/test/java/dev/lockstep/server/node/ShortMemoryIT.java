@@ -236,7 +236,9 @@ final class ShortMemoryIT {
   @EnabledOnOs(OS.LINUX)
   void queryThatWouldExceedTheMemoryOfTheProcessFailsAndItsTransactionGoesOn() throws Exception {
     start(256, "768m");
-    String huge = "SELECT randomblob(20000000)" + ", randomblob(20000000)".repeat(99);
+    // Only randomblob() notices an interruption within a row, but its bytes take long to draw.
+    String value = "zeroblob(20000000) || randomblob(1)";
+    String huge = "SELECT " + value + (", " + value).repeat(99);
     String growing =
         IntStream.range(0, 40)
             .mapToObj(column -> "length(group_concat(v, '" + column + "'))")
