@@ -6,6 +6,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -64,6 +65,7 @@ final class Program {
   private boolean readsRootPages;
   private boolean writesVirtualTable;
   private boolean namesPlace;
+  private boolean sorts;
 
   /**
    * A column of a virtual table that is read.
@@ -83,6 +85,25 @@ final class Program {
       }
     }
     return program;
+  }
+
+  /**
+   * Whether one of the queries uses SQLite's merge sort, which an ORDER BY with a LIMIT does not.
+   */
+  static boolean anySorts(Connection connection, List<String> texts) throws SQLException {
+    for (String text : texts) {
+      try {
+        if (explain(connection, text).sorts) {
+          return true;
+        }
+      } catch (SQLException e) {
+        // An EXPLAIN cannot be explained, and a query that is wrong says so when it runs.
+        if (SqlErrors.classify(e).kind() != SqlFailure.Kind.STATEMENT) {
+          throw e;
+        }
+      }
+    }
+    return false;
   }
 
   private void add(ResultSet row) throws SQLException {
@@ -110,6 +131,7 @@ final class Program {
         }
       }
       case "Function", "PureFunc", "AggStep", "AggStep1" -> addFunction(row.getString(6));
+      case "SorterOpen" -> sorts = true;
       case "String8" -> namesPlace |= DateRules.isPlace(row.getString(6));
       case "Halt", "HaltIfNull" -> rollsBack |= p1 != 0 && p2 == ROLLBACK;
       case "VUpdate" -> {

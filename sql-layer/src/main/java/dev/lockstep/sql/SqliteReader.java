@@ -5,10 +5,14 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongToIntFunction;
 import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+import org.sqlite.SQLiteLimits;
 
 /**
  * A read-only connection to a node's file. Time and chance are real (the time zone is UTC); 'now'
@@ -31,6 +35,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
 
   private final SQLiteConnection connection;
   private final StatementContext context = new StatementContext();
+  private final ReaderProgress progress = new ReaderProgress();
   private final Object closing = new Object();
   private boolean closed;
   private ReplacedFunctions functions;
@@ -68,6 +73,8 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   }
 
   private void prepareOwn() throws SQLException {
+    progress.install(connection);
+    context.stopWhen(progress::isInterrupted);
     functions =
         ReplacedFunctions.register(connection, context, ReplacedFunctions.Session.OF_THE_CLIENT);
     statements = new StatementCache(connection, STATEMENTS_MAX);
@@ -88,7 +95,6 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
    * @return the schema version of that state
    */
   public int begin() throws SQLException {
-    context.setInterrupted(false);
     if (!pinned) {
       if (!inTransaction) {
         begin.execute();
@@ -102,7 +108,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
 
   /**
    * As {@link #begin}, two statements cheaper: a query that stays on its row holds the state. But
-   * an {@link #interrupt} then stays in force until {@link #end}.
+   * an {@link #interrupt} then stays in force until {@link #end}, in spite of {@link #resume}.
    */
   public void beginOneRequest() throws SQLException {
     if (!pinned) {
@@ -121,6 +127,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
 
   /** Lets the pinned state go; result sets still open end in an error. Idempotent. */
   public void end() throws SQLException {
+    resume();
     pinned = false;
     if (inTransaction) {
       inTransaction = false;
@@ -158,6 +165,63 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   public PreparedStatement prepare(String sql) throws SQLException {
     context.begin(OWN_KEY, System.currentTimeMillis(), OWN_SEEDS.getAndIncrement(), 0);
     return statements.prepare(sql);
+  }
+
+  /** Runs queries from their beginning; if it fails, it leaves nothing behind. */
+  public interface Attempt<T, E extends Exception> {
+    T run() throws SQLException, E;
+  }
+
+  /**
+   * Runs queries with values no larger than the room allows, and again in a wider room if they turn
+   * out to have larger ones. To be called inside a snapshot. Rows that are taken after the return
+   * may have any size.
+   *
+   * @param texts of the queries
+   * @throws SQLException SQLITE_INTERRUPT if the room ends them
+   */
+  public <T, E extends Exception> T within(
+      QueryRoom room, List<String> texts, Attempt<T, E> attempt) throws SQLException, E {
+    if (room == QueryRoom.UNCOUNTED) {
+      return attempt.run();
+    }
+    while (true) {
+      int bytesMax = room.valueBytesMax();
+      try {
+        return attemptWithin(room, bytesMax, texts, attempt);
+      } catch (SQLException e) {
+        if (bytesMax == QueryRoom.VALUE_BYTES_MAX || !SqlErrors.isTooBig(e)) {
+          throw e;
+        }
+      }
+      if (!room.holdSort(0) || !room.widen()) {
+        throw new SQLiteException("interrupted", SQLiteErrorCode.SQLITE_INTERRUPT);
+      }
+    }
+  }
+
+  private <T, E extends Exception> T attemptWithin(
+      QueryRoom room, int bytesMax, List<String> texts, Attempt<T, E> attempt)
+      throws SQLException, E {
+    boolean followed = bytesMax > QueryRoom.SMALL_BYTES && Program.anySorts(connection, texts);
+    if (followed) {
+      long pageBytes = Stepping.queryLong(statements.prepare("PRAGMA page_size"));
+      progress.follow(connection, new SortForecast(pageBytes), room);
+    }
+    try {
+      limitValues(bytesMax);
+      return attempt.run();
+    } finally {
+      limitValues(QueryRoom.VALUE_BYTES_MAX);
+      if (followed) {
+        progress.install(connection);
+      }
+    }
+  }
+
+  private void limitValues(int bytes) throws SQLException {
+    connection.setLimit(SQLiteLimits.SQLITE_LIMIT_LENGTH, bytes);
+    context.setValueBytesMax(bytes);
   }
 
   /**
@@ -214,14 +278,22 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     return 0;
   }
 
-  /** Ends what the connection is doing with SQLITE_INTERRUPT. For any thread. */
+  /**
+   * Ends what the connection is doing with SQLITE_INTERRUPT, and whatever takes long on it until
+   * {@link #resume} or {@link #end}. For any thread.
+   */
   public void interrupt() throws SQLException {
     synchronized (closing) {
       if (!closed) {
-        context.setInterrupted(true);
+        progress.setInterrupted(true);
         connection.getDatabase().interrupt();
       }
     }
+  }
+
+  /** Takes an {@link #interrupt} back. To be called before others can interrupt the next work. */
+  public void resume() {
+    progress.setInterrupted(false);
   }
 
   /** Gives back all cached statements and the connection; idempotent. */
@@ -237,6 +309,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
       if (statements != null) {
         statements.close();
       }
+      ReaderProgress.remove(connection);
     } finally {
       try {
         connection.close();

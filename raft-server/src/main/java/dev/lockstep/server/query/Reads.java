@@ -66,30 +66,27 @@ public final class Reads {
     }
   }
 
-  /** Results that the caller closes. */
-  public OpenResults newResults() {
-    return new OpenResults(memory);
-  }
-
   /** Does work that an end of the request interrupts. Cursors that stay open retain the lease. */
   public ServerMessage run(Request request, ReaderPool.Lease lease, Work work)
       throws RefusedException {
     QueryWatch.Query query = database.queries().begin(request);
     try {
-      return runNow(request, lease, work);
+      return runNow(request, query, lease, work);
     } finally {
       query.end();
     }
   }
 
-  private ServerMessage runNow(Request request, ReaderPool.Lease lease, Work work)
+  private ServerMessage runNow(
+      Request request, QueryWatch.Query query, ReaderPool.Lease lease, Work work)
       throws RefusedException {
     request.begun(System.nanoTime());
-    try (OpenResults results = newResults()) {
+    try (OpenResults results = new OpenResults(memory, query)) {
       ServerMessage answer;
       try {
         SqliteReader reader = lease.reader(request);
-        request.enter(() -> interrupt(reader));
+        reader.resume();
+        query.enter(() -> interrupt(reader));
         answer = work.run(results);
       } catch (SQLException e) {
         answer = failure(e, results.statement(), lease);
@@ -138,6 +135,7 @@ public final class Reads {
     RowBatch ahead = null;
     try (RowsMemory rows = new RowsMemory(memory)) {
       request.await(cursor.ready());
+      cursor.reader().resume();
       request.enter(() -> interrupt(cursor.reader()));
       RowBatch batch = cursor.next(fetch.fetchSize(), rows, false);
       keep = !cursor.exhausted();

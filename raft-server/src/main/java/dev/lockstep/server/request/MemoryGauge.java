@@ -6,15 +6,6 @@ package dev.lockstep.server.request;
  * node, is not held against them. For one thread at a time.
  */
 final class MemoryGauge {
-  /** What a node needs beside its heap. */
-  private static final long BESIDE_HEAP_BYTES = 200L << 20;
-
-  /** What a query may take before it can be interrupted: a few copies of the largest value. */
-  private static final long NEWCOMER_BYTES = 256L << 20;
-
-  /** So that one long query does not keep all others from beginning. */
-  private static final int NEWCOMERS_MIN = 2;
-
   /** How much of the room is taken. The second half is for queries on their way to their end. */
   enum Level {
     AMPLE,
@@ -41,9 +32,11 @@ final class MemoryGauge {
 
   MemoryGauge(long limitBytes, long heapBytesMax, long residentBytes) {
     this.limitBytes = limitBytes;
-    long roomMin = Math.min(NEWCOMER_BYTES, limitBytes / 4);
+    long roomMin = Math.min(ProcessMemory.ROOM_BYTES_MIN, limitBytes / 4);
     this.nodeBytes =
-        Math.min(Math.min(heapBytesMax, limitBytes) + BESIDE_HEAP_BYTES, limitBytes - roomMin);
+        Math.min(
+            Math.min(heapBytesMax, limitBytes) + ProcessMemory.BESIDE_HEAP_BYTES,
+            limitBytes - roomMin);
     this.residentBytes = residentBytes;
     this.quietBytes = residentBytes;
   }
@@ -72,14 +65,9 @@ final class MemoryGauge {
     return residentBytes > nodeBytes;
   }
 
-  /** How many queries of unknown appetite may run at a time. */
-  long newcomersMax() {
-    long free = limitBytes - Math.max(nodeBytes, residentBytes);
-    return switch (level()) {
-      case AMPLE -> Math.max(NEWCOMERS_MIN, free / NEWCOMER_BYTES);
-      case CROWDED -> NEWCOMERS_MIN;
-      case EXHAUSTED -> 0;
-    };
+  /** What queries may take together, however full the heap is. */
+  long roomBytes() {
+    return Math.max(0, limitBytes - Math.max(nodeBytes, quietBytes));
   }
 
   /** The sum of all increases so far: what one query frees does not hide what another takes. */

@@ -21,6 +21,7 @@ import dev.lockstep.server.execute.UnchangedReads;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.sql.Analysis;
 import dev.lockstep.sql.DescribedStatement;
+import dev.lockstep.sql.QueryRoom;
 import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.SchemaDescriber;
 import dev.lockstep.sql.SqliteWriter;
@@ -117,6 +118,9 @@ public final class ProvisionalTransaction {
 
   /** For the rows of the next step; null if it has no results of any size. */
   private Supplier<RowSink> sinks;
+
+  /** For its reads, until it has written; of the thread that works. */
+  private QueryRoom room = QueryRoom.UNCOUNTED;
 
   /** Work for a request that can be cancelled, and is begun again when others come between. */
   private final WriterRun.Wish again = wish(() -> cancelled, true);
@@ -230,6 +234,15 @@ public final class ProvisionalTransaction {
     if (limits.resultBytesMax() == TransactionLimits.RESULT_BYTES_MAX) {
       sinks = () -> sinkOfStep.apply(steps.count());
     }
+  }
+
+  /** What its reads may take from now on, as long as it has only read. */
+  public void setRoom(QueryRoom newRoom) {
+    room = newRoom;
+  }
+
+  public QueryRoom room() {
+    return room;
   }
 
   /** The client reads on in a result, so the transaction is not idle. Never blocks. */
@@ -411,7 +424,7 @@ public final class ProvisionalTransaction {
     }
     writer.expect(statements);
     int size = bytes;
-    boolean onlyReads = steps.onlyPlainReads() && PinnedSnapshot.canRun(statements);
+    boolean onlyReads = mayGoToSnapshot(statements);
     if (!onlyReads) {
       leaveSnapshot();
     }
@@ -445,6 +458,10 @@ public final class ProvisionalTransaction {
       }
     }
     return new StepResult(cancelledStatement(), null);
+  }
+
+  private boolean mayGoToSnapshot(List<StatementCommand> statements) {
+    return steps.onlyPlainReads() && PinnedSnapshot.canRun(statements);
   }
 
   private static WriterRun.Wish wish(BooleanSupplier cancelled, boolean again) {
@@ -494,14 +511,18 @@ public final class ProvisionalTransaction {
     CommandResult result;
     runner.sendRowsTo(large.sink());
     try {
-      result = runner.runStep(statements, script, limits.resultBytesMax());
+      result =
+          room != QueryRoom.UNCOUNTED && statements.size() == 1 && mayGoToSnapshot(statements)
+              ? new SmallRead(registry.access().connection().writer(), runner, statements, script)
+                  .run(limits.resultBytesMax())
+              : runner.runStep(statements, script, limits.resultBytesMax());
     } finally {
       runner.sendRowsTo(RowSink.NOWHERE);
       operations += runner.stepOperations();
     }
     boolean lacked = numbers.lacked(runner);
     if (!lacked && large.turnsOutLarge(statements, result)) {
-      if (steps.onlyPlainReads() && PinnedSnapshot.canRun(statements)) {
+      if (mayGoToSnapshot(statements)) {
         // It goes to a snapshot like any long read, where what others write does it no harm.
         throw new Interrupted();
       }
