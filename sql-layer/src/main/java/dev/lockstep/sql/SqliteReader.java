@@ -46,6 +46,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   private StoredPlaces places;
   private boolean inTransaction;
   private boolean pinned;
+  private volatile boolean wasInterrupted;
 
   /** Of the state that is pinned. */
   private int schemaVersion;
@@ -128,6 +129,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   /** Lets the pinned state go; result sets still open end in an error. Idempotent. */
   public void end() throws SQLException {
     resume();
+    wasInterrupted = false;
     pinned = false;
     if (inTransaction) {
       inTransaction = false;
@@ -285,10 +287,16 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   public void interrupt() throws SQLException {
     synchronized (closing) {
       if (!closed) {
+        wasInterrupted = true;
         progress.setInterrupted(true);
         connection.getDatabase().interrupt();
       }
     }
+  }
+
+  /** Whether there was an {@link #interrupt} since the last {@link #end}. */
+  public boolean wasInterrupted() {
+    return wasInterrupted;
   }
 
   /** Takes an {@link #interrupt} back. To be called before others can interrupt the next work. */

@@ -40,7 +40,11 @@ public record PinnedState(long index, int schemaVersion) {
   public static PinnedState of(SqliteReader reader, long indexMin, Supplier<Failure> health)
       throws SQLException, RefusedException {
     int schemaVersion = reader.begin();
-    long index = appliedIndex(reader);
+    return new PinnedState(appliedIndex(reader), schemaVersion).checked(indexMin, health);
+  }
+
+  /** This state, if a further request may be shown it. */
+  PinnedState checked(long indexMin, Supplier<Failure> health) throws RefusedException {
     Failure unavailable = health.get();
     if (unavailable != null) {
       throw new RefusedException(unavailable);
@@ -50,7 +54,7 @@ public record PinnedState(long index, int schemaVersion) {
           Failures.unavailable(
               "the state is that of index " + index + ", and the read must see " + indexMin));
     }
-    return new PinnedState(index, schemaVersion);
+    return this;
   }
 
   /** The index of exactly the state that is read, so that a session never goes back behind it. */

@@ -59,10 +59,10 @@ public final class QueryRunner {
       long indexMin)
       throws SQLException, RefusedException {
     SqliteReader reader = lease.reader();
-    if (clock == null) {
-      reader.beginOneRequest();
-    }
-    PinnedState state = PinnedState.of(database, reader, indexMin);
+    PinnedState state =
+        clock == null
+            ? lease.pin(indexMin, database::unavailable)
+            : PinnedState.of(database, reader, indexMin);
     Plan.Purpose purpose = clock == null ? Plan.Purpose.AUTOCOMMIT : Plan.Purpose.TRANSACTION;
     Plan plan = statements.under(state.schemaVersion(), planned, reader, execute, purpose);
     results.setPlan(plan);

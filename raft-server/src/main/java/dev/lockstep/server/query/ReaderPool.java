@@ -1,6 +1,7 @@
 package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.MemoryBudget;
@@ -35,6 +36,9 @@ public final class ReaderPool implements AutoCloseable {
   /** How long a reader stays open without use. */
   private static final long IDLE_NANOS = 30_000_000_000L;
 
+  /** That of no state. */
+  private static final long NO_INDEX = -1;
+
   private final Supplier<Path> file;
   private final int readersMax;
   private final int waitersMax;
@@ -55,7 +59,7 @@ public final class ReaderPool implements AutoCloseable {
   private int leased;
   private boolean closed;
 
-  private record Idle(SqliteReader reader, Path file, long sinceNanos) {}
+  private record Idle(PooledReader reader, long sinceNanos) {}
 
   public ReaderPool(Supplier<Path> file, int readersMax, int waitersMax) {
     this(
@@ -103,20 +107,32 @@ public final class ReaderPool implements AutoCloseable {
     return turn.completeOnTimeout(null, WAIT_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Closes what was idle too long. */
+  /** Closes what was idle too long; the other idle readers let go of their states. */
   public void sweep(long nanoTime) {
-    List<SqliteReader> unused = new ArrayList<>();
+    List<PooledReader> unused = new ArrayList<>();
     Path current = file.get();
     synchronized (this) {
       for (Iterator<Idle> each = idle.iterator(); each.hasNext(); ) {
         Idle candidate = each.next();
-        if (nanoTime - candidate.sinceNanos() > IDLE_NANOS || !candidate.file().equals(current)) {
+        if (nanoTime - candidate.sinceNanos() > IDLE_NANOS
+            || !isFit(candidate.reader(), current, NO_INDEX)) {
           each.remove();
           unused.add(candidate.reader());
         }
       }
     }
     unused.forEach(ReaderPool::closeQuietly);
+  }
+
+  /** Whether an idle reader can serve; it keeps no state but that of this index. */
+  private static boolean isFit(PooledReader reader, Path current, long index) {
+    try {
+      reader.keepOnly(index);
+      return reader.file().equals(current);
+    } catch (SQLException e) {
+      LOG.warn("a reader did not end its snapshot", e);
+      return false;
+    }
   }
 
   public synchronized int leased() {
@@ -152,12 +168,12 @@ public final class ReaderPool implements AutoCloseable {
     return idle.poll();
   }
 
-  private void giveBack(SqliteReader reader, Path readerFile, boolean healthy) {
+  private void giveBack(PooledReader reader, boolean healthy) {
     boolean keep;
     synchronized (this) {
       keep = reader != null && healthy && !closed;
       if (keep) {
-        idle.push(new Idle(reader, readerFile, System.nanoTime()));
+        idle.push(new Idle(reader, System.nanoTime()));
       }
       passOn();
     }
@@ -176,9 +192,9 @@ public final class ReaderPool implements AutoCloseable {
     leased--;
   }
 
-  private static void closeQuietly(SqliteReader reader) {
+  private static void closeQuietly(PooledReader reader) {
     try {
-      reader.close();
+      reader.reader().close();
     } catch (SQLException e) {
       LOG.warn("a reader did not close", e);
     }
@@ -189,8 +205,8 @@ public final class ReaderPool implements AutoCloseable {
    * included. The reader itself is for one thread at a time.
    */
   public final class Lease {
-    private SqliteReader reader;
-    private Path readerFile;
+    private PooledReader reader;
+    private long acceptedIndex = NO_INDEX;
     private volatile ReadAhead ahead;
     private int users = 1;
     private int cursors;
@@ -212,17 +228,25 @@ public final class ReaderPool implements AutoCloseable {
       if (reader == null) {
         Path current = file.get();
         for (Idle found = takeIdle(); found != null; found = takeIdle()) {
-          if (found.file().equals(current)) {
+          if (isFit(found.reader(), current, acceptedIndex)) {
             reader = found.reader();
-            readerFile = current;
-            return reader;
+            return reader.reader();
           }
           closeQuietly(found.reader());
         }
-        reader = SqliteReader.open(current);
-        readerFile = current;
+        reader = new PooledReader(current);
       }
-      return reader;
+      return reader.reader();
+    }
+
+    /** The reader may come with the state of this index pinned; {@link #pin} then takes that. */
+    void accept(long appliedIndex) {
+      acceptedIndex = appliedIndex;
+    }
+
+    /** As {@link PooledReader#pin}; after {@link #reader()}. */
+    PinnedState pin(long indexMin, Supplier<Failure> health) throws SQLException, RefusedException {
+      return reader.pin(indexMin, health);
     }
 
     /** The reader must not be used by others after this: it failed. */
@@ -270,13 +294,13 @@ public final class ReaderPool implements AutoCloseable {
       }
       if (reader != null) {
         try {
-          reader.end();
+          reader.rest();
         } catch (SQLException e) {
           LOG.warn("a reader did not end its snapshot", e);
           spoil();
         }
       }
-      giveBack(reader, readerFile, healthy);
+      giveBack(reader, healthy);
     }
   }
 }

@@ -59,6 +59,8 @@ public final class Reads {
     long indexMin = freshness.await(request, execute);
     ReaderPool.Lease lease = readers.take(request);
     try {
+      // The client may have seen a commit of which the replica has not told yet.
+      lease.accept(Math.max(database.replica().appliedIndex(), execute.appliedIndexMin()));
       return run(
           request, lease, results -> runner.run(execute, plan, lease, results, null, indexMin));
     } finally {

@@ -12,7 +12,8 @@ public final class TransactionLostException extends Exception {
   private final String sqlState;
 
   TransactionLostException(String sqlState, String message) {
-    super(message);
+    // Without a stack: each transaction ends with one, and nobody logs it.
+    super(message, null, true, false);
     this.sqlState = sqlState;
   }
 
