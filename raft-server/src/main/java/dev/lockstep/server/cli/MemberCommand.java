@@ -61,6 +61,9 @@ final class MemberCommand implements Runnable {
 
   private PeerLogin login;
 
+  /** How long a leader is waited for: longer after a change, which may have caused an election. */
+  private long leaderNanos = ELECTION_NANOS;
+
   @Override
   public void run() {
     throw new ParameterException(
@@ -156,7 +159,7 @@ final class MemberCommand implements Runnable {
     return report(
         flags,
         () -> {
-          ask(node, ServerMessage.Done.class, new ChangeMember("", Change.LEAD, named(id), false));
+          request(node, new ChangeMember("", Change.LEAD, named(id), false));
           out().println(members(node).leader() + " leads");
         });
   }
@@ -171,9 +174,14 @@ final class MemberCommand implements Runnable {
         flags,
         () -> {
           members(node);
-          ask(node, ServerMessage.Done.class, new ChangeMember("", change, member, force));
+          request(node, new ChangeMember("", change, member, force));
           print(awaitSettled(node));
         });
+  }
+
+  private void request(String node, ChangeMember change) throws IOException {
+    ask(node, ServerMessage.Done.class, change);
+    leaderNanos = Math.max(ELECTION_NANOS, TimeUnit.SECONDS.toNanos(waitSeconds));
   }
 
   /** Something that asks nodes. */
@@ -205,7 +213,7 @@ final class MemberCommand implements Runnable {
       throws IOException {
     List<InetSocketAddress> all = new ArrayList<>(others);
     all.add(0, Addresses.parse(spec.commandLine(), node));
-    long deadline = System.nanoTime() + ELECTION_NANOS;
+    long deadline = System.nanoTime() + leaderNanos;
     while (true) {
       try {
         return LeaderCall.ask(login, all, expected, request, ANSWER_MILLIS);
