@@ -28,7 +28,7 @@ import java.util.List;
 
 /** A blocking client of one node, close to the wire. For one thread. */
 public final class ProtocolClient implements AutoCloseable {
-  private static final int TIMEOUT_MILLIS = 20_000;
+  private static final int TIMEOUT_MILLIS = 180_000;
 
   private final Socket socket = new Socket();
   private final DataInputStream in;

@@ -106,7 +106,9 @@ final class MemberCommandIT {
     assertThat(added.err()).isEmpty();
     assertThat(added.out()).containsPattern("n1 +leader").containsPattern("n2 +voter");
 
-    assertThat(member("transfer", at(first), "n2").out()).contains("n2 leads");
+    CommandRun transferred = member("transfer", at(first), "n2");
+    assertThat(transferred.err()).isEmpty();
+    assertThat(transferred.out()).contains("n2 leads");
 
     // By way of the one that leaves.
     CommandRun removed = member("remove", at(second), "n2");

@@ -114,7 +114,13 @@ final class OneOutcomeIT {
           .until(() -> !node.status().values().get("writes.inFlight").equals("0"));
       Execute again = client.call(text).sequence(sequence).timeoutMillis(1).build();
 
-      assertThat(other.ask(again)).isInstanceOf(Executed.class);
+      ServerMessage answer;
+      do {
+        // As the driver does, if the write keeps a busy machine from answering for seconds.
+        answer = other.ask(again);
+      } while (answer instanceof Failure failure && failure.kind() == FailureKind.BUSY);
+
+      assertThat(answer).isInstanceOf(Executed.class);
       assertThat(client.answerTo(77)).isInstanceOf(Executed.class);
       assertThat(client.query("SELECT count(*) FROM slow")).hasToString("[[1]]");
     }

@@ -182,12 +182,12 @@ final class NodeStartIT {
     assertThat(refused.getMessage()).contains(named).doesNotContain("\n");
   }
 
-  /** All that came since this test began, but for the one that looks. */
+  /** All that came since this test began, but for those of the test libraries. */
   private static List<String> threadsThatKeepTheProcess() {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.isAlive() && !thread.isDaemon())
         .map(Thread::getName)
-        .filter(name -> !name.startsWith("awaitility"))
+        .filter(name -> !name.startsWith("awaitility") && !name.startsWith("junit"))
         .filter(name -> !RUNNING_BEFORE.contains(name))
         .toList();
   }

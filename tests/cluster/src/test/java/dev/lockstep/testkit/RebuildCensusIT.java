@@ -46,6 +46,7 @@ final class RebuildCensusIT {
           "lockstep-worker",
           "lockstep-net",
           "lockstep-snapshot",
+          "junit",
           "process reaper");
 
   @TempDir Path directory;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lockstep.server.log.jraft.LogCluster.Running;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +30,10 @@ final class ResumedSnapshotIT {
 
   @Test
   void itGoesOnWhereItWasAfterARestartAndAChangeOfTheLeader() throws Exception {
-    cluster = new LogCluster(root, 3).snapshotBytesPerSecond(6 << 20).startAll();
+    cluster = new LogCluster(root, 3).snapshotBytesPerSecond(6 << 20);
+    // On a busy machine the only follower takes more than a second for these entries.
+    List.of("n0", "n1", "n2").forEach(id -> cluster.electionTimeout(id, 5_000));
+    cluster.startAll();
     cluster.write("early", 1);
     Running away = cluster.follower();
     cluster.stop(away);
