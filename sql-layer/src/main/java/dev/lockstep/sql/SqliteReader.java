@@ -44,6 +44,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   private OwnStatement end;
   private OwnStatement readSchemaVersion;
   private StoredPlaces places;
+  private LongestLiteral literals;
   private boolean inTransaction;
   private boolean pinned;
   private volatile boolean wasInterrupted;
@@ -83,6 +84,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     end = new OwnStatement(connection, "ROLLBACK");
     readSchemaVersion = new OwnStatement(connection, "PRAGMA schema_version");
     places = new StoredPlaces(connection);
+    literals = new LongestLiteral(connection);
   }
 
   /** The connection itself. Statements made on it directly are the caller's to close. */
@@ -211,7 +213,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
       progress.follow(connection, new SortForecast(pageBytes), room);
     }
     try {
-      limitValues(bytesMax);
+      limitValues(literals.limitFor(bytesMax, texts, begin(), true));
       return attempt.run();
     } finally {
       limitValues(QueryRoom.VALUE_BYTES_MAX);

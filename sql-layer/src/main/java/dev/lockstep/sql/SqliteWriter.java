@@ -54,6 +54,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   private OwnStatement readSchemaVersion;
   private OwnStatement loadSchema;
   private StoredPlaces places;
+  private LongestLiteral literals;
 
   /** Version of the schema that is committed. */
   private int committedSchema;
@@ -95,6 +96,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     readSchemaVersion = new OwnStatement(connection, "PRAGMA schema_version");
     loadSchema = new OwnStatement(connection, "SELECT 1 FROM " + ROWID_TABLE + " WHERE 0");
     places = new StoredPlaces(connection);
+    literals = new LongestLiteral(connection);
     committedSchema = schemaVersion();
     readRandomKey();
   }
@@ -141,10 +143,11 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
    * Has SQLite refuse larger texts, blobs and rows. Only for a query whose failure then counts for
    * nothing; {@link #allowAllValues} must follow before anything else runs, also if this fails.
    */
-  public void limitValues(int bytesMax) throws SQLException {
+  public void limitValues(int bytesMax, List<String> queries) throws SQLException {
     // Under the limit SQLite would leave large statistics out, and plan unlike other replicas.
     loadSchema.execute();
-    setValueBytesMax(bytesMax);
+    int version = schemaVersion();
+    setValueBytesMax(literals.limitFor(bytesMax, queries, version, version == committedSchema));
   }
 
   /** Takes {@link #limitValues} back. */

@@ -90,8 +90,7 @@ final class QueryRoomTest {
         "(SELECT group_concat(v) FROM t, (VALUES (1), (2)))",
         "(SELECT json_group_array(v) FROM t, (VALUES (1), (2)))",
         "length(randomblob(300000))",
-        "length(zeroblob(5000000) || 'x')",
-        "1 IN (" + "123456, ".repeat(40_000) + "1)");
+        "length(zeroblob(5000000) || 'x')");
   }
 
   /** A function that gave NULL or less for want of room would change results silently. */
@@ -102,6 +101,23 @@ final class QueryRoomTest {
 
     assertThat(query(room, sql)).isEqualTo(query(QueryRoom.UNCOUNTED, sql));
     assertThat(room.valueBytesMax).isGreaterThan(QueryRoom.SMALL_BYTES);
+  }
+
+  @Test
+  void largeLiteralsOfQueriesAndOfTheSchemaAreWhole() throws Exception {
+    String blob = "x'" + "00".repeat(300_000) + "'";
+    String list = "SELECT 1 IN (" + "123456, ".repeat(40_000) + "1)";
+    assertThat(query(room, "SELECT length(" + blob + ") n")).isEqualTo("n300000");
+    assertThat(query(room, list)).isEqualTo(query(QueryRoom.UNCOUNTED, list));
+
+    reader.end();
+    writer.execute("CREATE VIEW literal AS SELECT " + blob + " b");
+    assertThat(query(room, "SELECT length(b) n FROM literal")).isEqualTo("n300000");
+
+    reader.end();
+    writer.execute("DROP VIEW literal");
+    writer.execute("ALTER TABLE t ADD d DEFAULT '" + "\u20ac".repeat(100_000) + "'");
+    assertThat(query(room, "SELECT length(d) n FROM t")).isEqualTo("n100000");
   }
 
   @Test

@@ -27,8 +27,7 @@ record SmallRead(
   CommandResult run(int resultBytesMax) throws Dissolved, Interrupted {
     try {
       CommandResult result = run(QueryRoom.SMALL_BYTES, resultBytesMax);
-      if (result == null
-          && !writer.anySorts(queries.stream().map(query -> query.call().sql()).toList())) {
+      if (result == null && !writer.anySorts(texts())) {
         // The transaction keeps its turn for a document that it is about to change.
         result = run(QueryRoom.MEDIUM_BYTES, resultBytesMax);
       }
@@ -44,13 +43,17 @@ record SmallRead(
     }
   }
 
+  private List<String> texts() {
+    return queries.stream().map(query -> query.call().sql()).toList();
+  }
+
   /** Null if it has larger values. */
   private CommandResult run(int valueBytesMax, int resultBytesMax)
       throws SQLException, Dissolved, Interrupted {
     int before = script.statementsRun();
     CommandResult result;
     try {
-      writer.limitValues(valueBytesMax);
+      writer.limitValues(valueBytesMax, texts());
       result = runner.runStep(queries, script, resultBytesMax);
     } finally {
       writer.allowAllValues();

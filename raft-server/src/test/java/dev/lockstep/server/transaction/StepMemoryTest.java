@@ -129,6 +129,23 @@ final class StepMemoryTest {
     assertThat(transaction.committed()).isSameAs(Done.INSTANCE);
   }
 
+  /** The follower certifies the read without any limit. */
+  @Test
+  void readOnTheWriterSeesALargeLiteralOfTheSchema() throws Exception {
+    cluster.execute(alice, "CREATE VIEW literal AS SELECT x'" + "00".repeat(300_000) + "' b");
+    TestTransaction transaction = begin(alice);
+    transaction.provisional.setRoom(new Room());
+
+    // The first step after a definition reads the schema, which exceeds a low limit by itself.
+    assertThat(transaction.step("SELECT 1")).isInstanceOf(Executed.class);
+    assertThat(transaction.step("SELECT length(b) FROM literal")).isInstanceOf(Executed.class);
+
+    assertThat(transaction.step(INSERT, 1L)).isInstanceOf(Executed.class);
+    assertThat(transaction.commit()).isTrue();
+    cluster.deliverAll();
+    assertThat(transaction.committed()).isSameAs(Done.INSTANCE);
+  }
+
   @Test
   void manySmallStepsCountAsOneLargeOne() throws Exception {
     TestTransaction first = begin(alice);
