@@ -160,10 +160,14 @@ final class OneOutcomeIT {
 
   /** Whether a write that takes long runs before the log gets it. */
   private static boolean isTried() {
+    return runsStatement("lockstep-long-write");
+  }
+
+  private static boolean runsStatement(String threadName) {
     return Thread.getAllStackTraces().entrySet().stream()
         .anyMatch(
             thread ->
-                thread.getKey().getName().equals("lockstep-long-write")
+                thread.getKey().getName().startsWith(threadName)
                     && Arrays.stream(thread.getValue())
                         .anyMatch(frame -> frame.getClassName().endsWith(".StatementRunner")));
   }
@@ -200,9 +204,15 @@ final class OneOutcomeIT {
       // This needs the whole table, which the first one lends because it is idle.
       busy.inTransaction(1, "INSERT INTO payment SELECT 2");
       busy.send(77, busy.call("INSERT INTO payment " + SLOW).transaction(1).build());
+      // Else the commit could come first, and would not wait.
+      await()
+          .atMost(PATIENCE)
+          .pollInterval(Duration.ofMillis(5))
+          .until(() -> runsStatement("lockstep-worker"));
       client.send(78, new Commit(client.session(), client.sequence() + 1, 1));
       await()
           .atMost(PATIENCE)
+          .pollInterval(Duration.ofMillis(5))
           .until(() -> node.status().values().get("transactions.waiting").equals("1"));
 
       canceller.ask(new Cancel(welcome.connection(), welcome.cancelKey()));
