@@ -15,7 +15,7 @@
   <description>The program lockstep, and the archive that operators install.</description>
 
   <properties>
-    <test.jvms>4</test.jvms>
+    <test.jvms>3</test.jvms>
     <!-- Operators download the archive; nobody depends on this. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

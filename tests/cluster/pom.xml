@@ -15,10 +15,15 @@
   <description>Faults, histories, members, snapshots, repairs and security, on real and simulated clusters.</description>
 
   <properties>
-    <test.jvms>4</test.jvms>
+    <test.jvms>3</test.jvms>
   </properties>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-test</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-test-support</artifactId>

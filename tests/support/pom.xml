@@ -13,11 +13,4 @@
   <artifactId>lockstep-test-support</artifactId>
   <name>Lockstep: support of tests</name>
   <description>What the modules of tests have in common.</description>
-
-  <dependencies>
-    <dependency>
-      <groupId>dev.lockstep</groupId>
-      <artifactId>lockstep-test</artifactId>
-    </dependency>
-  </dependencies>
 </project>
