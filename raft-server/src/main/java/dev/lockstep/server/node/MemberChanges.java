@@ -266,7 +266,16 @@ final class MemberChanges implements Membership {
       throw new MemberChangeException("there is no other node that could lead");
     }
     CompletableFuture<Optional<LogFailure>> end = new CompletableFuture<>();
-    log.transferLeadership(id, failure -> end.complete(Optional.ofNullable(failure)));
+    log.transferLeadership(
+        id,
+        first -> {
+          if (first != null && first.kind() == Kind.FAILED && log.status().leads()) {
+            // The engine asks the successor once, and one election can come to nothing.
+            log.transferLeadership(id, second -> end.complete(Optional.ofNullable(second)));
+          } else {
+            end.complete(Optional.ofNullable(first));
+          }
+        });
     try {
       Optional<LogFailure> failure = end.get(TRANSFER_SECONDS, TimeUnit.SECONDS);
       if (failure.isPresent()) {
