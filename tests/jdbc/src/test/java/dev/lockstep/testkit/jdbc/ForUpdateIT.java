@@ -104,11 +104,14 @@ final class ForUpdateIT {
     }
   }
 
-  /** A wait would end only when the idle holder lends its rows, which the node counts. */
+  /**
+   * A wait would end only when the idle holder lends its rows, which the node counts. The node
+   * learns from transactions that begin with the same text, so no other test has this one.
+   */
   @Test
   void consumersNeitherWaitForEachOtherNorLoseTheirJobsToAProducer() throws Exception {
     String next =
-        "SELECT id FROM job WHERE state = 'new' ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED";
+        "SELECT id FROM job own WHERE state = 'new' ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED";
     String leader = nodes.awaitLeader(PATIENCE);
     String lent = nodes.status(leader).values().get("transactions.turnsLent");
     try (Connection first = transaction();
