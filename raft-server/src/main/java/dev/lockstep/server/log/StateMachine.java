@@ -16,8 +16,8 @@ public interface StateMachine {
    * machine's to end, after its effect is stored.
    *
    * <p>The log bounds a batch by number and bytes, and the state machine must take all of it. After
-   * a restart the log gives entries again, from its last snapshot on; the state machine leaves out
-   * those that its stored state has applied already.
+   * a restart the log may give some entries again, up to {@link #appliedIndex}; the state machine
+   * leaves them out.
    *
    * <p>Whatever this throws is a fault of this member: the log stops it, visibly, calls {@link
    * #stopped}, and fails all open proposals as {@link LogFailure.Kind#UNKNOWN}, but for those that

@@ -114,6 +114,13 @@ public final class EntryLog implements AutoCloseable {
     return segments.configurationsFrom(firstIndex);
   }
 
+  /** About how much room the entries from the first index up to before the next one take. */
+  public long bytesBetween(long first, long next) {
+    return segments.all().stream()
+        .mapToLong(segment -> segment.bytesBefore(next) - segment.bytesBefore(first))
+        .sum();
+  }
+
   /**
    * Reads an entry. One that {@link #truncatePrefix} has dropped stays readable for some seconds.
    *

@@ -34,6 +34,12 @@ record Segment(SegmentHeader header, Disk.Handle file, OffsetTable table) {
     return header.number();
   }
 
+  /** How much of this file lies before an entry, which may be in another segment. */
+  int bytesBefore(long index) {
+    int position = table.positionOf(index);
+    return position >= 0 ? position : index < table.base() ? 0 : header.bytes();
+  }
+
   /** Reads an entry and compares its checksum. Returns null if it is not in this segment. */
   Entry read(long index) throws IOException {
     int position = table.positionOf(index);

@@ -111,6 +111,7 @@ final class EngineCallbacks extends StateMachineAdapter {
     pace.await(!status.leads() && !status.leader().isEmpty(), machine.wasRead());
     CommittedBatch batch = new CommittedBatch(engine, storage.log());
     try {
+      skipApplied(engine);
       while (batch.begin()) {
         machine.apply(batch);
         if (batch.hasNext()) {
@@ -126,10 +127,19 @@ final class EngineCallbacks extends StateMachineAdapter {
       return;
     }
     bytesSinceSnapshot += batch.commandBytes();
-    if (isSnapshotDue(batch.lastIndex())) {
+    if (batch.lastIndex() > snapshotIndex && isSnapshotDue(batch.lastIndex())) {
       snapshotIndex = batch.lastIndex();
       bytesSinceSnapshot = 0;
       snapshotDue.run();
+    }
+  }
+
+  /** What is left out counts towards the next snapshot with the room that it takes in the log. */
+  private void skipApplied(Iterator engine) {
+    long first = engine.getIndex();
+    AppliedEntries.skip(engine, machine.appliedIndex());
+    if (engine.getIndex() > first) {
+      bytesSinceSnapshot += storage.log().bytesBetween(first, engine.getIndex());
     }
   }
 

@@ -285,6 +285,10 @@ final class EntryStorage implements LogStorage {
         "log.appendMicros", String.valueOf(TimeUnit.NANOSECONDS.toMicros(appendNanos.get())));
   }
 
+  long bytesBetween(long first, long next) {
+    return log.bytesBetween(first, next);
+  }
+
   /** Whether this member has the entry on its own disk. */
   boolean isDurable(long index) {
     return index <= durableIndex;

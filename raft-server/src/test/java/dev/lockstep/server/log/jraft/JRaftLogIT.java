@@ -212,6 +212,37 @@ final class JRaftLogIT {
   }
 
   @Test
+  void entriesThatTheStoredStateHasAreNotReadAgain() throws Exception {
+    cluster = new LogCluster(root, 3).startAll();
+    cluster.write("a", 500);
+    cluster.awaitSameState();
+    Running follower = cluster.follower();
+    cluster.stop(follower);
+    cluster.write("b", 10);
+
+    cluster.start(follower.id(), follower.machine());
+
+    cluster.awaitSameState();
+    assertThat(follower.machine().commands()).hasSize(510);
+    assertThat(follower.machine().givenAgain()).isOne();
+  }
+
+  @Test
+  void entriesThatAreNotReadAgainCountTowardsASnapshot() throws Exception {
+    cluster = new LogCluster(root, 1).snapshotLogBytes(4 << 20).startAll();
+    String large = "x".repeat(100 << 10);
+    cluster.write(large, 25);
+    Running before = cluster.leader();
+    cluster.stop(before);
+    assertThat(snapshotsOf("n0")).isEmpty();
+
+    cluster.start("n0", before.machine());
+    cluster.write(large, 25);
+
+    await().atMost(LogCluster.PATIENCE).until(() -> snapshotsOf("n0").size() == 1);
+  }
+
+  @Test
   void memberThatIsFarBehindGetsASnapshotAndKeepsOnlyTheNewest() throws Exception {
     cluster = new LogCluster(root, 3).startAll();
     cluster.write("a", 50);

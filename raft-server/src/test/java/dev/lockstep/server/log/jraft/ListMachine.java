@@ -23,6 +23,7 @@ class ListMachine implements StateMachine {
   private final List<String> events = new ArrayList<>();
   private final Semaphore gate = new Semaphore(1);
   private long appliedIndex;
+  private int givenAgain;
   private int largestBatch;
   private int loadedSnapshots;
   private String poison;
@@ -59,6 +60,7 @@ class ListMachine implements StateMachine {
   private synchronized void applyAll(List<CommittedEntry> taken) {
     largestBatch = Math.max(largestBatch, taken.size());
     List<CommittedEntry> fresh = taken.stream().filter(e -> e.index() > appliedIndex).toList();
+    givenAgain += taken.size() - fresh.size();
     for (CommittedEntry entry : fresh) {
       if (WaitingProposal.text(entry.command()).equals(poison)) {
         taken.forEach(ListMachine::refused);
@@ -138,6 +140,11 @@ class ListMachine implements StateMachine {
   @Override
   public synchronized long appliedIndex() {
     return appliedIndex;
+  }
+
+  /** How many entries came that were applied before. */
+  synchronized int givenAgain() {
+    return givenAgain;
   }
 
   synchronized int largestBatch() {

@@ -1,0 +1,41 @@
+package dev.lockstep.server.log.jraft;
+
+import com.alipay.sofa.jraft.Iterator;
+import com.alipay.sofa.jraft.core.IteratorImpl;
+import com.alipay.sofa.jraft.core.IteratorWrapper;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+
+/**
+ * Moves the engine's iterator past the entries that the stored state has applied. The engine takes
+ * the state for lost at each start, and would read every entry since the last snapshot again: as
+ * many bytes as half of the database. It offers no way to seek, so its position is set.
+ */
+final class AppliedEntries {
+  private static final VarHandle IMPL = field(IteratorWrapper.class, "impl", IteratorImpl.class);
+  private static final VarHandle CURRENT = field(IteratorImpl.class, "currentIndex", long.class);
+  private static final VarHandle LAST = field(IteratorImpl.class, "committedIndex", long.class);
+
+  private AppliedEntries() {}
+
+  /**
+   * Lets the iterator stand on the last applied entry, or on its own last one if that comes first.
+   * Nobody waits for the entries before: they were applied before the engine started.
+   */
+  static void skip(Iterator engine, long appliedIndex) {
+    if (appliedIndex > engine.getIndex()) {
+      IteratorImpl position = (IteratorImpl) IMPL.get(engine);
+      CURRENT.set(position, Math.min(appliedIndex, (long) LAST.get(position)) - 1);
+      position.next();
+    }
+  }
+
+  private static VarHandle field(Class<?> owner, String name, Class<?> type) {
+    try {
+      return MethodHandles.privateLookupIn(owner, MethodHandles.lookup())
+          .findVarHandle(owner, name, type);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("this version of the engine has no field " + name, e);
+    }
+  }
+}
