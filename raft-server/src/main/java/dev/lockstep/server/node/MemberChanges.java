@@ -19,11 +19,6 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * What operators and joining nodes ask to be changed: refused here if it makes no sense or would do
@@ -32,7 +27,6 @@ import java.util.concurrent.TimeoutException;
  */
 final class MemberChanges implements Membership {
   private static final int CONNECT_MILLIS = 2_000;
-  private static final int TRANSFER_SECONDS = 30;
 
   private final NodeConfig config;
   private final Members members;
@@ -265,28 +259,7 @@ final class MemberChanges implements Membership {
     if (members.isAlone()) {
       throw new MemberChangeException("there is no other node that could lead");
     }
-    CompletableFuture<Optional<LogFailure>> end = new CompletableFuture<>();
-    log.transferLeadership(
-        id,
-        first -> {
-          if (first != null && first.kind() == Kind.FAILED && log.status().leads()) {
-            // The engine asks the successor once, and one election can come to nothing.
-            log.transferLeadership(id, second -> end.complete(Optional.ofNullable(second)));
-          } else {
-            end.complete(Optional.ofNullable(first));
-          }
-        });
-    try {
-      Optional<LogFailure> failure = end.get(TRANSFER_SECONDS, TimeUnit.SECONDS);
-      if (failure.isPresent()) {
-        throw new MemberChangeException("it still leads: " + failure.get().message());
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new MemberChangeException("the node stops");
-    } catch (ExecutionException | TimeoutException e) {
-      throw new MemberChangeException("no other member has taken over in time");
-    }
+    new LeadershipTransfer(log::transferLeadership, log::status).to(id);
   }
 
   private static MemberList founded(MemberList list) throws MemberChangeException {

@@ -462,6 +462,9 @@ public final class JRaftLog implements ReplicatedLog {
       return null;
     }
     Status asked = node.transferLeadershipTo(target);
+    if (asked.getRaftError() == RaftError.EINVAL) {
+      return new LogFailure(Kind.FAILED, "the successor cannot be reached, or has no vote yet");
+    }
     if (!asked.isOk()) {
       return Failures.ofTask(asked);
     }
