@@ -42,14 +42,15 @@
     <module>sql-layer</module>
     <module>calcite</module>
     <module>raft-server</module>
+    <module>metrics</module>
     <module>embedded</module>
     <module>migrations</module>
     <module>hibernate</module>
     <module>testkit</module>
+    <!-- These begin in this order. The long ones come first, so that none runs alone at the end. -->
+    <module>distribution</module>
     <module>tests</module>
     <module>spring-boot</module>
-    <module>metrics</module>
-    <module>distribution</module>
     <module>benchmarks</module>
     <module>examples</module>
   </modules>
@@ -788,7 +789,7 @@
               <configuration>
                 <showWarnings>true</showWarnings>
                 <compilerArgs>
-                  <arg>-Xlint:all,-processing,-classfile,-options,-serial</arg>
+                  <arg>-Xlint:all,-processing,-classfile,-options,-serial,-try</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepExcludedPaths:.*/generated-.*sources/.* -Xep:MissingOverride:ERROR -Xep:EqualsHashCode:ERROR -Xep:StreamResourceLeak:ERROR -Xep:DefaultCharset:ERROR -Xep:MissingCasesInEnumSwitch:ERROR -Xep:FallThrough:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:UnusedVariable:ERROR -Xep:NonAtomicVolatileUpdate:ERROR -Xep:WaitNotInLoop:ERROR -Xep:SynchronizeOnNonFinalField:ERROR -Xep:ReferenceEquality:ERROR</arg>

@@ -16,6 +16,8 @@ trap 'end_processes; rm -rf "$place"' EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM
 cd "$place"
+# These installations are thrown away before a class-data archive pays off.
+export CACHE_DIRECTORY=/dev/null
 
 say() { printf '\n# %s\n' "$*"; }
 run() {

@@ -139,6 +139,25 @@ final class ProgramIT {
   }
 
   @Test
+  void firstStartBeginsAClassDataArchiveWhereItCan() throws Exception {
+    Path java = Files.createDirectories(directory.resolve("echoing/bin")).resolve("java");
+    Files.writeString(java, "#!/bin/sh\necho 'openjdk version \"17.0.1\"' \"$@\"\n");
+    assertThat(java.toFile().setExecutable(true)).isTrue();
+    String home = directory.resolve("echoing").toString();
+    Path cache = installation.home().resolve("cache");
+
+    Installation.Run without =
+        installation.lockstep(Map.of("JAVA_HOME", home, "CACHE_DIRECTORY", "/dev/null"), "start");
+    Installation.Run usual =
+        installation.lockstep(Map.of("JAVA_HOME", home, "CACHE_DIRECTORY", ""), "start");
+
+    assertThat(without.out()).contains("Main start").doesNotContain("DumpLoadedClassList");
+    assertThat(without.err()).isEmpty();
+    assertThat(usual.out()).contains("-XX:DumpLoadedClassList=" + cache);
+    assertThat(cache).isDirectory();
+  }
+
+  @Test
   void damagedClassDataArchiveIsIgnored() throws Exception {
     Path cache = Files.createDirectory(directory.resolve("cache with a space"));
     Map<String, String> environment =

@@ -197,7 +197,7 @@ final class EngineCallbacks extends StateMachineAdapter {
 
   @Override
   public boolean onSnapshotLoad(SnapshotReader reader) {
-    SnapshotMeta meta = (SnapshotMeta) reader.load();
+    SnapshotMeta meta = reader.load();
     Path directory = Path.of(reader.getPath());
     try {
       if (started) {

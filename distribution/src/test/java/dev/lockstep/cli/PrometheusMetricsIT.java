@@ -1,4 +1,4 @@
-package dev.lockstep.metrics;
+package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
