@@ -268,6 +268,9 @@ public final class PointInTime {
       }
       // Whoever closed the replica's file last may have been a reader, who leaves a WAL.
       SqliteWriter.open(result).close();
+      if (Files.exists(result.resolveSibling(result.getFileName() + "-wal"))) {
+        throw new IOException("the state cannot be made: " + result + " is still in use");
+      }
       Files.move(result, file);
       return state;
     } catch (SQLException e) {

@@ -9,7 +9,6 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -198,8 +197,7 @@ public final class ContentSnapshots implements AutoCloseable {
           return;
         }
         for (Kept candidate : List.copyOf(kept)) {
-          if (candidate.users == 0
-              && (closed || System.nanoTime() - candidate.usedNanos > KEPT_UNUSED_NANOS)) {
+          if (candidate.users == 0 && System.nanoTime() - candidate.usedNanos > KEPT_UNUSED_NANOS) {
             unused.add(giveUp(candidate));
           }
         }
@@ -269,20 +267,22 @@ public final class ContentSnapshots implements AutoCloseable {
   /** Lets all go. Idempotent. */
   @Override
   public void close() {
+    List<Kept> unused = new ArrayList<>();
     synchronized (this) {
       closed = true;
       if (digesting != null) {
         digesting.interrupt();
       }
-      for (Iterator<Kept> each = List.copyOf(kept).iterator(); each.hasNext(); ) {
-        Kept content = each.next();
-        if (content.users > 0) {
+      for (Kept content : List.copyOf(kept)) {
+        if (giveUp(content) == null) {
           content.reader.interrupt();
-          giveUp(content);
+        } else {
+          unused.add(content);
         }
       }
       notifyAll();
     }
+    unused.forEach(each -> close(each.reader));
     boolean interrupted = false;
     while (thread.isAlive()) {
       try {
