@@ -222,6 +222,11 @@ public final class Replica implements StateMachine, AutoCloseable {
     return writer.applied().index();
   }
 
+  @Override
+  public long resumeIndex() {
+    return appliedIndex();
+  }
+
   /** Who belongs to the cluster, as of the last commit. */
   public MemberList members() {
     return writer.members();

@@ -147,6 +147,12 @@ public final class Archive implements AutoCloseable {
           });
     }
 
+    /** A killed node has applied entries that it has not archived. */
+    @Override
+    public long resumeIndex() {
+      return Math.max(0, Math.min(replica.resumeIndex(), entries.archived()));
+    }
+
     @Override
     public SnapshotWriter beginSnapshot() {
       SnapshotWriter writer = replica.beginSnapshot();

@@ -79,6 +79,11 @@ public abstract class ForwardingStateMachine implements StateMachine {
   }
 
   @Override
+  public long resumeIndex() {
+    return delegate.resumeIndex();
+  }
+
+  @Override
   public void opening() {
     delegate.opening();
   }

@@ -16,8 +16,8 @@ public interface StateMachine {
    * machine's to end, after its effect is stored.
    *
    * <p>The log bounds a batch by number and bytes, and the state machine must take all of it. After
-   * a restart the log may give some entries again, up to {@link #appliedIndex}; the state machine
-   * leaves them out.
+   * a restart the log gives entries again, from {@link #resumeIndex} on; the state machine leaves
+   * out those that its stored state has applied already.
    *
    * <p>Whatever this throws is a fault of this member: the log stops it, visibly, calls {@link
    * #stopped}, and fails all open proposals as {@link LogFailure.Kind#UNKNOWN}, but for those that
@@ -101,6 +101,14 @@ public interface StateMachine {
 
   /** Index of the last entry in the stored state; 0 if it has none. */
   default long appliedIndex() {
+    return 0;
+  }
+
+  /**
+   * Index of the first entry that is wanted again after a restart, at most {@link #appliedIndex}; 0
+   * for all since the last snapshot. Cheap.
+   */
+  default long resumeIndex() {
     return 0;
   }
 

@@ -19,8 +19,8 @@ final class AppliedEntries {
   private AppliedEntries() {}
 
   /**
-   * Lets the iterator stand on the last applied entry, or on its own last one if that comes first.
-   * Nobody waits for the entries before: they were applied before the engine started.
+   * Lets the iterator stand on an applied entry, or on its own last one if that comes first. Nobody
+   * waits for the entries before: they were applied before the engine started.
    */
   static void skip(Iterator engine, long appliedIndex) {
     if (appliedIndex > engine.getIndex()) {

@@ -137,7 +137,7 @@ final class EngineCallbacks extends StateMachineAdapter {
   /** What is left out counts towards the next snapshot with the room that it takes in the log. */
   private void skipApplied(Iterator engine) {
     long first = engine.getIndex();
-    AppliedEntries.skip(engine, machine.appliedIndex());
+    AppliedEntries.skip(engine, machine.resumeIndex());
     if (engine.getIndex() > first) {
       bytesSinceSnapshot += storage.log().bytesBetween(first, engine.getIndex());
     }

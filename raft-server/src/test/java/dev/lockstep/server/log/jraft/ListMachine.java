@@ -142,6 +142,11 @@ class ListMachine implements StateMachine {
     return appliedIndex;
   }
 
+  @Override
+  public long resumeIndex() {
+    return appliedIndex();
+  }
+
   /** How many entries came that were applied before. */
   synchronized int givenAgain() {
     return givenAgain;
