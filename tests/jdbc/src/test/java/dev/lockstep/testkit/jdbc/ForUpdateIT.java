@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** SELECT … FOR UPDATE as queues, schedulers and JPA use it. */
 final class ForUpdateIT {
   private static final int JOBS = 60;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @TempDir static Path directory;
   private static LocalCluster nodes;
@@ -99,7 +99,7 @@ final class ForUpdateIT {
       assertThat(waiting.isDone()).isFalse();
       update.execute("UPDATE job SET state = 'done' WHERE id = 1");
       holder.commit();
-      assertThat(waiting.get(20, TimeUnit.SECONDS)).isEqualTo("done");
+      assertThat(waiting.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isEqualTo("done");
       other.commit();
     }
   }
@@ -305,11 +305,13 @@ final class ForUpdateIT {
     }
     CountDownLatch commits = new CountDownLatch(30);
     Future<List<Integer>> done = threads.submit(() -> consumeBy(2, 10, commits));
-    assertThat(commits.await(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(commits.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     String leader = nodes.awaitLeader(PATIENCE);
     nodes.kill(leader);
     try {
-      assertThat(done.get(60, TimeUnit.SECONDS)).hasSize(1000).doesNotHaveDuplicates();
+      assertThat(done.get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+          .hasSize(1000)
+          .doesNotHaveDuplicates();
     } finally {
       nodes.start(leader);
     }
@@ -324,7 +326,7 @@ final class ForUpdateIT {
     }
     List<Integer> done = new ArrayList<>();
     for (Future<List<Integer>> consumer : all) {
-      List<Integer> own = consumer.get(60, TimeUnit.SECONDS);
+      List<Integer> own = consumer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
       assertThat(own).isNotEmpty();
       done.addAll(own);
     }

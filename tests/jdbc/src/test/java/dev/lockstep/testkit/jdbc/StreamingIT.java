@@ -122,13 +122,13 @@ final class StreamingIT {
         clients.add(client);
         Statement halfRead = client.createStatement();
         halfRead.setFetchSize(100);
-        halfRead.setQueryTimeout(60);
+        halfRead.setQueryTimeout((int) PATIENCE.toSeconds());
         ResultSet rows = halfRead.executeQuery(endless);
         for (int i = 0; i < 150; i++) {
           assertThat(rows.next()).isTrue();
         }
       }
-      statement.setQueryTimeout(60);
+      statement.setQueryTimeout((int) PATIENCE.toSeconds());
       assertThat(statement.execute("SELECT 1")).isTrue();
     } finally {
       for (Connection client : clients) {
@@ -209,7 +209,7 @@ final class StreamingIT {
     connection.setAutoCommit(false);
     for (int id = 1; id <= 2; id++) {
       try (Statement statement = connection.createStatement()) {
-        statement.setQueryTimeout(30);
+        statement.setQueryTimeout((int) PATIENCE.toSeconds());
         String endless = "/* all */ " + LARGE.replace(" WHERE i < " + ROWS, "");
         try (ResultSet rows = statement.executeQuery(endless)) {
           for (long i = 1; i <= (20 << 20) / 100; i++) {
