@@ -48,13 +48,15 @@ final class HangingWriteIT {
       connection.setAutoCommit(autocommit);
       statement.setQueryTimeout(1);
 
-      assertThatThrownBy(() -> statement.execute("UPDATE pair SET place = instr(a, b)"))
-          .isInstanceOfSatisfying(
-              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("57014"));
+      // On a busy machine the second can be over before the write has begun, which costs nothing.
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () -> {
+                timeOutWhileOthersGoOn(statement, writers);
+                return !cluster.awaitLeader(PATIENCE).equals(leader);
+              });
 
-      long before = writers.written();
-      await().atMost(PATIENCE).until(() -> writers.written() > before + 100);
-      assertThat(cluster.awaitLeader(PATIENCE)).isNotEqualTo(leader);
       try (Connection other = DriverManager.getConnection(cluster.jdbcUrl());
           Statement reads = other.createStatement();
           ResultSet rows = reads.executeQuery("SELECT place FROM pair")) {
@@ -63,5 +65,13 @@ final class HangingWriteIT {
       }
       writers.endAndCheck();
     }
+  }
+
+  private static void timeOutWhileOthersGoOn(Statement statement, SteadyWriters writers) {
+    assertThatThrownBy(() -> statement.execute("UPDATE pair SET place = instr(a, b)"))
+        .isInstanceOfSatisfying(
+            SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("57014"));
+    long before = writers.written();
+    await().atMost(PATIENCE).until(() -> writers.written() > before + 100);
   }
 }

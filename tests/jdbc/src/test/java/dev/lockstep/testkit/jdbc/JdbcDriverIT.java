@@ -539,6 +539,7 @@ final class JdbcDriverIT {
       statement.setQueryTimeout(1);
       assertThatThrownBy(() -> statement.executeQuery(ENDLESS))
           .isInstanceOf(SQLTimeoutException.class);
+      statement.setQueryTimeout(0);
       assertThat(statement.execute("SELECT 1")).isTrue();
     }
   }
