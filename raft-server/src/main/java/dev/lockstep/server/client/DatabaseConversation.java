@@ -170,6 +170,9 @@ final class DatabaseConversation implements Conversation {
     try {
       ServerMessage answer = request.start() ? calls.answer(request, known) : null;
       if (answer != null) {
+        if (shared.workers().hasBacklog()) {
+          request.leaveSending();
+        }
         request.answer(answer);
       }
     } catch (RefusedException e) {

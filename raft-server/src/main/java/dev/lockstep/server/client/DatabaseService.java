@@ -45,6 +45,10 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseService.class);
   private static final long SWEEP_MILLIS = 500;
 
+  /** The other half of the processors is for the event loops. */
+  private static final int QUICK_WORKERS_MAX =
+      Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+
   private static final long WORKERS_STOP_MILLIS = 5_000;
   private static final int STATE_COPIES_MAX = 2;
 
@@ -77,7 +81,9 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     StatementStatistics statistics = new StatementStatistics();
     this.database = database;
     this.measurements = measurements;
-    this.workers = new Workers(limits.workersMax(), limits.workQueueMax());
+    this.workers =
+        new Workers(
+            QUICK_WORKERS_MAX, limits.workersMax(), limits.workQueueMax(), database.timer());
     this.readers = new ReaderPool(replica::currentFile, limits.readersMax(), limits.workQueueMax());
     SizeLimit size = new SizeLimit(limits.databaseBytesMax(), readers, workers);
     this.writes = new Writes(database, freshness, size, others, measurements);

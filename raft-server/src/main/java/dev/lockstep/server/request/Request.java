@@ -71,7 +71,12 @@ public abstract class Request implements RequestOutcome.Recipient {
     return outcome.run(NO_INTERRUPT);
   }
 
-  /** Whether the calling thread is the one that has taken the request over. */
+  /** The answer is sent by the event loop: this thread has more to do. */
+  public final void leaveSending() {
+    carrier = null;
+  }
+
+  /** Whether the calling thread has taken the request over, and may send the answer itself. */
   protected final boolean isCarriedHere() {
     return carrier == Thread.currentThread();
   }

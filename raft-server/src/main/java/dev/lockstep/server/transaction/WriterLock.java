@@ -4,12 +4,14 @@ import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.state.ReplicaFault;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Who may use the writing connection: the applying thread or a step of a transaction. Fair, so that
- * steps get their time between two batches; but a step that keeps the applying thread waiting for
- * longer than its patience is interrupted. Safe for use by several threads.
+ * Who may use the writing connection: the applying thread or a step of a transaction. The two take
+ * turns, and a step that keeps the applying thread waiting for longer than its patience is
+ * interrupted. Steps may pass each other: else the writer would stand still whenever the next one's
+ * thread has to wake up. Safe for use by several threads.
  */
 public final class WriterLock {
   private static final long TICK_MILLIS = 10;
@@ -26,6 +28,7 @@ public final class WriterLock {
       "SQLite does not end a call of a function on two long values; start this node again";
 
   private final ReentrantLock lock = new ReentrantLock(true);
+  private final AtomicInteger applying = new AtomicInteger();
   private final Object monitor = new Object();
 
   /** What the holder is running and others may interrupt; guarded by {@link #monitor}. */
@@ -66,6 +69,7 @@ public final class WriterLock {
    */
   public void lockForApply() {
     boolean interrupted = false;
+    applying.incrementAndGet();
     try {
       long start = System.nanoTime();
       long last = start;
@@ -82,6 +86,7 @@ public final class WriterLock {
         }
       }
     } finally {
+      applying.decrementAndGet();
       if (interrupted) {
         Thread.currentThread().interrupt();
       }
@@ -101,6 +106,9 @@ public final class WriterLock {
 
   /** For everybody else. A worker that has to wait for long has another one run in its place. */
   public void lock() {
+    if (applying.get() == 0 && lock.tryLock()) {
+      return;
+    }
     try {
       if (!lock.tryLock(TICK_MILLIS, TimeUnit.MILLISECONDS)) {
         Blocking.run(lock::lock);

@@ -3,20 +3,88 @@ package dev.lockstep.server.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.log.Blocking;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class WorkersTest {
   private static final int QUEUE_MAX = 3;
 
-  private final Workers workers = new Workers(1, QUEUE_MAX);
+  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private final AtomicLong nanos = new AtomicLong();
+  private final Workers workers = new Workers(1, 1, QUEUE_MAX, timer);
+  private final Workers oneQuick = new Workers(1, 4, 1_000, timer, nanos::get);
 
   @AfterEach
   void close() {
     workers.close(0);
+    oneQuick.close(0);
+    timer.shutdownNow();
+  }
+
+  @Test
+  void quickTasksRunOnOneThread() throws Exception {
+    CountDownLatch queued = new CountDownLatch(1);
+    CountDownLatch done = new CountDownLatch(100);
+    Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    for (int i = 0; i < 100; i++) {
+      oneQuick.execute(
+          () -> {
+            threads.add(Thread.currentThread());
+            awaitUninterruptibly(queued);
+            done.countDown();
+          });
+    }
+    assertThat(oneQuick.hasBacklog()).isTrue();
+
+    queued.countDown();
+
+    assertThat(done.await(1, TimeUnit.MINUTES)).isTrue();
+    assertThat(threads).hasSize(1);
+    assertThat(oneQuick.hasBacklog()).isFalse();
+  }
+
+  @Test
+  void taskThatTurnsOutSlowIsPassedThoughNoOtherComes() throws Exception {
+    CountDownLatch began = new CountDownLatch(1);
+    CountDownLatch passed = new CountDownLatch(1);
+    oneQuick.execute(
+        () -> {
+          began.countDown();
+          awaitUninterruptibly(passed);
+        });
+    began.await();
+    oneQuick.execute(passed::countDown);
+    assertThat(oneQuick.queued()).isOne();
+
+    nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(1));
+
+    assertThat(passed.await(1, TimeUnit.MINUTES)).isTrue();
+  }
+
+  @Test
+  void afterASlowTaskTheNextOnesRunSideBySide() throws Exception {
+    CountDownLatch queued = new CountDownLatch(1);
+    CountDownLatch both = new CountDownLatch(2);
+    timer.shutdownNow();
+    oneQuick.execute(
+        () -> {
+          awaitUninterruptibly(queued);
+          nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(1));
+        });
+    oneQuick.execute(() -> meet(both));
+    oneQuick.execute(() -> meet(both));
+
+    queued.countDown();
+
+    assertThat(both.await(1, TimeUnit.MINUTES)).isTrue();
   }
 
   @Test
@@ -51,7 +119,7 @@ class WorkersTest {
   @Test
   void taskThatTakesLongKeepsNoneBehindItFromAFreeThread() throws Exception {
     int threads = 4;
-    Workers several = new Workers(threads, 0);
+    Workers several = new Workers(1, threads, 0, timer);
     try {
       for (int round = 0; round < 200; round++) {
         CountDownLatch all = new CountDownLatch(threads);
