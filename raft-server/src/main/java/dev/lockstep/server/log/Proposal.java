@@ -13,6 +13,10 @@ public interface Proposal {
     return false;
   }
 
+  default CommitDelay delay() {
+    return CommitDelay.NONE;
+  }
+
   /**
    * The command did not come back to this member. {@link LogFailure.Kind#outcomeUnknown} tells
    * whether it may still be applied. Called on an engine's thread, or on the proposing thread

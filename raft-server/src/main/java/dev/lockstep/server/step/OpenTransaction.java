@@ -3,6 +3,7 @@ package dev.lockstep.server.step;
 import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.Receipt;
 import dev.lockstep.server.command.Digest;
+import dev.lockstep.server.log.CommitDelay;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.transaction.DrawnKeys;
@@ -27,6 +28,9 @@ final class OpenTransaction {
   private boolean over;
   private boolean committing;
   private boolean rollbackWanted;
+
+  /** What its requests have waited for a thread and for their turns; they come one by one. */
+  private long queuedNanos;
 
   OpenTransaction(
       long number,
@@ -84,6 +88,12 @@ final class OpenTransaction {
     if (lost != null) {
       throw lost;
     }
+    queuedNanos += System.nanoTime() - request.arrivedNanos();
+  }
+
+  /** How long its commit may wait for those of others. */
+  CommitDelay commitDelay() {
+    return CommitDelay.after(queuedNanos, provisional.siblings());
   }
 
   /** The request is over, whatever came of it. */

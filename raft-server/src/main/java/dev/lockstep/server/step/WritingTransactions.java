@@ -11,6 +11,7 @@ import dev.lockstep.protocol.TransactionOptions;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.RowSpool;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.log.CommitDelay;
 import dev.lockstep.server.query.Freshness;
 import dev.lockstep.server.query.SpooledResults;
 import dev.lockstep.server.request.DatabaseClock;
@@ -216,8 +217,14 @@ public final class WritingTransactions {
     if (commit.session().isNone() && provisional.hasWritten()) {
       return Failures.sessionRequired();
     }
+    CommitDelay delay = transaction.commitDelay();
     PendingWrite.Proposer proposer =
         new PendingWrite.Proposer() {
+          @Override
+          public CommitDelay delay() {
+            return delay;
+          }
+
           @Override
           public ServerMessage ended(ServerMessage answer) {
             provisional.committed();

@@ -252,6 +252,11 @@ public final class ProvisionalTransaction {
     }
   }
 
+  /** How many other transactions are at work, and will probably commit soon. */
+  public int siblings() {
+    return registry.siblingsOf(this);
+  }
+
   int stepCount() {
     return steps.count();
   }

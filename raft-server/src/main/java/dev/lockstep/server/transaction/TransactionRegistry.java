@@ -152,6 +152,10 @@ public final class TransactionRegistry implements AutoCloseable {
     return source == null ? null : source.hold(session, sql, wanted, look);
   }
 
+  synchronized int siblingsOf(ProvisionalTransaction transaction) {
+    return turns.busyBeside(transaction, nanoTime.getAsLong());
+  }
+
   /** Whether other transactions wait for the turn that this one has. */
   synchronized boolean isWaitedFor(ProvisionalTransaction transaction) {
     return turns.holds(transaction) && turns.waiting() > 0;

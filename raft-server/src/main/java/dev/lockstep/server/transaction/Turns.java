@@ -31,6 +31,8 @@ final class Turns {
 
   private static final int HABITS_MAX = 256;
 
+  private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
   private final TransactionOptions options;
   private final LendingPatience patience;
   private final TransactionCounters counters;
@@ -57,6 +59,19 @@ final class Turns {
 
   int waiting() {
     return begun.size() + fresh.size();
+  }
+
+  /** How many others wait for their turn, or have just had one. */
+  int busyBeside(ProvisionalTransaction transaction, long now) {
+    int busy = waiting();
+    for (ProvisionalTransaction holder : holders) {
+      if (holder != transaction
+          && holder.state == State.ACTIVE
+          && now - holder.activeNanos < BUSY_NANOS) {
+        busy++;
+      }
+    }
+    return busy;
   }
 
   int proposed() {

@@ -9,6 +9,7 @@ import dev.lockstep.server.command.CommandProposal;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.LockBusy;
 import dev.lockstep.server.command.CommandResult.OverBudget;
+import dev.lockstep.server.log.CommitDelay;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.request.Failures;
@@ -26,6 +27,11 @@ public final class PendingWrite implements CommandProposal {
    * log's, one of them once, and must not block.
    */
   public interface Proposer {
+    /** Unlike the others, it is asked when the write is given to the log. */
+    default CommitDelay delay() {
+      return CommitDelay.NONE;
+    }
+
     /**
      * The log has decided, or it is not known what it will decide.
      *
@@ -107,6 +113,11 @@ public final class PendingWrite implements CommandProposal {
   @Override
   public byte[] command() {
     return command;
+  }
+
+  @Override
+  public CommitDelay delay() {
+    return proposer.delay();
   }
 
   @Override

@@ -22,6 +22,7 @@ import dev.lockstep.server.log.RepeatedTask;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.log.TransferPace;
+import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -89,6 +90,7 @@ public final class JRaftLog implements ReplicatedLog {
   private final Acknowledgements acknowledgements = new Acknowledgements();
 
   private final PeerClient connections;
+  private final EventLoop alarms;
   private final ReadRounds readRounds;
   private final Runnable whenPeerCloses;
   private final AtomicBoolean closing = new AtomicBoolean();
@@ -102,7 +104,9 @@ public final class JRaftLog implements ReplicatedLog {
     this.machine = machine;
     this.pace = new TransferPace(options.snapshots().bytesPerSecond());
     this.peers = new Peers(options);
-    this.proposals = new OpenProposals(options.proposalsMax(), this::give);
+    this.proposals =
+        new OpenProposals(
+            options.proposalsMax(), new ProposalGate(this::give, this::after, System::nanoTime));
     this.server =
         PeerServer.acquire(peers.self().getEndpoint(), options.cluster(), options.group(), access);
     this.background =
@@ -146,7 +150,8 @@ public final class JRaftLog implements ReplicatedLog {
     }
     engine.started();
     this.connections = engine.client();
-    this.readRounds = new ReadRounds(node, connections.eventLoop());
+    this.alarms = connections.eventLoop();
+    this.readRounds = new ReadRounds(node, alarms);
     callbacks.whenApplied(readRounds::applied);
     if (options.beginning() == LogOptions.Beginning.ALONE) {
       Status alone = node.resetPeers(new Configuration(List.of(peers.self())));
@@ -362,6 +367,15 @@ public final class JRaftLog implements ReplicatedLog {
       return;
     }
     proposals.pass(open);
+  }
+
+  /** Not in the {@link #background}, which may wait for the engine's locks. */
+  private void after(long nanos, Runnable task) {
+    try {
+      var unused = alarms.schedule(task, nanos, TimeUnit.NANOSECONDS);
+    } catch (RejectedExecutionException | OutOfMemoryError e) {
+      LOG.debug("no alarm: the next sweep lets the proposals pass", e);
+    }
   }
 
   private void give(OpenProposal open) {

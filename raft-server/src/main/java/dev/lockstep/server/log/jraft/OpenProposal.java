@@ -2,6 +2,7 @@ package dev.lockstep.server.log.jraft;
 
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
+import dev.lockstep.server.log.CommitDelay;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.Proposal;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,6 +22,7 @@ final class OpenProposal implements Closure {
 
   final long term;
   final byte[] command;
+  final CommitDelay delay;
 
   /** Guarded by the gate. */
   Place place = Place.NEW;
@@ -32,6 +34,7 @@ final class OpenProposal implements Closure {
     this.term = term;
     this.command = proposal.command();
     this.proposal = new AtomicReference<>(proposal);
+    this.delay = proposal.delay();
     this.owner = owner;
   }
 

@@ -17,9 +17,9 @@ final class OpenProposals {
 
   private final ProposalGate gate;
 
-  OpenProposals(int max, ProposalGate.Engine engine) {
+  OpenProposals(int max, ProposalGate gate) {
     this.max = max;
-    this.gate = new ProposalGate(engine);
+    this.gate = gate;
   }
 
   /**

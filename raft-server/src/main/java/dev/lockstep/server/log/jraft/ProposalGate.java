@@ -1,15 +1,17 @@
 package dev.lockstep.server.log.jraft;
 
+import dev.lockstep.server.log.CommitDelay;
 import dev.lockstep.server.log.jraft.OpenProposal.Place;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Gives proposals to the engine in groups, so that each write to a disk, message and SQLite
  * transaction serves many of them: a proposal waits while more are under way than wait. One that
  * comes alone passes at once; under load the groups grow to about half of what is open, and one is
- * agreed upon while the one before is applied and answered. Used by several threads; the order of
- * {@link #pass} is kept.
+ * agreed upon while the one before is applied and answered. A group also waits for the {@link
+ * CommitDelay} that all in it allow. Used by several threads; the order of {@link #pass} is kept.
  */
 final class ProposalGate {
   /** Takes the proposals that pass; may end them at once, and throws nothing. */
@@ -17,9 +19,24 @@ final class ProposalGate {
     void accept(OpenProposal proposal);
   }
 
+  /** Runs a task after a while, on another thread; throws nothing. */
+  interface Alarm {
+    void after(long nanos, Runnable task);
+  }
+
   private final Engine engine;
+  private final Alarm alarm;
+  private final LongSupplier nanoTime;
   private List<OpenProposal> waiting = new ArrayList<>();
   private int underWay;
+
+  /** When the first delay of those that wait is over, and how many the last of them expects. */
+  private long dueNanos;
+
+  private int siblings;
+
+  /** Whether the alarm is set for {@link #dueNanos}. */
+  private boolean alarmSet;
 
   /** How often those that wait have been seen waiting. */
   private int sweeps;
@@ -27,7 +44,9 @@ final class ProposalGate {
   /** Whether a thread is giving proposals to the engine; it takes along what comes meanwhile. */
   private boolean open;
 
-  ProposalGate(Engine engine) {
+  ProposalGate(Engine engine, Alarm alarm, LongSupplier nanoTime) {
+    this.alarm = alarm;
+    this.nanoTime = nanoTime;
     this.engine = engine;
   }
 
@@ -37,6 +56,12 @@ final class ProposalGate {
         return;
       }
       proposal.place = Place.WAITS;
+      long due = nanoTime.getAsLong() + proposal.delay.nanos();
+      if (waiting.isEmpty() || due - dueNanos < 0) {
+        dueNanos = due;
+        alarmSet = false;
+      }
+      siblings = proposal.delay.siblings();
       waiting.add(proposal);
     }
     release(false);
@@ -88,7 +113,7 @@ final class ProposalGate {
   }
 
   private List<OpenProposal> group(boolean regardless) {
-    if (waiting.isEmpty() || !regardless && waiting.size() < underWay) {
+    if (waiting.isEmpty() || !regardless && (waiting.size() < underWay || isDelayed())) {
       return null;
     }
     List<OpenProposal> group = waiting;
@@ -101,5 +126,27 @@ final class ProposalGate {
     sweeps = 0;
     open = true;
     return group;
+  }
+
+  /** Whether those that wait are to wait for more; if so, the alarm is set. */
+  private boolean isDelayed() {
+    long nanos = dueNanos - nanoTime.getAsLong();
+    if (nanos <= 0 || waiting.size() >= siblings) {
+      return false;
+    }
+    if (!alarmSet) {
+      alarmSet = true;
+      long due = dueNanos;
+      alarm.after(nanos, () -> delayEnded(due));
+    }
+    return true;
+  }
+
+  private void delayEnded(long due) {
+    synchronized (this) {
+      // An alarm that comes early is set again.
+      alarmSet &= due != dueNanos;
+    }
+    release(false);
   }
 }

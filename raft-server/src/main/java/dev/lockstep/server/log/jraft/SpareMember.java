@@ -15,7 +15,7 @@ final class SpareMember {
   static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(8);
 
   /** Fewer entries in a request are no load: the faster of two answers is worth more then. */
-  static final int ENTRIES_MIN = 4;
+  static final int ENTRIES_MIN = 2;
 
   private final LongSupplier nanoTime;
   private String spare = "";

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 final class OpenProposalsTest {
   private static final LogFailure CLOSED = new LogFailure(Kind.UNKNOWN, "closed");
 
-  private final OpenProposals proposals = new OpenProposals(2, proposal -> {});
+  private final OpenProposals proposals =
+      new OpenProposals(2, new ProposalGate(proposal -> {}, (nanos, task) -> {}, () -> 0));
 
   @Test
   void whatIsLeftWhenTheLogClosesFailsOnce() {

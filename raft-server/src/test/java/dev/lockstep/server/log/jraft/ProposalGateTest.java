@@ -2,8 +2,10 @@ package dev.lockstep.server.log.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.server.log.CommitDelay;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogFailure.Kind;
+import dev.lockstep.server.log.Proposal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,7 +20,22 @@ final class ProposalGateTest {
 
   private final List<OpenProposal> given = Collections.synchronizedList(new ArrayList<>());
   private Consumer<OpenProposal> engine = given::add;
-  private final OpenProposals proposals = new OpenProposals(100_000, open -> engine.accept(open));
+  private final List<Alarm> alarms = new ArrayList<>();
+  private long now;
+  private final OpenProposals proposals =
+      new OpenProposals(
+          100_000,
+          new ProposalGate(
+              open -> engine.accept(open),
+              (nanos, task) -> alarms.add(new Alarm(now + nanos, task)),
+              () -> now));
+
+  private record Alarm(long at, Runnable task) {}
+
+  private record Delayed(byte[] command, CommitDelay delay) implements Proposal {
+    @Override
+    public void failed(LogFailure failure) {}
+  }
 
   @Test
   void oneThatComesAlonePassesAtOnce() {
@@ -27,6 +44,63 @@ final class ProposalGateTest {
       assertThat(given).last().isSameAs(alone);
       alone.take();
     }
+  }
+
+  @Test
+  void commitsWaitUntilTheyAreAsManyAsAreExpected() {
+    OpenProposal first = passDelayed(5, 100);
+    OpenProposal second = passDelayed(4, 100);
+    assertThat(given).isEmpty();
+
+    OpenProposal third = passDelayed(3, 100);
+
+    assertThat(given).containsExactly(first, second, third);
+  }
+
+  @Test
+  void groupGoesWhenTheFirstDelayInItIsOver() {
+    passDelayed(9, 100);
+    passTime(10);
+    passDelayed(9, 40);
+    passDelayed(9, 100);
+    passTime(39);
+    assertThat(given).isEmpty();
+
+    passTime(1);
+
+    assertThat(given).hasSize(3);
+  }
+
+  @Test
+  void writeWithoutDelayTakesThoseAlongThatWait() {
+    OpenProposal commit = passDelayed(9, 100);
+    OpenProposal write = pass("write");
+    assertThat(given).containsExactly(commit, write);
+  }
+
+  @Test
+  void alarmOfAnEarlierGroupLeavesTheNextItsDelay() {
+    OpenProposal first = passDelayed(9, 100);
+    pass("write").take();
+    first.take();
+    passDelayed(9, 200);
+    passTime(100);
+    assertThat(given).hasSize(2);
+
+    passTime(100);
+
+    assertThat(given).hasSize(3);
+  }
+
+  @Test
+  void alarmThatComesEarlyIsSetAgain() {
+    passDelayed(9, 100);
+    alarms.remove(0).task().run();
+    assertThat(given).isEmpty();
+
+    passTime(100);
+
+    assertThat(given).hasSize(1);
   }
 
   @Test
@@ -161,6 +235,20 @@ final class ProposalGateTest {
       assertThat(next[Integer.parseInt(name[0])]++).isEqualTo(Integer.parseInt(name[1]));
     }
     assertThat(next).containsOnly(each);
+  }
+
+  private void passTime(long nanos) {
+    now += nanos;
+    List<Alarm> due = alarms.stream().filter(alarm -> alarm.at() <= now).toList();
+    alarms.removeAll(due);
+    due.forEach(alarm -> alarm.task().run());
+  }
+
+  private OpenProposal passDelayed(int siblings, long nanos) {
+    OpenProposal open =
+        proposals.add(1, new Delayed(new byte[0], new CommitDelay(siblings, nanos)));
+    proposals.pass(open);
+    return open;
   }
 
   private List<OpenProposal> pass(int count) {

@@ -1,0 +1,25 @@
+package dev.lockstep.server.log;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * How long a proposal may wait for others, so that they share a write to disk and a message.
+ *
+ * @param siblings how many others are expected soon. It goes on when as many wait
+ */
+public record CommitDelay(int siblings, long nanos) {
+  public static final CommitDelay NONE = new CommitDelay(0, 0);
+
+  private static final int TIMES_QUEUED = 4;
+  private static final long NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
+  private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(4);
+
+  /**
+   * For a transaction whose requests have queued for so long in all. Where they did not, the node
+   * has time to spare, and a delay would gain nothing.
+   */
+  public static CommitDelay after(long queuedNanos, int siblings) {
+    long nanos = Math.min(NANOS_MAX, TIMES_QUEUED * queuedNanos);
+    return nanos < NANOS_MIN ? NONE : new CommitDelay(siblings, nanos);
+  }
+}
