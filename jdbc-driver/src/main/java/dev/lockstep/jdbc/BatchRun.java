@@ -179,7 +179,9 @@ final class BatchRun {
   private void run(List<StatementCall> part, boolean transactional) throws SQLException {
     Execution execution;
     try {
-      execution = sender.send(part);
+      // A transaction keeps its steps, and may send them again.
+      execution =
+          sender.send(transactional ? part.stream().map(StatementCall::encoded).toList() : part);
     } catch (SQLException e) {
       boolean tooLarge = e.getCause() instanceof NodeFailure answer && answer.isEntryTooLarge();
       if (tooLarge && !transactional && BatchParts.isDivisible(part)) {

@@ -1,10 +1,13 @@
 package dev.lockstep.protocol;
 
 import java.util.AbstractList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.RandomAccess;
 
 /**
- * Rows of parameters as they came off the wire: each is decoded where it is asked for, anew each
+ * Rows of parameters as they are on the wire: each is decoded where it is asked for, anew each
  * time. A row of small numbers takes 10 to 17 times as much memory as objects. Holds on to the
  * array that was read from. Does not change; safe for use by several threads.
  */
@@ -43,6 +46,15 @@ final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
     return new EncodedRows(in.buffer(), columns, rowCount, positions);
   }
 
+  /** Encodes rows that have the same number of values, at least 1. */
+  static EncodedRows of(List<Object[]> rows) {
+    WireWriter out = new WireWriter();
+    for (Object[] row : rows) {
+      Values.writeRow(out, row);
+    }
+    return read(new WireReader(out.buffer(), 0, out.size()), rows.get(0).length, rows.size());
+  }
+
   private static void skipRow(WireReader in, int columns) {
     for (int i = 0; i < columns; i++) {
       Values.skip(in);
@@ -64,6 +76,26 @@ final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
       skipRow(in, columns);
     }
     return Values.readRow(in, columns);
+  }
+
+  /** Passes over no row, unlike {@link #get}. */
+  @Override
+  public Iterator<Object[]> iterator() {
+    WireReader in = new WireReader(buffer, positions[0], end() - positions[0]);
+    return new Iterator<>() {
+      @Override
+      public boolean hasNext() {
+        return in.remaining() > 0;
+      }
+
+      @Override
+      public Object[] next() {
+        if (!hasNext()) {
+          throw new NoSuchElementException();
+        }
+        return Values.readRow(in, columns);
+      }
+    };
   }
 
   @Override

@@ -48,6 +48,19 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
   }
 
   /**
+   * The same, with the rows of a batch encoded once for all messages that will have them.
+   *
+   * @throws ProtocolException if they are larger than a frame
+   */
+  public StatementCall encoded() {
+    return parameterRows.size() == 1
+            || parameterCount() == 0
+            || parameterRows instanceof EncodedRows
+        ? this
+        : new StatementCall(sql, EncodedRows.of(parameterRows));
+  }
+
+  /**
    * Writes what {@link #decode} reads.
    *
    * @throws ProtocolException if the text is longer than that takes: it may have been made longer

@@ -2,6 +2,7 @@ package dev.lockstep.protocol;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /**
  * A growing byte array with the protocol's primitive encodings. Unsigned variable-length integers
@@ -13,6 +14,10 @@ public final class WireWriter {
   private int size;
   private final int bytesMax;
   private final Growth growth;
+
+  // Of sizeOf.
+  private boolean counts;
+  private int countedBytes;
 
   /** Hears of the memory that a writer is about to take. */
   public interface Growth {
@@ -39,8 +44,21 @@ public final class WireWriter {
     this.growth = growth;
   }
 
+  /**
+   * How many bytes something takes. Arrays in it are counted, not copied.
+   *
+   * @param encoder only appends to the writer
+   * @throws ProtocolException if they are more than allowed
+   */
+  public static int sizeOf(Consumer<WireWriter> encoder, int bytesMax) {
+    WireWriter out = new WireWriter(256, bytesMax);
+    out.counts = true;
+    encoder.accept(out);
+    return out.size();
+  }
+
   public int size() {
-    return size;
+    return size + countedBytes;
   }
 
   /** Forgets what was written; the memory stays for the next use. */
@@ -134,6 +152,11 @@ public final class WireWriter {
 
   /** Bytes without a length before them. */
   public void writeRaw(byte[] value, int offset, int length) {
+    if (counts) {
+      checkRoom(length);
+      countedBytes += length;
+      return;
+    }
     ensure(length);
     System.arraycopy(value, offset, buffer, size, length);
     size += length;
@@ -159,6 +182,19 @@ public final class WireWriter {
     writeBytes(value.getBytes(StandardCharsets.UTF_8));
   }
 
+  /**
+   * As {@link #writeString}, of a text that is ASCII. It needs exactly as much room, too: whether a
+   * result is too large must not differ between versions.
+   */
+  public void writeAscii(byte[] text) {
+    if (text.length < 128) {
+      writeByte(text.length);
+      writeRaw(text, 0, text.length);
+    } else {
+      writeBytes(text);
+    }
+  }
+
   private void putInt(int position, int value) {
     buffer[position] = (byte) (value >>> 24);
     buffer[position + 1] = (byte) (value >>> 16);
@@ -166,11 +202,21 @@ public final class WireWriter {
     buffer[position + 3] = (byte) value;
   }
 
-  private void ensure(int more) {
-    if (more > bytesMax - size) {
+  private void checkRoom(int more) {
+    if (more > bytesMax - size()) {
       throw new ProtocolException(
-          "message of more than " + bytesMax + " bytes: " + size + " written, " + more + " to add");
+          "message of more than "
+              + bytesMax
+              + " bytes: "
+              + size()
+              + " written, "
+              + more
+              + " to add");
     }
+  }
+
+  private void ensure(int more) {
+    checkRoom(more);
     if (more > buffer.length - size) {
       int bytes = Math.min(bytesMax, Math.max(buffer.length * 2, size + more));
       growth.take(bytes - buffer.length);

@@ -41,6 +41,21 @@ final class StatementCallTest {
         .isLessThan(message.length);
   }
 
+  @Test
+  void encodedBatchIsMeasuredWithoutACopy() {
+    StatementCall batch = numbers(Limits.BATCH_ROWS_MAX).encoded();
+    int bytes = WireWriter.sizeOf(batch::encode, Limits.FRAME_BYTES_MAX);
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
+
+    assertThat(WireWriter.sizeOf(batch::encode, bytes)).isEqualTo(bytes);
+
+    assertThat(threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - before)
+        .isLessThan(bytes / 2);
+    assertThatThrownBy(() -> WireWriter.sizeOf(batch::encode, bytes - 1))
+        .isInstanceOf(ProtocolException.class);
+  }
+
   private static StatementCall numbers(int count) {
     List<Object[]> rows = new ArrayList<>();
     for (long i = 0; i < count; i++) {
@@ -72,6 +87,11 @@ final class StatementCallTest {
     assertThat(decoded).isEqualTo(call).hasSameHashCodeAs(call);
     assertThat(decoded.parameterCount()).isEqualTo(columns);
     assertThat(encoded(decoded)).isEqualTo(message);
+    assertThat(call.encoded()).isEqualTo(call);
+    assertThat(encoded(call.encoded())).isEqualTo(message);
+    assertThat(WireWriter.sizeOf(call::encode, Limits.FRAME_BYTES_MAX)).isEqualTo(message.length);
+    assertThat(WireWriter.sizeOf(decoded::encode, Limits.FRAME_BYTES_MAX))
+        .isEqualTo(message.length);
     int row = random.nextInt(rows.size());
     assertThat(decoded.parameterRows().get(row)).isEqualTo(rows.get(row));
     for (int i = 0; i < 1_000; i++) {

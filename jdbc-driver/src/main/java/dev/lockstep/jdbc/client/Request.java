@@ -164,7 +164,13 @@ public record Request(
 
   /** Whether a read-only transaction can certainly run it. */
   boolean isPlainQuery() {
-    return onlyReads() && calls.stream().noneMatch(call -> NEEDS_WRITER.matcher(call.sql()).find());
+    return onlyReads() && calls.stream().noneMatch(call -> needsWriter(call.sql()));
+  }
+
+  /** The pattern is slow, and most texts have no part of it. */
+  private static boolean needsWriter(String sql) {
+    String text = sql.toUpperCase(Locale.ROOT);
+    return (text.contains("FOR") || text.contains("VAL")) && NEEDS_WRITER.matcher(sql).find();
   }
 
   /** What it is recognized by when it comes again. */

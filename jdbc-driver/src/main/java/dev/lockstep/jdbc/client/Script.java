@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.Receipt;
 import dev.lockstep.protocol.ScriptStep;
@@ -15,7 +16,6 @@ import java.util.List;
 final class Script {
   private final int bytesMax;
   private final List<Kept> steps = new ArrayList<>();
-  private final WireWriter measure = new WireWriter();
   private int bytes;
   private boolean kept = true;
 
@@ -42,10 +42,8 @@ final class Script {
       return;
     }
     Kept step = new Kept(request, receipt, cursors);
-    measure.reset();
     try {
-      step.step().encode(measure);
-      bytes += measure.size();
+      bytes += WireWriter.sizeOf(step.step()::encode, Limits.FRAME_BYTES_MAX);
       kept = bytes <= bytesMax;
     } catch (ProtocolException e) {
       // Larger than any message.

@@ -54,9 +54,7 @@ final class TakenSteps {
    * @throws dev.lockstep.protocol.ProtocolException if it is larger than an entry
    */
   static int bytesOf(Step step) {
-    WireWriter out = new WireWriter(256, Command.BYTES_MAX);
-    step.encode(out);
-    return out.size();
+    return WireWriter.sizeOf(step::encode, Command.BYTES_MAX);
   }
 
   static Failed tooLarge(String message) {
