@@ -177,7 +177,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   public void control(String sql) throws SQLException {
     operations.setPaused(true);
     try {
-      statements.prepare(sql).execute();
+      Stepping.start(statements.prepare(sql));
     } finally {
       operations.setPaused(false);
     }

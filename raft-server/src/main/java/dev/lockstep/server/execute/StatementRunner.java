@@ -7,7 +7,6 @@ import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowsDigest;
 import dev.lockstep.protocol.RowsSeen;
 import dev.lockstep.protocol.StatementResult;
-import dev.lockstep.protocol.Values;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.command.StatementCommand;
@@ -22,9 +21,10 @@ import dev.lockstep.sql.ResultColumns;
 import dev.lockstep.sql.ScriptConnection;
 import dev.lockstep.sql.SqliteReader;
 import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.Stepping;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -34,7 +34,6 @@ import java.util.function.LongToIntFunction;
 /** Runs one statement with its rows of parameters, and encodes what it returns. */
 public final class StatementRunner {
   private static final int KNOWN_COLUMNS_MAX = 512;
-  private static final Object[] NO_PARAMETERS = new Object[0];
 
   /** So many changes are set about as fast as the schema is searched for who reads them. */
   private static final int FEW_CHANGES = 200;
@@ -245,23 +244,23 @@ public final class StatementRunner {
     long[] updateCounts = new long[query ? 0 : parameterRows.size()];
     ReturnedRows returned = command.rows() == Rows.NONE ? null : new ReturnedRows(command, run);
     connection.setZone(offsets(command.zone()));
-    for (int i = 0; i < parameterRows.size(); i++) {
+    Iterator<Object[]> rows = parameterRows.iterator();
+    for (int i = 0; rows.hasNext(); i++) {
       run.row = i;
-      Object[] parameters =
-          command.call().parameterCount() == 0 ? NO_PARAMETERS : parameterRows.get(i);
+      Object[] parameters = rows.next();
       PreparedStatement statement = connection.prepare(command.call().sql());
       connection.beginStatement(
           run.script.clockMillis(), run.script.seed(), run.script.nextStatement());
-      boolean large = bind(statement, parameters);
+      checkCount(statement, parameters);
       connection.countOperations(true);
       try {
-        execute(statement, returned);
+        execute(statement, parameters, returned);
       } catch (SQLException e) {
         throw connection.causeOf(e);
       } finally {
         connection.countOperations(false);
       }
-      if (large) {
+      if (RowEncoder.bytesOf(parameters) > LARGE_BYTES) {
         statement.clearParameters();
       }
       if (watch != null) {
@@ -279,17 +278,21 @@ public final class StatementRunner {
     return zone.equals(ZoneOffsets.LEFT_OUT) ? ScriptConnection.UNKNOWN_ZONE : zone::at;
   }
 
-  private static void execute(PreparedStatement statement, ReturnedRows returned)
+  private static void execute(
+      PreparedStatement statement, Object[] parameters, ReturnedRows returned)
       throws SQLException, StatementRefused {
-    if (!statement.execute()) {
+    boolean onRow = Stepping.start(statement, parameters);
+    if (!onRow && returned == null) {
       return;
     }
-    try (ResultSet rows = statement.getResultSet()) {
+    try {
       if (returned == null) {
-        drain(rows);
-      } else {
-        returned.add(statement, rows);
+        drain(statement);
+      } else if (Stepping.columnCount(statement) > 0) {
+        returned.add(statement, onRow);
       }
+    } finally {
+      Stepping.reset(statement);
     }
   }
 
@@ -302,38 +305,18 @@ public final class StatementRunner {
     return first != 'U' && first != 'u' && first != 'D' && first != 'd';
   }
 
-  /** Returns whether one of them is large. */
-  private static boolean bind(PreparedStatement statement, Object[] parameters)
+  private static void checkCount(PreparedStatement statement, Object[] parameters)
       throws SQLException, StatementRefused {
-    boolean large = false;
     int expected = statement.getParameterMetaData().getParameterCount();
     if (expected != parameters.length) {
       throw new StatementRefused(
           "07001", parameters.length + " parameters for a statement that takes " + expected);
     }
-    for (int i = 0; i < parameters.length; i++) {
-      Object value = parameters[i];
-      if (value instanceof Long integer) {
-        statement.setLong(i + 1, integer);
-      } else if (value instanceof String text) {
-        statement.setString(i + 1, text);
-        large |= text.length() > LARGE_BYTES;
-      } else if (value == null) {
-        statement.setNull(i + 1, 0);
-      } else if (value instanceof Double real) {
-        statement.setDouble(i + 1, real);
-      } else {
-        byte[] blob = (byte[]) value;
-        statement.setBytes(i + 1, blob);
-        large |= blob.length > LARGE_BYTES;
-      }
-    }
-    return large;
   }
 
   /** A RETURNING clause's statement has its whole effect only when all rows were read. */
-  private static void drain(ResultSet rows) throws SQLException {
-    while (rows.next()) {
+  private static void drain(PreparedStatement statement) throws SQLException {
+    while (Stepping.next(statement)) {
       // Nobody asked for them.
     }
   }
@@ -381,14 +364,14 @@ public final class StatementRunner {
           new WireWriter(64, digest == null ? run.resultBytesMax - run.bytes : ROW_BYTES_MAX);
     }
 
-    void add(PreparedStatement statement, ResultSet rows) throws SQLException, StatementRefused {
+    void add(PreparedStatement statement, boolean hasRow) throws SQLException, StatementRefused {
       columns = columns(statement, command.call().sql());
       int width = columns.size();
       if (digest != null) {
         sink.begin(columns);
       }
       try {
-        while (rows.next()) {
+        for (boolean onRow = hasRow; onRow; onRow = Stepping.next(statement)) {
           if (command.maxRows() > 0 && count >= command.maxRows()) {
             // Read on: a RETURNING clause's statement has its whole effect only at its end.
             if (command.kind() == Kind.QUERY) {
@@ -399,9 +382,7 @@ public final class StatementRunner {
           if (count == Limits.ROWS_MAX && digest == null) {
             throw StatementRefused.resultTooLarge(run.resultBytesMax);
           }
-          for (int i = 1; i <= width; i++) {
-            write(rows.getObject(i));
-          }
+          RowEncoder.encodeRow(statement, width, out);
           count++;
           if (digest != null) {
             passOn();
@@ -418,14 +399,6 @@ public final class StatementRunner {
       digest.add(new RowBatch(1, out.buffer(), 0, out.size()));
       sink.add(out.buffer(), out.size());
       out.reset();
-    }
-
-    private void write(Object value) {
-      if (value instanceof Integer integer) {
-        Values.writeInteger(out, integer);
-      } else {
-        Values.write(out, value);
-      }
     }
 
     /** In place of rows that went to the sink it has their number and digest, as no row. */

@@ -5,6 +5,7 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.server.execute.RowEncoder;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.request.MemoryBudget;
 import dev.lockstep.sql.ColumnInfo;

@@ -7,6 +7,7 @@ import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.server.execute.RowEncoder;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;

@@ -57,7 +57,11 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   private static final String ROLLBACK_TO_SAVEPOINT = "ROLLBACK TO sqlite_lockstep_command";
   private static final String RELEASE_SAVEPOINT = "RELEASE sqlite_lockstep_command";
 
+  /** The statements of a savepoint, made once: each step of a transaction runs them. */
+  private record Savepoint(String begin, String rollback, String release) {}
+
   private final SqliteWriter writer;
+  private final List<Savepoint> numbered = new ArrayList<>();
   private final List<PreparedStatement> statements = new ArrayList<>();
   private final PreparedStatement writeApplied;
   private final StoredSessions sessions;
@@ -284,15 +288,23 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
 
   /** Begins a savepoint that {@link #rollbackToSavepoint(int)} finds by its number. */
   public void savepoint(int number) throws SQLException {
-    writer.control("SAVEPOINT sqlite_lockstep_proposed_" + number);
+    writer.control(numbered(number).begin());
   }
 
   /** Undoes what was done since this savepoint, which stays open. */
   public void rollbackToSavepoint(int number) throws SQLException {
-    writer.control("ROLLBACK TO sqlite_lockstep_proposed_" + number);
+    writer.control(numbered(number).rollback());
     // Made anew: SQLite keeps the journal of one that is rolled back to, and plays it every time.
-    writer.control("RELEASE sqlite_lockstep_proposed_" + number);
+    writer.control(numbered(number).release());
     savepoint(number);
+  }
+
+  private Savepoint numbered(int number) {
+    while (numbered.size() <= number) {
+      String name = "sqlite_lockstep_proposed_" + numbered.size();
+      numbered.add(new Savepoint("SAVEPOINT " + name, "ROLLBACK TO " + name, "RELEASE " + name));
+    }
+    return numbered.get(number);
   }
 
   public AppliedState readApplied() throws SQLException {

@@ -2,6 +2,7 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
@@ -15,7 +16,6 @@ import dev.lockstep.server.execute.StatementRunner;
 import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.rows.RowChange;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -43,12 +43,18 @@ final class ChangedRows {
    * for rows that come later.
    */
   void took(int step, CommandResult result) {
-    boolean changed =
-        result instanceof CommandResult.Executed executed
-            && executed.results().stream()
-                .flatMapToLong(each -> Arrays.stream(each.updateCounts()))
-                .anyMatch(count -> count > 0);
-    inVain.set(step, !changed);
+    inVain.set(step, !(result instanceof CommandResult.Executed executed && hasChanged(executed)));
+  }
+
+  private static boolean hasChanged(CommandResult.Executed executed) {
+    for (StatementResult result : executed.results()) {
+      for (long count : result.updateCounts()) {
+        if (count > 0) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** The rows of the key's table that the steps have changed since this was asked last. */

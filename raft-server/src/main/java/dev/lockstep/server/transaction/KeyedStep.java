@@ -4,9 +4,9 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.sql.SqlErrors;
 import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.Stepping;
 import dev.lockstep.sql.rows.Footprint;
 import dev.lockstep.sql.rows.KeyedInsert;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -58,9 +58,8 @@ public final class KeyedStep {
   }
 
   private long greatestKey(SqliteWriter writer) throws SQLException {
-    try (ResultSet row = writer.prepare(insert.greatestKey()).executeQuery()) {
-      row.next();
-      return row.getLong(1);
+    try {
+      return Stepping.queryLong(writer.prepare(insert.greatestKey()));
     } catch (SQLException e) {
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;

@@ -1,4 +1,4 @@
-package dev.lockstep.server.query;
+package dev.lockstep.server.execute;
 
 import dev.lockstep.protocol.Values;
 import dev.lockstep.protocol.WireWriter;
@@ -15,7 +15,7 @@ import org.sqlite.core.CoreStatement;
  * Between SQLite's values and the protocol's. Rows are read below JDBC: a {@code ResultSet} asks
  * several times for what one call of SQLite tells.
  */
-final class RowEncoder {
+public final class RowEncoder {
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
   private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
@@ -23,7 +23,7 @@ final class RowEncoder {
   private RowEncoder() {}
 
   /** Appends the values of the row that the statement stands on. */
-  static void encodeRow(PreparedStatement statement, int columns, WireWriter out)
+  public static void encodeRow(PreparedStatement statement, int columns, WireWriter out)
       throws SQLException {
     ((CoreStatement) statement)
         .pointer.safeRunConsume(
@@ -43,7 +43,7 @@ final class RowEncoder {
   }
 
   /** The bytes of the texts and blobs in the row that the statement stands on. Copies them. */
-  static long bytesOfRow(PreparedStatement statement, int columns) throws SQLException {
+  public static long bytesOfRow(PreparedStatement statement, int columns) throws SQLException {
     return ((CoreStatement) statement)
         .pointer.safeRunLong(
             (database, pointer) -> {
@@ -64,7 +64,7 @@ final class RowEncoder {
     byte[] text = nullIfEmpty == null ? new byte[0] : nullIfEmpty;
     if (isAscii(text)) {
       out.writeByte(Values.TEXT);
-      out.writeBytes(text);
+      out.writeAscii(text);
     } else {
       Values.writeText(out, new String(text, StandardCharsets.UTF_8));
     }
@@ -87,7 +87,7 @@ final class RowEncoder {
   }
 
   /** About how many bytes parameters have: an open statement keeps them until they are cleared. */
-  static long bytesOf(Object[] parameters) {
+  public static long bytesOf(Object[] parameters) {
     long bytes = 0;
     for (Object value : parameters) {
       if (value instanceof String text) {
