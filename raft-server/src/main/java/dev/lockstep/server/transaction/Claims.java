@@ -43,7 +43,7 @@ final class Claims {
 
   // Set with the turn, for the thread that works.
 
-  /** Whether other transactions have rows at the same time. */
+  /** Whether other transactions are at work at the same time. */
   boolean besideOthers;
 
   /** How often it was {@link #overtaken}. */

@@ -255,7 +255,8 @@ final class Turns {
     }
     claims.held.add(claims.wanted);
     claims.hasRead |= claims.wantsToRead;
-    claims.besideOthers = holders.size() > 1;
+    // Several that are proposed will probably be applied before this one, which undoes its steps.
+    claims.besideOthers = holders.size() > 1 || proposed > 1;
     claims.overtakings += claims.overtaken ? 1 : 0;
     claims.overtaken = false;
     transaction.state = State.ACTIVE;

@@ -10,8 +10,9 @@ import java.util.function.LongSupplier;
  * Gives proposals to the engine in groups, so that each write to a disk, message and SQLite
  * transaction serves many of them: a proposal waits while more are under way than wait. One that
  * comes alone passes at once; under load the groups grow to about half of what is open, and one is
- * agreed upon while the one before is applied and answered. A group also waits for the {@link
- * CommitDelay} that all in it allow. Used by several threads; the order of {@link #pass} is kept.
+ * agreed upon while the one before is applied and answered. Proposals with a {@link CommitDelay}
+ * wait by that instead, for as long as all in the group allow. Used by several threads; the order
+ * of {@link #pass} is kept.
  */
 final class ProposalGate {
   /** Takes the proposals that pass; may end them at once, and throws nothing. */
@@ -30,10 +31,11 @@ final class ProposalGate {
   private List<OpenProposal> waiting = new ArrayList<>();
   private int underWay;
 
-  /** When the first delay of those that wait is over, and how many the last of them expects. */
-  private long dueNanos;
+  /** Of the last one that waits. */
+  private CommitDelay delay = CommitDelay.NONE;
 
-  private int siblings;
+  /** When the first delay of those that wait is over. */
+  private long dueNanos;
 
   /** Whether the alarm is set for {@link #dueNanos}. */
   private boolean alarmSet;
@@ -61,7 +63,7 @@ final class ProposalGate {
         dueNanos = due;
         alarmSet = false;
       }
-      siblings = proposal.delay.siblings();
+      delay = proposal.delay;
       waiting.add(proposal);
     }
     release(false);
@@ -113,7 +115,8 @@ final class ProposalGate {
   }
 
   private List<OpenProposal> group(boolean regardless) {
-    if (waiting.isEmpty() || !regardless && (waiting.size() < underWay || isDelayed())) {
+    if (waiting.isEmpty()
+        || !regardless && (delay.nanos() == 0 ? waiting.size() < underWay : isDelayed())) {
       return null;
     }
     List<OpenProposal> group = waiting;
@@ -131,7 +134,7 @@ final class ProposalGate {
   /** Whether those that wait are to wait for more; if so, the alarm is set. */
   private boolean isDelayed() {
     long nanos = dueNanos - nanoTime.getAsLong();
-    if (nanos <= 0 || waiting.size() >= siblings) {
+    if (nanos <= 0 || waiting.size() >= delay.siblings()) {
       return false;
     }
     if (!alarmSet) {

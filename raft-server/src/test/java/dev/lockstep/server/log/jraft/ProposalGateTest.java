@@ -58,6 +58,13 @@ final class ProposalGateTest {
   }
 
   @Test
+  void commitThatExpectsNobodyPassesHoweverManyAreUnderWay() {
+    pass(4);
+    OpenProposal last = passDelayed(0, 100);
+    assertThat(given).last().isSameAs(last);
+  }
+
+  @Test
   void groupGoesWhenTheFirstDelayInItIsOver() {
     passDelayed(9, 100);
     passTime(10);
