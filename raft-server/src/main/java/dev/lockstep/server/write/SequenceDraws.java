@@ -70,7 +70,9 @@ public final class SequenceDraws {
         sequence,
         count,
         range -> drawn.complete(new Outcome(List.of(range), null)),
-        () -> take(term, Map.of(sequence, count), drawn::complete));
+        () -> {
+          var unused = take(term, Map.of(sequence, count), drawn::complete);
+        });
     Outcome outcome = request.await(drawn);
     if (outcome.failure() == null) {
       return outcome.ranges().isEmpty() ? null : outcome.ranges().get(0);
@@ -98,16 +100,19 @@ public final class SequenceDraws {
         List.of(new StatementResult(new long[] {1}, rows)));
   }
 
-  /** Proposes to take so many numbers of each sequence. The future has those that were taken. */
+  /**
+   * Proposes to take so many numbers of each sequence. The future has those that were taken, once
+   * no entry for it is left: that would wait for a long step, and all reads with it.
+   */
   CompletableFuture<List<NumberRange>> take(long term, Map<String, Long> counts) {
     CompletableFuture<List<NumberRange>> taken = new CompletableFuture<>();
-    take(term, counts, outcome -> taken.complete(outcome.ranges()));
-    return taken;
+    return take(term, counts, outcome -> taken.complete(outcome.ranges()))
+        .thenCompose(ended -> taken);
   }
 
-  private void take(long term, Map<String, Long> counts, Consumer<Outcome> done) {
+  private CompletableFuture<?> take(long term, Map<String, Long> counts, Consumer<Outcome> done) {
     List<Map.Entry<String, Long>> wanted = List.copyOf(counts.entrySet());
-    write(
+    return write(
         term,
         wanted.stream()
             .map(each -> update(SequenceUpdate.ofRange(each.getKey()), each.getValue()))
@@ -136,8 +141,7 @@ public final class SequenceDraws {
 
   /** Proposes to give back the last numbers that were taken. If that fails, they are a gap. */
   CompletableFuture<?> giveBack(long term, List<NumberRange> unused) {
-    CompletableFuture<Object> done = new CompletableFuture<>();
-    write(
+    return write(
         term,
         unused.stream()
             .map(
@@ -148,9 +152,8 @@ public final class SequenceDraws {
                         range.number(range.count()),
                         range.increment()))
             .toList(),
-        done::complete,
-        done::complete);
-    return done;
+        result -> {},
+        failure -> {});
   }
 
   private static StatementCommand update(String sql, Object... parameters) {
@@ -158,7 +161,8 @@ public final class SequenceDraws {
     return new StatementCommand(call, Kind.CHANGE, Rows.RESULT, 0);
   }
 
-  private void write(
+  /** Returns the event that the last of its entries has ended. */
+  private CompletableFuture<?> write(
       long term,
       List<StatementCommand> updates,
       Consumer<CommandResult> applied,
@@ -169,7 +173,9 @@ public final class SequenceDraws {
     Command write = new ExecuteCommand(name, session, 1, now, database.nextSeed(), false, updates);
     propose(term, new OpenSession(name, session, now), result -> {}, failure -> {});
     propose(term, write, applied, failed);
-    propose(term, new CloseSession(name, session, now), result -> {}, failure -> {});
+    CompletableFuture<Object> ended = new CompletableFuture<>();
+    propose(term, new CloseSession(name, session, now), ended::complete, ended::complete);
+    return ended;
   }
 
   private void propose(

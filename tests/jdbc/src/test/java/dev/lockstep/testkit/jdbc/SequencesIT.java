@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -218,6 +219,18 @@ final class SequencesIT {
     assertThat(seen).isEqualTo(from(10, seen.size()));
     assertThat(numbers(autocommit, "SELECT next_val FROM unused")).containsExactly(-3L);
     execute(autocommit, "DROP SEQUENCE unused");
+  }
+
+  /** Whether the entries that set numbers aside are applied together is a matter of chance. */
+  @RepeatedTest(3)
+  void readsGoOnWhileATransactionWorksWithNumbersSetAside() throws Exception {
+    try (Work work = new Work(NEXT, List.of())) {
+      for (int i = 0; i < 20; i++) {
+        numbers(autocommit, NEXT);
+        assertThat(numbers(autocommit, IDS)).isEmpty();
+      }
+      assertThat(work.running).isNotDone();
+    }
   }
 
   @Test
