@@ -23,6 +23,11 @@ final class Habit {
   private final Set<String> changedTables = new HashSet<>();
   private Footprint previous;
   private int credit;
+
+  /** The rows of its first commits, and their number; null once two have met, or it is trusted. */
+  private Footprint firstRows = new Footprint();
+
+  private int firstCommits;
   private boolean reads;
 
   /**
@@ -59,10 +64,25 @@ final class Habit {
     boolean met = footprint.isWide() || (previous != null && previous.conflicts(footprint));
     credit = Math.max(-TRUSTED, Math.min(CREDIT_MAX, credit + (met ? -MEETING : 1)));
     previous = footprint;
+    if (firstRows != null) {
+      compareWithFirst(footprint, met);
+    }
+  }
+
+  /** Each pair of them counts, so that a new leader need not wait for a hundred commits. */
+  private void compareWithFirst(Footprint footprint, boolean met) {
+    if (met || credit >= TRUSTED || firstRows.conflicts(footprint)) {
+      firstRows = null;
+      return;
+    }
+    credit += Math.max(0, firstCommits - 1);
+    firstCommits++;
+    firstRows.add(footprint);
   }
 
   void deadlocked() {
     reads = true;
+    firstRows = null;
     credit = Math.min(credit, 0) - 1;
   }
 }

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Transactions that tell which rows they touch. The clock stands still unless a test moves it. */
 final class SideBySideTest {
@@ -136,6 +138,19 @@ final class SideBySideTest {
     begin(0, read(1));
     assertThat(ask(begin(1), read(2)).hasTurn()).isTrue();
     assertThat(ask(begin(2), read(1)).hasTurn()).as("both would change it next").isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"15, 15, true", "14, 14, false", "30, 10, false"})
+  void firstReadersAreTrustedSoonIfNoTwoHadTheSameRow(int commits, int rows, boolean trusted)
+      throws Exception {
+    for (int i = 0; i < commits; i++) {
+      begin(0, read(100 + i % rows), add(100 + i % rows)).commit();
+      cluster.deliverAll();
+    }
+
+    begin(0, read(1));
+    assertThat(ask(begin(1), read(2)).hasTurn()).isEqualTo(trusted);
   }
 
   @Test
