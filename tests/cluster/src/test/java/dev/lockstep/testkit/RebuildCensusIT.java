@@ -3,6 +3,7 @@ package dev.lockstep.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -169,13 +170,18 @@ final class RebuildCensusIT {
     }
   }
 
-  private Map<String, Long> files() throws IOException {
-    try (Stream<Path> walk = Files.walk(directory)) {
-      return count(
-          walk.map(Path::toString)
-              .filter(name -> !name.endsWith(SEGMENT))
-              .map(RebuildCensusIT::withoutNumbers));
-    }
+  private Map<String, Long> files() {
+    return count(
+        below(directory.toFile())
+            .map(File::toString)
+            .filter(name -> !name.endsWith(SEGMENT))
+            .map(RebuildCensusIT::withoutNumbers));
+  }
+
+  /** Not by {@link Files#walk}, which fails if a node renames a file meanwhile. */
+  private static Stream<File> below(File file) {
+    Stream<File> children = Stream.ofNullable(file.listFiles()).flatMap(Stream::of);
+    return Stream.concat(Stream.of(file), children.flatMap(RebuildCensusIT::below));
   }
 
   private static String target(Path descriptor) {
