@@ -161,7 +161,7 @@ public final class SequenceDraws {
     return new StatementCommand(call, Kind.CHANGE, Rows.RESULT, 0);
   }
 
-  /** Returns the event that the last of its entries has ended. */
+  /** Returns the event that its entries have ended. The last may be refused before the others. */
   private CompletableFuture<?> write(
       long term,
       List<StatementCommand> updates,
@@ -172,10 +172,11 @@ public final class SequenceDraws {
     long now = database.clockMillis();
     Command write = new ExecuteCommand(name, session, 1, now, database.nextSeed(), false, updates);
     propose(term, new OpenSession(name, session, now), result -> {}, failure -> {});
-    propose(term, write, applied, failed);
-    CompletableFuture<Object> ended = new CompletableFuture<>();
-    propose(term, new CloseSession(name, session, now), ended::complete, ended::complete);
-    return ended;
+    CompletableFuture<Object> written = new CompletableFuture<>();
+    CompletableFuture<Object> closed = new CompletableFuture<>();
+    propose(term, write, applied.andThen(written::complete), failed.andThen(written::complete));
+    propose(term, new CloseSession(name, session, now), closed::complete, closed::complete);
+    return CompletableFuture.allOf(written, closed);
   }
 
   private void propose(
