@@ -64,7 +64,9 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
    * decimals, and SQLite makes numbers of them.
    */
   static Object of(String text) {
-    if (text.length() <= DIGITS_OF_A_REAL || text.length() > CHARACTERS_MAX) {
+    boolean fewDigits = text.length() <= DIGITS_OF_A_REAL;
+    boolean hasExponent = text.indexOf('e') > 0 || text.indexOf('E') > 0;
+    if ((fewDigits && !hasExponent) || text.length() > CHARACTERS_MAX) {
       return text;
     }
     for (int i = 0; i < text.length(); i++) {
@@ -83,7 +85,8 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
     boolean kept =
         isLong(value)
             ? value.scale() == 0 || value.abs().compareTo(EXACT_INTEGER_MAX) <= 0
-            : value.precision() <= DIGITS_OF_A_REAL && isExact(value, value.doubleValue());
+            : fewDigits
+                || (value.precision() <= DIGITS_OF_A_REAL && isExact(value, value.doubleValue()));
     return kept ? text : new LongDecimal(value, text, true);
   }
 

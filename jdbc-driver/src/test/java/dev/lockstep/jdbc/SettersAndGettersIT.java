@@ -34,6 +34,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.function.Function;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.lifecycle.AfterContainer;
@@ -215,6 +216,18 @@ final class SettersAndGettersIT {
     Random random = new Random(seed);
     for (Pair<?> pair : PAIRS) {
       pair.check(random);
+    }
+  }
+
+  @Example
+  void shortTextOfALargeIntegerKeepsItsDigits() throws SQLException {
+    for (String text : List.of("6.143334835E+18", "-9.12345678e18")) {
+      new Pair<BigDecimal>(
+              any -> new BigDecimal(text),
+              (s, v) -> s.setString(1, text),
+              ResultSet::getBigDecimal,
+              List.of("INTEGER"))
+          .check(new Random(0));
     }
   }
 
