@@ -12,7 +12,7 @@ class CommitDelayTest {
 
   @Test
   void growsWithTheQueuesUpToFourMilliseconds() {
-    assertThat(CommitDelay.after(500_000, 7)).isEqualTo(new CommitDelay(7, 2_000_000));
+    assertThat(CommitDelay.after(300_000, 7)).isEqualTo(new CommitDelay(7, 2_400_000));
     assertThat(CommitDelay.after(60_000_000_000L, 7)).isEqualTo(new CommitDelay(7, 4_000_000));
   }
 }

@@ -134,7 +134,7 @@ final class ProposalGate {
   /** Whether those that wait are to wait for more; if so, the alarm is set. */
   private boolean isDelayed() {
     long nanos = dueNanos - nanoTime.getAsLong();
-    if (nanos <= 0 || waiting.size() >= delay.siblings()) {
+    if (nanos <= 0 || delay.isServedBy(waiting.size())) {
       return false;
     }
     if (!alarmSet) {

@@ -47,14 +47,26 @@ final class ProposalGateTest {
   }
 
   @Test
-  void commitsWaitUntilTheyAreAsManyAsAreExpected() {
-    OpenProposal first = passDelayed(5, 100);
-    OpenProposal second = passDelayed(4, 100);
+  void fewCommitsWaitForAllThatAreExpected() {
+    OpenProposal first = passDelayed(2, 100);
+    OpenProposal second = passDelayed(1, 100);
     assertThat(given).isEmpty();
 
-    OpenProposal third = passDelayed(3, 100);
+    OpenProposal third = passDelayed(0, 100);
 
     assertThat(given).containsExactly(first, second, third);
+  }
+
+  @Test
+  void manyCommitsGoWhenTheyAreHalfOfAll() {
+    for (int siblings = 31; siblings > 16; siblings--) {
+      passDelayed(siblings, 100);
+    }
+    assertThat(given).isEmpty();
+
+    passDelayed(16, 100);
+
+    assertThat(given).hasSize(16);
   }
 
   @Test
