@@ -3,7 +3,6 @@ package dev.lockstep.server.log.jraft;
 import com.alipay.sofa.jraft.Iterator;
 import com.alipay.sofa.jraft.core.IteratorImpl;
 import com.alipay.sofa.jraft.core.IteratorWrapper;
-import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
 /**
@@ -12,9 +11,12 @@ import java.lang.invoke.VarHandle;
  * many bytes as half of the database. It offers no way to seek, so its position is set.
  */
 final class AppliedEntries {
-  private static final VarHandle IMPL = field(IteratorWrapper.class, "impl", IteratorImpl.class);
-  private static final VarHandle CURRENT = field(IteratorImpl.class, "currentIndex", long.class);
-  private static final VarHandle LAST = field(IteratorImpl.class, "committedIndex", long.class);
+  private static final VarHandle IMPL =
+      EngineFields.find(IteratorWrapper.class, "impl", IteratorImpl.class);
+  private static final VarHandle CURRENT =
+      EngineFields.find(IteratorImpl.class, "currentIndex", long.class);
+  private static final VarHandle LAST =
+      EngineFields.find(IteratorImpl.class, "committedIndex", long.class);
 
   private AppliedEntries() {}
 
@@ -27,15 +29,6 @@ final class AppliedEntries {
       IteratorImpl position = (IteratorImpl) IMPL.get(engine);
       CURRENT.set(position, Math.min(appliedIndex, (long) LAST.get(position)) - 1);
       position.next();
-    }
-  }
-
-  private static VarHandle field(Class<?> owner, String name, Class<?> type) {
-    try {
-      return MethodHandles.privateLookupIn(owner, MethodHandles.lookup())
-          .findVarHandle(owner, name, type);
-    } catch (ReflectiveOperationException e) {
-      throw new LinkageError("this version of the engine has no field " + name, e);
     }
   }
 }

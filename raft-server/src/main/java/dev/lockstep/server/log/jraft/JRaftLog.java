@@ -400,13 +400,18 @@ public final class JRaftLog implements ReplicatedLog {
 
   @Override
   public void leasedReadIndex(ReadIndexCompletion completion) {
-    if (refusing || !board.get().leads()) {
+    long index = refusing || !board.get().leads() ? -1 : node.leasedIndex();
+    if (index < 0) {
       readIndex(completion);
       return;
     }
-    readRounds.addLeased(reads.add(completion), node::askByLease);
+    if (readRounds.isApplied(index)) {
+      completion.completed(index, null);
+    } else {
+      readRounds.whenApplied(index, List.of(reads.add(completion)));
+    }
     if (node.lease().takeRenewal()) {
-      readIndex((index, failure) -> {});
+      readIndex((renewed, failure) -> {});
     }
   }
 

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.ReplicatorGroup;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.core.BallotBox;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.ReplicatorType;
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -21,6 +22,7 @@ import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.lockstep.server.log.ReadLease;
+import java.lang.invoke.VarHandle;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -44,8 +46,11 @@ final class Member extends NodeImpl implements ReadRounds.Engine {
 
   private static final byte[] NO_CONTEXT = new byte[0];
 
+  /** Knows what is committed; the engine's own {@code getLastCommittedIndex} lags. */
+  private static final VarHandle BALLOT_BOX =
+      EngineFields.find(NodeImpl.class, "ballotBox", BallotBox.class);
+
   private final ReadIndexRequest ownRead;
-  private final ReadIndexRequest leasedRead;
   private final ReadLease lease = new ReadLease(System::nanoTime, System::currentTimeMillis);
   private final LongSupplier storedTerm;
 
@@ -75,10 +80,6 @@ final class Member extends NodeImpl implements ReadRounds.Engine {
             .setServerId(self.toString())
             .setReadOnlyOptions(ReadOnlyOption.convertMsgType(ReadOnlyOption.ReadOnlySafe))
             .addEntries(ByteString.EMPTY)
-            .build();
-    this.leasedRead =
-        ownRead.toBuilder()
-            .setReadOnlyOptions(ReadOnlyOption.convertMsgType(ReadOnlyOption.ReadOnlyLeaseBased))
             .build();
     this.storedTerm = storedTerm;
     this.acknowledgedIndex = acknowledgedIndex;
@@ -283,19 +284,17 @@ final class Member extends NodeImpl implements ReadRounds.Engine {
   }
 
   /**
-   * As {@link #ask}, if this member holds the lease. The engine's own lease is not safe alone; it
-   * is used because nothing else tells what is committed: {@code getLastCommittedIndex} lags.
+   * The last entry that is committed, if this member holds the lease; else -1. It has one only
+   * after a round, for which the engine demands a commit in this term.
    */
-  boolean askByLease(RpcResponseClosure<ReadIndexResponse> answer) {
+  long leasedIndex() {
     if (!readLock.tryLock()) {
-      return false;
+      return -1;
     }
     try {
-      boolean holds = isLeader(false) && lease.holds(storedTerm.getAsLong());
-      if (holds) {
-        handleReadIndexRequest(leasedRead, answer);
-      }
-      return holds;
+      return isLeader(false) && lease.holds(storedTerm.getAsLong())
+          ? ((BallotBox) BALLOT_BOX.get((NodeImpl) this)).getLastCommittedIndex()
+          : -1;
     } finally {
       readLock.unlock();
     }

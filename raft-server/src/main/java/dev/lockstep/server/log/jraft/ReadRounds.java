@@ -16,7 +16,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 
 /**
  * Finds read indexes for many reads at a time. The leader asks the others in rounds whether it
@@ -110,17 +109,6 @@ final class ReadRounds {
     beginIfDue();
   }
 
-  /**
-   * The same, without a round if that is possible.
-   *
-   * @param byLease as {@link Engine#ask}; false if there is no lease
-   */
-  void addLeased(OpenRead read, Predicate<RpcResponseClosure<ReadIndexResponse>> byLease) {
-    if (!byLease.test(new Round(List.of(read), ALONE))) {
-      add(read);
-    }
-  }
-
   /** To be called now and then, too. */
   void beginIfDue() {
     synchronized (this) {
@@ -184,8 +172,13 @@ final class ReadRounds {
     ready.forEach((known, reads) -> reads.forEach(read -> read.end(known, null)));
   }
 
-  private void whenApplied(long index, List<OpenRead> reads) {
-    if (index > appliedIndex && index > engine.appliedIndex()) {
+  boolean isApplied(long index) {
+    return index <= appliedIndex || index <= engine.appliedIndex();
+  }
+
+  /** Ends reads that know their index when that is applied. */
+  void whenApplied(long index, List<OpenRead> reads) {
+    if (!isApplied(index)) {
       synchronized (this) {
         if (index > appliedIndex) {
           behind.computeIfAbsent(index, key -> new ArrayList<>()).addAll(reads);
