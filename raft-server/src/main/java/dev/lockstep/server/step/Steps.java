@@ -264,6 +264,7 @@ public final class Steps {
             return Descriptions.of(
                 transaction
                     .provisional()
+                    .schema()
                     .describe(database.analyzer(), describe.sql(), describe.statement()));
           } catch (StatementException e) {
             return Failures.statement(e.error(), 0);
@@ -473,7 +474,7 @@ public final class Steps {
         if (database.analyzer().cached(call.sql()) == null) {
           permissions.checkMayDefine(call.sql(), analyses.size());
         }
-        analyses.add(provisional.analyze(database.analyzer(), call.sql()));
+        analyses.add(provisional.schema().analyze(database.analyzer(), call.sql()));
       } catch (StatementException e) {
         throw new RefusedException(Failures.ofAnalysis(e, analyses.size()), e.probe());
       }

@@ -17,18 +17,10 @@ import dev.lockstep.server.execute.Script;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionLimits;
-import dev.lockstep.server.execute.UnchangedReads;
 import dev.lockstep.server.state.ReplicaFault;
-import dev.lockstep.sql.Analysis;
-import dev.lockstep.sql.DescribedStatement;
 import dev.lockstep.sql.QueryRoom;
 import dev.lockstep.sql.RowLock;
-import dev.lockstep.sql.SchemaDescriber;
-import dev.lockstep.sql.SqliteWriter;
-import dev.lockstep.sql.StatementAnalyzer;
-import dev.lockstep.sql.StatementException;
 import dev.lockstep.sql.rows.Footprint;
-import java.sql.SQLException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -69,9 +61,6 @@ public final class ProvisionalTransaction {
           Cause.STATEMENT,
           "53200",
           "open transactions keep too many large statements in memory at the moment");
-
-  /** Of a command beside its steps, at most. */
-  private static final int BESIDE_STEPS_BYTES = 1 << 10;
 
   /** Different texts that a transaction is compared by; hashes, because texts may be long. */
   private static final int TEXTS_MAX = 256;
@@ -557,7 +546,7 @@ public final class ProvisionalTransaction {
     reads.leaveSnapshot();
   }
 
-  private <T> T onWriter(WriterRun.Work<T> work) throws TransactionLostException {
+  <T> T onWriter(WriterRun.Work<T> work) throws TransactionLostException {
     try {
       return writer.run(work, always);
     } catch (WriterRun.GivenUp e) {
@@ -565,57 +554,8 @@ public final class ProvisionalTransaction {
     }
   }
 
-  /**
-   * What a text's statements do, seen with the transaction's own DDL. Blocks like {@link #step}.
-   *
-   * @throws StatementException if a statement is wrong or refused; the transaction goes on
-   * @throws SQLException a fault of this node
-   */
-  public Analysis analyze(StatementAnalyzer analyzer, String sql)
-      throws TransactionLostException, StatementException, SQLException {
-    return seesOwnDefinitions()
-        ? inside(writer -> analyzer.analyzeWith(writer, sql))
-        : analyzer.analyze(sql);
-  }
-
-  /** The types of one statement of a text, as {@link #analyze} tells what it does. */
-  public DescribedStatement describe(StatementAnalyzer analyzer, String sql, int number)
-      throws TransactionLostException, StatementException, SQLException {
-    if (!seesOwnDefinitions()) {
-      return analyzer.describe(sql, number);
-    }
-    // The writer is not held while types are found.
-    try (SchemaDescriber describer = inside(writer -> analyzer.describerWith(writer, sql))) {
-      return describer.describe(number);
-    }
-  }
-
-  private boolean seesOwnDefinitions() {
-    return definesSchema() && registry.isActive(this);
-  }
-
-  /** What is asked of the schema that the transaction has made. */
-  private interface Question<T> {
-    T ask(SqliteWriter writer) throws StatementException, SQLException;
-  }
-
-  private <T> T inside(Question<T> question)
-      throws TransactionLostException, StatementException, SQLException {
-    StatementException[] refused = new StatementException[1];
-    T answer =
-        onWriter(
-            (runner, script) -> {
-              try {
-                return question.ask(registry.access().connection().writer());
-              } catch (StatementException e) {
-                refused[0] = e;
-                return null;
-              }
-            });
-    if (refused[0] != null) {
-      throw refused[0];
-    }
-    return answer;
+  public OwnSchema schema() {
+    return new OwnSchema(registry, this);
   }
 
   /** Interrupts a running step, which then fails with SQLSTATE 57014; else does nothing. */
@@ -683,24 +623,8 @@ public final class ProvisionalTransaction {
           new TransactionLostException(
               "25000", "the transaction began with another session than it is committed with"));
     }
-    propose(committing, sequence, proposer);
+    new Proposing(registry, this, writer, proposer).commit(committing, sequence, steps);
     return true;
-  }
-
-  private void propose(SessionId committing, long sequence, Proposer proposer)
-      throws TransactionLostException {
-    TransactionCommand command =
-        new TransactionCommand(
-            registry.database(),
-            committing,
-            sequence,
-            start.clockMillis(),
-            start.seed(),
-            UnchangedReads.areCountedAlike(steps()) ? writer.seenIndex() : 0,
-            writer.operationsMax(),
-            start.foreignKeys(),
-            steps());
-    propose(new ProposedTransaction(command, encode(command)), proposer);
   }
 
   /**
@@ -713,42 +637,8 @@ public final class ProvisionalTransaction {
   void propose(ExecuteCommand write, CommandResult result, Proposer proposer)
       throws TransactionLostException {
     registry.checkActive(this);
-    propose(new ProposedTransaction(write, result, write.encode()), proposer);
-  }
-
-  private void propose(ProposedTransaction made, Proposer proposer)
-      throws TransactionLostException {
-    WriterAccess access = registry.access();
-    boolean given = false;
-    access.lock().lock();
-    try {
-      writer.checkOpen();
-      registry.beginCommit(this, made);
-      access.speculation().propose(this, made, writer.scriptInPlace());
-      given = writer.propose(() -> proposer.propose(made.entry()));
-      if (given && !definesSchema() && start.foreignKeys()) {
-        registry.proposed(this);
-      }
-    } catch (SQLException e) {
-      throw writer.failed(ReplicaFault.of(e));
-    } finally {
-      writer.letGo();
-      if (!given) {
-        registry.end(this, null);
-      }
-      access.lock().unlock();
-    }
-  }
-
-  private byte[] encode(TransactionCommand command) throws TransactionLostException {
-    try {
-      return command.encode(steps.bytes() + BESIDE_STEPS_BYTES);
-    } catch (OutOfMemoryError e) {
-      // Else it would wait for the end of a commit that nobody carries out.
-      throw lose(
-          new TransactionLostException(
-              "53200", "this node is short of memory: the transaction is rolled back"));
-    }
+    new Proposing(registry, this, writer, proposer)
+        .propose(new ProposedTransaction(write, result, write.encode()));
   }
 
   /** The command for the commit was applied, or failed: the transaction is over. Idempotent. */

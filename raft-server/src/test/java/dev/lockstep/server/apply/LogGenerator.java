@@ -351,7 +351,7 @@ final class LogGenerator implements AutoCloseable {
         };
     transaction.whenTurn(lost -> {});
     try {
-      List<AnalyzedStatement> analyzed = transaction.analyze(analyzer, sql).statements();
+      List<AnalyzedStatement> analyzed = transaction.schema().analyze(analyzer, sql).statements();
       if (analyzed.get(0).kind() == StatementKind.MAINTENANCE && sql.equals("VACUUM")) {
         return;
       }
