@@ -116,7 +116,6 @@ public final class StatementAnalyzer implements AutoCloseable {
             && !statement.usesLastInsertRowid()
             && !statement.usesChanges()
             && !statement.ofTheNode()
-            && statement.lock() == null
             && statement.sql().length() <= RowAccesses.CHARACTERS_MAX;
     return ofRowsAlone ? cache.rowAccess(statement.sql()) : RowAccess.UNKNOWN;
   }

@@ -42,6 +42,7 @@ import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.StatementAnalyzer;
 import dev.lockstep.sql.StatementException;
 import dev.lockstep.sql.SystemContent;
+import dev.lockstep.sql.rows.Footprint;
 import dev.lockstep.sql.rows.KeyedInsert;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
@@ -50,6 +51,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -225,6 +227,9 @@ public final class Steps {
     }
     try {
       RowAccess access = database.analyzer().rowAccess(only.analyzed());
+      if (lock != null) {
+        access = access.forUpdate();
+      }
       KeyedInsert insert = mayDraw ? access.keyedInsert() : null;
       boolean draws = insert != null && (access.returnsRows() || keys.has(insert.table()));
       return new Intent(
@@ -402,12 +407,12 @@ public final class Steps {
     return result.result() instanceof CommandResult.Executed ? null : result;
   }
 
-  private static StepResult run(
+  private StepResult run(
       Plan plan,
       List<StatementCommand> commands,
       KeyedStep keyed,
       ProvisionalTransaction provisional)
-      throws TransactionLostException, RefusedException {
+      throws TransactionLostException, RefusedException, SQLException {
     if (plan.mayHang()) {
       provisional.noteMayHang();
     }
@@ -416,13 +421,26 @@ public final class Steps {
       return keyed == null ? provisional.step(commands) : provisional.step(keyed);
     }
     try {
-      return provisional.stepLocking(commands.get(0), lock);
+      return provisional.stepLocking(commands.get(0), lock, claimedLate(plan));
     } catch (RowTakenException e) {
       // The client asks again for a row that it waits for, and others go on meanwhile.
       throw new RefusedException(
           new Failure(
               e.waits() ? FailureKind.BUSY : FailureKind.STATEMENT, "55P03", e.getMessage()));
     }
+  }
+
+  /** NOWAIT has waited for no rows, and claims them when it has their locks. */
+  private Footprint claimedLate(Plan plan) throws SQLException {
+    if (plan.rowLock().whenTaken() != RowLock.WhenTaken.FAIL) {
+      return new Footprint();
+    }
+    Plan.Statement query = plan.statements().get(0);
+    return database
+        .analyzer()
+        .rowAccess(query.analyzed())
+        .footprint(
+            query.call().parameterRows(), false, table -> true, sequence -> LongStream.empty());
   }
 
   /** The answer to what is no step. */

@@ -31,16 +31,19 @@ final class LockingStep {
   private final ProvisionalTransaction transaction;
   private final StatementCommand query;
   private final RowLock lock;
+  private final Footprint late;
 
   LockingStep(
       TransactionRegistry registry,
       ProvisionalTransaction transaction,
       StatementCommand query,
-      RowLock lock) {
+      RowLock lock,
+      Footprint late) {
     this.registry = registry;
     this.transaction = transaction;
     this.query = query;
     this.lock = lock;
+    this.late = late;
   }
 
   /** Runs the query itself. */
@@ -76,8 +79,7 @@ final class LockingStep {
         throw taken;
       }
       if (lock.whenTaken() == WhenTaken.FAIL) {
-        // It has waited for no rows, and keeps others off from now on like any FOR UPDATE.
-        registry.claimDrawn(transaction, Footprint.everything());
+        registry.claimDrawn(transaction, late);
       }
       String named = lock.whenTaken() == WhenTaken.SKIP ? queryOf(rows) : null;
       if (named != null) {

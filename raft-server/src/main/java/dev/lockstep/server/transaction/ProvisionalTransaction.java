@@ -175,6 +175,11 @@ public final class ProvisionalTransaction {
     return !footprint().isEverything() && !steps.locksRows();
   }
 
+  /** Whether a step of it that locks rows runs on top of the other. Guarded by the registry. */
+  boolean seesCommitOf(ProvisionalTransaction other) {
+    return other.state == State.COMMITTING && other.start.foreignKeys() && start.foreignKeys();
+  }
+
   long operations() {
     return operations;
   }
@@ -322,9 +327,10 @@ public final class ProvisionalTransaction {
    * As {@link #step}, of a query that takes its rows: no other transaction gets them in this way
    * until this one is over.
    *
+   * @param late what it claims once it has them, without having waited for it
    * @throws RowTakenException if another one has a row; then this is no step
    */
-  public StepResult stepLocking(StatementCommand query, RowLock lock)
+  public StepResult stepLocking(StatementCommand query, RowLock lock, Footprint late)
       throws TransactionLostException, RowTakenException {
     registry.checkActive(this);
     cancelled = false;
@@ -339,7 +345,7 @@ public final class ProvisionalTransaction {
           writer.run(
               (runner, script) -> {
                 try {
-                  return new LockingStep(registry, this, query, lock)
+                  return new LockingStep(registry, this, query, lock, late)
                       .run(
                           runner,
                           script,

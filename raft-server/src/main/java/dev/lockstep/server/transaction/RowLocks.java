@@ -1,9 +1,12 @@
 package dev.lockstep.server.transaction;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The rows that open transactions have taken with FOR UPDATE, or are found to have changed, in the
@@ -27,7 +30,7 @@ final class RowLocks {
   private final Map<ProvisionalTransaction, List<Row>> taken = new HashMap<>();
 
   /** Rows that a transaction has changed while another one had them. */
-  private final Map<ProvisionalTransaction, List<Row>> inherits = new HashMap<>();
+  private final Map<ProvisionalTransaction, Set<Row>> inherits = new HashMap<>();
 
   /** For whom a transaction waits that has found a row taken. */
   private final Map<ProvisionalTransaction, ProvisionalTransaction> waits = new HashMap<>();
@@ -41,16 +44,28 @@ final class RowLocks {
     waits.remove(transaction);
     for (Row row : rows) {
       ProvisionalTransaction holder = holders.get(row);
-      if (holder != null && holder != transaction) {
+      if (holder != null && holder != transaction && !mayTakeOver(transaction, holder, row)) {
         return holder;
       }
     }
-    takeFree(transaction, rows);
+    for (Row row : rows) {
+      if (holders.put(row, transaction) != transaction) {
+        taken.computeIfAbsent(transaction, first -> new ArrayList<>()).add(row);
+      }
+    }
     return null;
   }
 
+  /** A commit that is proposed need not be waited for, unless another one is next for the row. */
+  private boolean mayTakeOver(
+      ProvisionalTransaction transaction, ProvisionalTransaction holder, Row row) {
+    return transaction.seesCommitOf(holder)
+        && inherits.entrySet().stream()
+            .noneMatch(heir -> heir.getKey() != transaction && heir.getValue().contains(row));
+  }
+
   /** Takes those of the rows that nobody has, and the others when their holders are over. */
-  void takeFree(ProvisionalTransaction transaction, List<Row> rows) {
+  void takeFree(ProvisionalTransaction transaction, Collection<Row> rows) {
     if (!rows.isEmpty()) {
       List<Row> own = taken.computeIfAbsent(transaction, first -> new ArrayList<>());
       for (Row row : rows) {
@@ -58,7 +73,7 @@ final class RowLocks {
         if (holder == null) {
           own.add(row);
         } else if (holder != transaction) {
-          inherits.computeIfAbsent(transaction, first -> new ArrayList<>()).add(row);
+          inherits.computeIfAbsent(transaction, first -> new HashSet<>()).add(row);
         }
       }
     }
@@ -106,7 +121,7 @@ final class RowLocks {
     inherits.remove(transaction);
     List<Row> rows = taken.remove(transaction);
     if (rows != null) {
-      rows.forEach(holders::remove);
+      rows.forEach(row -> holders.remove(row, transaction));
       for (ProvisionalTransaction heir : List.copyOf(inherits.keySet())) {
         takeFree(heir, inherits.remove(heir));
       }

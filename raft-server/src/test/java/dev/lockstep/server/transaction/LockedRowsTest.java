@@ -15,6 +15,7 @@ import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.RowLock.WhenTaken;
+import dev.lockstep.sql.rows.Footprint;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -62,7 +63,10 @@ final class LockedRowsTest {
       CommandResult result =
           transaction
               .provisional
-              .stepLocking(TestReplica.statement(lock.query(java.util.Map.of())), lock)
+              .stepLocking(
+                  TestReplica.statement(lock.query(java.util.Map.of())),
+                  lock,
+                  Footprint.everything())
               .result();
       StatementResult rows = ((CommandResult.Executed) result).results().get(0);
       return rows.rows().batch().rowCount();
@@ -95,6 +99,49 @@ final class LockedRowsTest {
     assertThat(other.committed()).isEqualTo(Done.INSTANCE);
     assertThat(cluster.leader.query("SELECT id FROM job")).containsExactly("2", "3");
     cluster.assertEqual();
+  }
+
+  @Test
+  void rowIsTakenOverFromACommitThatIsProposed() throws Exception {
+    RowLock done = lock(WhenTaken.WAIT, "id = 1 AND state = 'done'", "");
+    TestTransaction next = cluster.begin(bob, TransactionMode.OPTIMISTIC);
+    TestTransaction third = cluster.begin(cluster.openSession(3), TransactionMode.OPTIMISTIC);
+    holderOfFirstJob().commit();
+
+    assertThat(select(next, done)).isEqualTo(1);
+
+    assertThatThrownBy(() -> select(third, done)).isInstanceOf(RowTakenException.class);
+    cluster.deliverAll();
+    assertThatThrownBy(() -> select(third, done)).isInstanceOf(RowTakenException.class);
+    next.provisional.rollback();
+    assertThat(select(third, done)).isEqualTo(1);
+  }
+
+  @Test
+  void whoCannotSeeAProposedCommitWaitsForItsRows() throws Exception {
+    TestTransaction blind = cluster.beginWithoutForeignKeys(bob);
+    holderOfFirstJob().commit();
+
+    assertThatThrownBy(() -> select(blind, lock(WhenTaken.WAIT, "id = 1", "")))
+        .isInstanceOf(RowTakenException.class);
+  }
+
+  @Test
+  void rowOfAProposedCommitGoesFirstToWhoHasChangedIt() throws Exception {
+    TestTransaction heir = cluster.begin(bob, TransactionMode.OPTIMISTIC);
+    TestTransaction third = cluster.begin(cluster.openSession(3), TransactionMode.OPTIMISTIC);
+    holderOfFirstJob().commit();
+    heir.step("UPDATE job SET state = 'again' WHERE id = 1");
+
+    assertThatThrownBy(() -> select(third, lock(WhenTaken.FAIL, "id = 1", "")))
+        .isInstanceOf(RowTakenException.class);
+  }
+
+  private TestTransaction holderOfFirstJob() throws Exception {
+    TestTransaction holder = cluster.begin(alice, TransactionMode.OPTIMISTIC);
+    select(holder, lock(WhenTaken.WAIT, "id = 1", ""));
+    holder.step("UPDATE job SET state = 'done' WHERE id = 1");
+    return holder;
   }
 
   @Test
@@ -161,7 +208,7 @@ final class LockedRowsTest {
     transaction.request();
     StepResult result =
         transaction.provisional.stepLocking(
-            TestReplica.statement(large.query(java.util.Map.of())), large);
+            TestReplica.statement(large.query(java.util.Map.of())), large, new Footprint());
     transaction.provisional.requestEnded();
     assertThat(result.result())
         .isInstanceOfSatisfying(

@@ -29,6 +29,10 @@ public final class RowAccess {
       return new Touch(table, 0, List.of(), use, false);
     }
 
+    Touch forUpdate() {
+      return use == Use.READ ? new Touch(table, key, values, Use.UPDATE, isNewRowid) : this;
+    }
+
     /** The place of the value that is the next number of a sequence, or -1. */
     int numbered() {
       int place = values.size() - 1;
@@ -53,6 +57,13 @@ public final class RowAccess {
     this.touches = touches;
     this.keyedInsert = keyedInsert;
     this.returnsRows = returnsRows;
+  }
+
+  /** Of the same query with FOR UPDATE: what it reads counts as changed. */
+  public RowAccess forUpdate() {
+    return isKnown()
+        ? new RowAccess(touches.stream().map(Touch::forUpdate).toList(), null, numbers, true)
+        : this;
   }
 
   /** The statement with its key as a parameter; null if it is no INSERT that allows that. */

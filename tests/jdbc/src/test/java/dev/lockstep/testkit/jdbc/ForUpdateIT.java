@@ -134,6 +134,40 @@ final class ForUpdateIT {
     assertThat(nodes.status(leader).values()).containsEntry("transactions.turnsLent", lent);
   }
 
+  /** As above. Those that begin alike go side by side once their commits have not met. */
+  @ParameterizedTest
+  @ValueSource(strings = {"FOR UPDATE", "FOR UPDATE NOWAIT"})
+  void locksOfDifferentRowsDoNotWaitForEachOther(String lock) throws Exception {
+    String leader = nodes.awaitLeader(PATIENCE);
+    try (Connection first = transaction();
+        Connection second = transaction()) {
+      for (int job = 3; job <= JOBS; job++) {
+        lockAndFinish(first, lock, job);
+        first.commit();
+      }
+      String lent = nodes.status(leader).values().get("transactions.turnsLent");
+
+      lockAndFinish(first, lock, 1);
+      lockAndFinish(second, lock, 2);
+      second.commit();
+      first.commit();
+
+      assertThat(nodes.status(leader).values()).containsEntry("transactions.turnsLent", lent);
+    }
+  }
+
+  private static void lockAndFinish(Connection connection, String lock, int job)
+      throws SQLException {
+    try (PreparedStatement query =
+        connection.prepareStatement("SELECT state FROM job one WHERE id = ? " + lock)) {
+      query.setInt(1, job);
+      try (ResultSet row = query.executeQuery()) {
+        assertThat(row.next()).isTrue();
+      }
+    }
+    finish(connection, job);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
