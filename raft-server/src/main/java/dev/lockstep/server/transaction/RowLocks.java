@@ -29,7 +29,7 @@ final class RowLocks {
   private final Map<Row, ProvisionalTransaction> holders = new HashMap<>();
   private final Map<ProvisionalTransaction, List<Row>> taken = new HashMap<>();
 
-  /** Rows that a transaction has changed while another one had them. */
+  /** Rows that are a transaction's too, while another one has them. */
   private final Map<ProvisionalTransaction, Set<Row>> inherits = new HashMap<>();
 
   /** For whom a transaction waits that has found a row taken. */
@@ -49,19 +49,25 @@ final class RowLocks {
       }
     }
     for (Row row : rows) {
-      if (holders.put(row, transaction) != transaction) {
+      ProvisionalTransaction former = holders.put(row, transaction);
+      if (former != transaction) {
         taken.computeIfAbsent(transaction, first -> new ArrayList<>()).add(row);
+        if (former != null) {
+          // It has the row again if this one is over first.
+          inherit(former, row);
+        }
       }
     }
     return null;
   }
 
-  /** A commit that is proposed need not be waited for, unless another one is next for the row. */
+  /** A commit that is proposed need not be waited for, unless an open one is next for the row. */
   private boolean mayTakeOver(
       ProvisionalTransaction transaction, ProvisionalTransaction holder, Row row) {
     return transaction.seesCommitOf(holder)
         && inherits.entrySet().stream()
-            .noneMatch(heir -> heir.getKey() != transaction && heir.getValue().contains(row));
+            .filter(heir -> heir.getKey() != transaction && heir.getValue().contains(row))
+            .allMatch(heir -> transaction.seesCommitOf(heir.getKey()));
   }
 
   /** Takes those of the rows that nobody has, and the others when their holders are over. */
@@ -73,10 +79,14 @@ final class RowLocks {
         if (holder == null) {
           own.add(row);
         } else if (holder != transaction) {
-          inherits.computeIfAbsent(transaction, first -> new HashSet<>()).add(row);
+          inherit(transaction, row);
         }
       }
     }
+  }
+
+  private void inherit(ProvisionalTransaction heir, Row row) {
+    inherits.computeIfAbsent(heir, first -> new HashSet<>()).add(row);
   }
 
   /**

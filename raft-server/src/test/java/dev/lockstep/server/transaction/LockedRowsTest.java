@@ -119,11 +119,16 @@ final class LockedRowsTest {
 
   @Test
   void whoCannotSeeAProposedCommitWaitsForItsRows() throws Exception {
+    RowLock first = lock(WhenTaken.WAIT, "id = 1", "");
     TestTransaction blind = cluster.beginWithoutForeignKeys(bob);
+    TestTransaction between = cluster.begin(cluster.openSession(3), TransactionMode.OPTIMISTIC);
     holderOfFirstJob().commit();
+    assertThatThrownBy(() -> select(blind, first)).isInstanceOf(RowTakenException.class);
 
-    assertThatThrownBy(() -> select(blind, lock(WhenTaken.WAIT, "id = 1", "")))
-        .isInstanceOf(RowTakenException.class);
+    select(between, first);
+    between.provisional.rollback();
+
+    assertThatThrownBy(() -> select(blind, first)).isInstanceOf(RowTakenException.class);
   }
 
   @Test
@@ -133,8 +138,10 @@ final class LockedRowsTest {
     holderOfFirstJob().commit();
     heir.step("UPDATE job SET state = 'again' WHERE id = 1");
 
-    assertThatThrownBy(() -> select(third, lock(WhenTaken.FAIL, "id = 1", "")))
-        .isInstanceOf(RowTakenException.class);
+    RowLock first = lock(WhenTaken.FAIL, "id = 1", "");
+    assertThatThrownBy(() -> select(third, first)).isInstanceOf(RowTakenException.class);
+    heir.commit();
+    assertThat(select(third, first)).isEqualTo(1);
   }
 
   private TestTransaction holderOfFirstJob() throws Exception {
