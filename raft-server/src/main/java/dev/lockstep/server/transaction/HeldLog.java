@@ -54,6 +54,11 @@ final class HeldLog {
     pauseNanos = rested ? registry.nanoTime() - restsSinceNanos : 0;
   }
 
+  /** How long the client has paused before that request. */
+  synchronized long pauseNanos() {
+    return pauseNanos;
+  }
+
   /**
    * It has ended. Nobody waits for the next one longer than it takes to run the steps again, nor
    * for a client that needed more time than that before.

@@ -9,6 +9,7 @@ public final class TransactionCounters {
   private final AtomicLong lent = new AtomicLong();
   private final AtomicLong deadlocks = new AtomicLong();
   private final AtomicLong replayed = new AtomicLong();
+  private final AtomicLong reserved = new AtomicLong();
   private final AtomicLong interrupted = new AtomicLong();
   private final AtomicLong conflicts = new AtomicLong();
   private final AtomicLong inPlace = new AtomicLong();
@@ -30,6 +31,10 @@ public final class TransactionCounters {
 
   void replayed() {
     replayed.incrementAndGet();
+  }
+
+  void reserved() {
+    reserved.incrementAndGet();
   }
 
   void interrupted() {
@@ -58,6 +63,7 @@ public final class TransactionCounters {
     put(values, "transactions.turnsLent", lent);
     put(values, "transactions.deadlocks", deadlocks);
     put(values, "transactions.replays", replayed);
+    put(values, "transactions.reservations", reserved);
     put(values, "transactions.stepsInterrupted", interrupted);
     put(values, "transactions.lostBeforeCommit", conflicts);
     put(values, "transactions.committedInPlace", inPlace);

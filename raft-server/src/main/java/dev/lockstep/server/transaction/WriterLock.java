@@ -31,6 +31,9 @@ public final class WriterLock {
   private final AtomicInteger applying = new AtomicInteger();
   private final Object monitor = new Object();
 
+  /** The latest one, or null; guarded by {@link #lock}. */
+  private Reservation reservation;
+
   /** What the holder is running and others may interrupt; guarded by {@link #monitor}. */
   private Interruptible running;
 
@@ -68,6 +71,17 @@ public final class WriterLock {
    * @throws ReplicaFault if what the holder runs cannot be ended
    */
   public void lockForApply() {
+    lockBeforeSteps();
+    Reservation found = reservation;
+    if (found != null && found.isInForce()) {
+      // Only for this one: the next must not keep it waiting again.
+      lock.unlock();
+      found.await();
+      lockBeforeSteps();
+    }
+  }
+
+  private void lockBeforeSteps() {
     boolean interrupted = false;
     applying.incrementAndGet();
     try {
@@ -117,6 +131,26 @@ public final class WriterLock {
       lock.lock();
       Thread.currentThread().interrupt();
     }
+  }
+
+  /**
+   * For steps, which undo those of others.
+   *
+   * @param own the transaction's latest, or null
+   */
+  void lockForSteps(Reservation own) {
+    lock();
+    Reservation found = reservation;
+    if (found != null && found != own && found.isInForce()) {
+      lock.unlock();
+      Blocking.run(found::await);
+      lock();
+    }
+  }
+
+  /** By the holder, for the time after it has unlocked. */
+  void reserve(Reservation made) {
+    reservation = made;
   }
 
   boolean tryLock() {

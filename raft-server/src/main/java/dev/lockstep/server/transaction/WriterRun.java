@@ -49,6 +49,9 @@ final class WriterRun implements WriterLock.Interruptible {
   /** The committed state that the steps were last run on; 0 if it was none, or they never were. */
   private long seenIndex;
 
+  /** Its latest, or null. */
+  private volatile Reservation reservation;
+
   private final StepTrail trail = new StepTrail();
 
   /** Whether the last work ran without all that comes before it in the log. */
@@ -143,7 +146,7 @@ final class WriterRun implements WriterLock.Interruptible {
     boolean held = false;
     while (true) {
       boolean hold;
-      access.lock().lock();
+      access.lock().lockForSteps(reservation);
       try {
         checkOpen();
         hold = !held && patience.isHeldUp() && stepsNanos > LONG_NANOS && !isInPlace();
@@ -223,10 +226,17 @@ final class WriterRun implements WriterLock.Interruptible {
         // That came before there was anything to interrupt.
         throw new Interrupted();
       }
-      replay();
+      long replayNanos = replay() ? System.nanoTime() - start : 0;
       era = access.speculation().era();
       overtakings = transaction.claims.overtakings;
-      return work.run(access.runner(), script);
+      T result = work.run(access.runner(), script);
+      // A client that pauses for longer would not use it.
+      if (!transaction.isShort() && replayNanos > log.pauseNanos()) {
+        reservation = new Reservation(Math.min(replayNanos, Reservation.NANOS_MAX));
+        registry.counters().reserved();
+        access.lock().reserve(reservation);
+      }
+      return result;
     } catch (SQLException e) {
       if (SqlErrors.classify(e).kind() == SqlFailure.Kind.INTERRUPTED) {
         throw new Interrupted();
@@ -238,11 +248,15 @@ final class WriterRun implements WriterLock.Interruptible {
     }
   }
 
-  /** Puts the steps so far on everything that is proposed, if they are not there any more. */
-  private void replay() throws SQLException, Interrupted, TransactionLostException {
+  /**
+   * Puts the steps so far on everything that is proposed, if they are not there any more.
+   *
+   * @return whether any had to run again
+   */
+  private boolean replay() throws SQLException, Interrupted, TransactionLostException {
     Speculation speculation = access.speculation();
     if (speculation.isOn(transaction)) {
-      return;
+      return false;
     }
     stepsNanos = 0;
     List<Step> steps = transaction.steps();
@@ -258,7 +272,7 @@ final class WriterRun implements WriterLock.Interruptible {
     if (steps.isEmpty()) {
       stepsTook(0);
       seenIndex = index;
-      return;
+      return false;
     }
     registry.counters().replayed();
     if (transaction.definesSchema()) {
@@ -282,6 +296,7 @@ final class WriterRun implements WriterLock.Interruptible {
       stepsTook(access.connection().writer().operations() - before);
     }
     seenIndex = index;
+    return true;
   }
 
   private void undo() throws SQLException {
@@ -366,6 +381,10 @@ final class WriterRun implements WriterLock.Interruptible {
 
   /** Others need not wait for the transaction any more. For any thread. */
   void letGo() {
+    Reservation present = reservation;
+    if (present != null) {
+      present.end();
+    }
     log.letGo();
   }
 

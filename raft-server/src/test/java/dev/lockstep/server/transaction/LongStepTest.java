@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Steps that take long, while commands of others are to be applied. */
@@ -176,6 +177,26 @@ final class LongStepTest {
     assertThatThrownBy(() -> transaction.step("INSERT INTO t VALUES (100, 1)"))
         .isInstanceOfSatisfying(
             TransactionLostException.class, e -> assertThat(e.sqlState()).isEqualTo("40001"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 0, 0", "100, 0, 1", "100, 20, 0"})
+  void longTransactionThatHadToRunAgainKeepsTheWriterUnlessItsClientPauses(
+      int steps, long pauseSeconds, long reservations) throws Exception {
+    TestTransaction transaction = cluster.begin(alice);
+    for (int i = 0; i < steps; i++) {
+      transaction.step("UPDATE t SET v = v + 1 WHERE id = 1");
+    }
+    cluster.execute(bob, "INSERT INTO t VALUES (2, 0)");
+    cluster.leader.nanoTime.addAndGet(TimeUnit.SECONDS.toNanos(pauseSeconds));
+
+    transaction.step("UPDATE t SET v = v + 1 WHERE id = 1");
+    transaction.commit();
+    cluster.deliverAll();
+
+    assertThat(cluster.counter("reservations")).isEqualTo(reservations);
+    assertThat(transaction.committed()).isEqualTo(Done.INSTANCE);
+    cluster.assertEqual();
   }
 
   @Test

@@ -6,8 +6,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class WriterLockTest {
   private final ExecutorService applying = Executors.newSingleThreadExecutor();
@@ -49,5 +52,35 @@ final class WriterLockTest {
     assertThat(waited[0]).isEqualTo(waited[1]).isPositive();
     lock.unlock();
     applied.get();
+  }
+
+  @ParameterizedTest(name = "the applying thread: {0}")
+  @ValueSource(booleans = {true, false})
+  void othersWaitForAReservationWhileItsOwnerGoesOn(boolean applies) throws Exception {
+    Reservation reservation = new Reservation(TimeUnit.HOURS.toNanos(1));
+    lock.lock();
+    lock.reserve(reservation);
+    lock.unlock();
+    Thread thread = applying.submit(Thread::currentThread).get();
+    Future<?> other =
+        applying.submit(
+            () -> {
+              if (applies) {
+                lock.lockForApply();
+              } else {
+                lock.lockForSteps(null);
+              }
+              lock.unlock();
+            });
+    while (!other.isDone() && thread.getState() != Thread.State.TIMED_WAITING) {
+      Thread.onSpinWait();
+    }
+
+    lock.lockForSteps(reservation);
+    lock.unlock();
+
+    assertThat(other).isNotDone();
+    reservation.end();
+    other.get();
   }
 }
