@@ -144,6 +144,15 @@ final class FailoverIT {
   }
 
   @Test
+  void aLeaderWithTooManyConnectionsIsNamedWhenTheLoginIsGivenUp() {
+    cluster.greetWith(0, new Failure(FailureKind.UNAVAILABLE, "53300", "too many connections"));
+    assertThatThrownBy(() -> connect("?loginTimeout=2s"))
+        .isInstanceOfSatisfying(
+            SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("53300"))
+        .hasMessageContaining("too many connections");
+  }
+
+  @Test
   void withoutALeaderConnectingWaitsForTheLoginTimeout() {
     cluster.loseLeader();
     assertState(() -> connect("?loginTimeout=300ms"), "08001");

@@ -68,8 +68,7 @@ final class Links {
             ? finder.openLeader(deadline, false, this::isAborted)
             : finder.openAny(deadline, false);
     if (link.isEmpty()) {
-      throw SqlState.CONNECTION_NOT_ESTABLISHED.exception(
-          "no leader was found in " + options.loginTimeoutMillis() + " ms");
+      throw finder.noneFound();
     }
     if (link.get().isGreetedByLeader()) {
       leader = kept(link.get());

@@ -36,6 +36,9 @@ final class NodeFinder {
   private final ClientOptions options;
   private final Hello hello;
 
+  /** The latest refusal by a node that has too many connections, or null. */
+  private volatile RefusedException full;
+
   NodeFinder(Cluster cluster, ClientOptions options) {
     this.cluster = cluster;
     this.options = options;
@@ -113,6 +116,14 @@ final class NodeFinder {
     return link;
   }
 
+  /** Why there is no first link when the time for the login is over. */
+  SQLException noneFound() {
+    return full != null
+        ? exception(full)
+        : SqlState.CONNECTION_NOT_ESTABLISHED.exception(
+            "no leader was found in " + options.loginTimeoutMillis() + " ms");
+  }
+
   /** Opens a link to this very node. */
   Link open(NodeAddress address, long deadline) throws IOException {
     long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
@@ -122,6 +133,9 @@ final class NodeFinder {
       link = connect(address, timeoutMillis);
     } catch (IOException e) {
       DriverLog.fine("cannot connect to " + address, e);
+      if (e instanceof RefusedException refused && refused.failure().sqlState().equals("53300")) {
+        full = refused;
+      }
       cluster.unreachable(address);
       throw e;
     }
