@@ -1,7 +1,9 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.sql.rows.Footprint;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** The rows that one transaction has, and those that its request wants. Guarded by the registry. */
@@ -18,12 +20,22 @@ final class Claims {
   /** Null before its first request. */
   Habit habit;
 
+  /** Whether that was new at its first request. */
+  boolean beganUnknown;
+
   /** Whether the present request shows the client something, and whether an earlier one did. */
-  boolean wantsToRead;
+  private boolean wantsToRead;
 
-  boolean hasRead;
+  private boolean hasRead;
 
-  /** Whether the present request must be the only one that reads. */
+  /** Whether it does so without a lock, and the rows of the earlier ones that did. */
+  private boolean wantsUnlocked;
+
+  private final List<Footprint> unlocked = new ArrayList<>(0);
+
+  private boolean exposed;
+
+  /** Whether the present request goes one at a time, see {@link Habits}. */
   boolean oneAtATime;
 
   /** Whether others were let at its rows since its last turn, so that it must have all again. */
@@ -48,6 +60,57 @@ final class Claims {
 
   /** How often it was {@link #overtaken}. */
   int overtakings;
+
+  /**
+   * A request comes.
+   *
+   * @param alone whether the transaction runs alone, whatever its rows are
+   */
+  void want(Intent intent, boolean alone) {
+    wanted = habit.footprintOf(intent);
+    if (intent.access() != null && alone) {
+      wanted = Footprint.everything();
+    }
+    wantsToRead = intent.reads() || wanted.isWide();
+    wantsUnlocked = intent.readsUnlocked() || wanted.isWide();
+    oneAtATime = intent.access() != null && habit.goesOneAtATime(wanted);
+    blocker = null;
+  }
+
+  /** The request has its turn. */
+  void takeWanted() {
+    exposed = exposed || (hasRead && wanted.reachesBeyond(held));
+    held.add(wanted);
+    hasRead |= wantsToRead;
+    if (wantsUnlocked && !held.isEverything()) {
+      unlocked.add(wanted);
+    }
+    overtakings += overtaken ? 1 : 0;
+    overtaken = false;
+  }
+
+  boolean wantsToRead() {
+    return wantsToRead;
+  }
+
+  boolean hasRead() {
+    return hasRead;
+  }
+
+  /** Whether it has gone on to further rows after a read: only then can it lose in a deadlock. */
+  boolean isExposed() {
+    return exposed;
+  }
+
+  /** Whether it has read one of these rows without a lock. */
+  boolean hasReadUnlocked(Footprint rows) {
+    return held.isEverything() || unlocked.stream().anyMatch(rows::conflicts);
+  }
+
+  /** Whether a transaction with these rows could have cost it a 40001 that it does not expect. */
+  boolean meets(Footprint rows) {
+    return exposed && hasReadUnlocked(rows);
+  }
 
   boolean conflictsWith(Claims holder) {
     return wanted.conflicts(holder.held) || (overtaken && held.conflicts(holder.held));

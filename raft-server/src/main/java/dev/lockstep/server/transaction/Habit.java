@@ -6,13 +6,10 @@ import java.util.Set;
 
 /**
  * What transactions did that began with the same text, as a guess at what the next one will do.
- *
- * <p>Two transactions that have both read can end in a deadlock that costs one of them a 40001. So
- * those that read go one at a time, until they have shown that they seldom meet. Guarded by the
- * registry.
+ * Guarded by the registry.
  */
 final class Habit {
-  /** Each commit that has not met the one before it counts 1. */
+  /** Each commit that has met no other counts 1. */
   static final int TRUSTED = 100;
 
   /** So trust grows while fewer than one in so many meet. */
@@ -20,7 +17,10 @@ final class Habit {
 
   private static final int CREDIT_MAX = 400;
 
+  private static final int TABLES_MAX = 256;
+
   private final Set<String> changedTables = new HashSet<>();
+  private Set<String> tables = Set.of();
   private Footprint previous;
   private int credit;
 
@@ -28,7 +28,9 @@ final class Habit {
   private Footprint firstRows = new Footprint();
 
   private int firstCommits;
-  private boolean reads;
+
+  /** Whether they read without a lock, or have been in a deadlock. */
+  private boolean needsTrust;
 
   /**
    * What a request claims: a row that is read and changed later is claimed for the change at once.
@@ -37,6 +39,7 @@ final class Habit {
     if (intent.access() == null) {
       return new Footprint();
     }
+    intent.access().forEachTable(this::noteTable);
     intent.access().forEachChangedTable(changedTables::add);
     Footprint footprint =
         intent
@@ -44,15 +47,32 @@ final class Habit {
             .footprint(
                 intent.parameters(),
                 intent.drawsKeys(),
-                table -> previous == null || changedTables.contains(table),
+                table -> isNew() || changedTables.contains(table),
                 intent::numbersOf);
-    reads |= intent.reads() || footprint.isWide();
+    needsTrust |= intent.readsUnlocked() || footprint.isWide();
     return footprint;
   }
 
-  /** Whether a request must wait for other transactions that read, whatever their rows are. */
+  /** Whether none of them has come to its commit, so that they may go on to any table. */
+  boolean isNew() {
+    return previous == null;
+  }
+
+  /** Those that they have touched so far. The set never changes. */
+  Set<String> tables() {
+    return tables;
+  }
+
+  private void noteTable(String table) {
+    if (!tables.contains(table) && tables.size() < TABLES_MAX) {
+      tables = new HashSet<>(tables);
+      tables.add(table);
+    }
+  }
+
+  /** Whether a request must wait for others like it on the same tables, whatever their rows are. */
   boolean goesOneAtATime(Footprint wanted) {
-    return wanted.isWide() || (reads && credit < TRUSTED);
+    return wanted.isWide() || (needsTrust && credit < TRUSTED);
   }
 
   /** Whether they have met often of late. */
@@ -60,29 +80,47 @@ final class Habit {
     return credit < 0;
   }
 
-  void committed(Footprint footprint) {
-    boolean met = footprint.isWide() || (previous != null && previous.conflicts(footprint));
-    credit = Math.max(-TRUSTED, Math.min(CREDIT_MAX, credit + (met ? -MEETING : 1)));
-    previous = footprint;
+  /**
+   * @param latest the rows of a recent commit of any habit
+   */
+  void committed(Claims claims, Footprint latest) {
+    if (claims.beganUnknown) {
+      // It has claimed all that it read for a change, which tells nothing about the others.
+      previous = isNew() ? new Footprint() : previous;
+      return;
+    }
+    boolean met = claims.held.isWide() || claims.meets(latest) || claims.meets(previous);
+    earn(met ? -MEETING : 1);
+    previous = claims.held;
     if (firstRows != null) {
-      compareWithFirst(footprint, met);
+      compareWithFirst(claims, met);
     }
   }
 
   /** Each pair of them counts, so that a new leader need not wait for a hundred commits. */
-  private void compareWithFirst(Footprint footprint, boolean met) {
-    if (met || credit >= TRUSTED || firstRows.conflicts(footprint)) {
+  private void compareWithFirst(Claims claims, boolean met) {
+    if (met || credit >= TRUSTED || claims.meets(firstRows)) {
       firstRows = null;
       return;
     }
-    credit += Math.max(0, firstCommits - 1);
+    earn(Math.max(0, firstCommits - 1));
     firstCommits++;
-    firstRows.add(footprint);
+    firstRows.add(claims.held);
   }
 
-  void deadlocked() {
-    reads = true;
+  /**
+   * One of them has given way in a deadlock.
+   *
+   * @param overUnlocked whether that was over a row which it had read without a lock. Any other
+   *     deadlock is the application's own, and counts like a meeting
+   */
+  void deadlocked(boolean overUnlocked) {
+    needsTrust = true;
     firstRows = null;
-    credit = Math.min(credit, 0) - 1;
+    earn(overUnlocked ? -Math.max(credit, 0) - 1 : -MEETING);
+  }
+
+  private void earn(int more) {
+    credit = Math.max(-TRUSTED, Math.min(CREDIT_MAX, credit + more));
   }
 }

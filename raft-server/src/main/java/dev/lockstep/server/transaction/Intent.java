@@ -37,6 +37,11 @@ public record Intent(
     return access != null && access.returnsRows() && !drawsKeys && access.numbers().isEmpty();
   }
 
+  /** The same, of rows that it neither locks nor changes. */
+  boolean readsUnlocked() {
+    return reads() && access.readsUnlocked();
+  }
+
   LongStream numbersOf(String sequence) {
     return numbers.stream()
         .filter(range -> range.sequence().equals(sequence))

@@ -68,7 +68,7 @@ public final class ProvisionalTransaction {
   /**
    * With more steps, or more of SQLite's operations, running them again for others costs too much.
    */
-  private static final int SHORT_STEPS_MAX = 64;
+  private static final int SHORT_STEPS_MAX = 128;
 
   private static final int SHORT_OPERATIONS_MAX = 50_000;
 
@@ -172,7 +172,7 @@ public final class ProvisionalTransaction {
 
   /** Whether its footprint has all that it has read; that of SKIP LOCKED has nothing. */
   boolean isKnownByRows() {
-    return !footprint().isEverything() && !steps.locksRows();
+    return !footprint().isEverything() && !steps.hasUnclaimedRows();
   }
 
   /** Whether a step of it that locks rows runs on top of the other. Guarded by the registry. */
@@ -336,7 +336,7 @@ public final class ProvisionalTransaction {
     cancelled = false;
     writer.expect(List.of(query));
     leaveSnapshot();
-    steps.noteLocking();
+    steps.noteLocking(lock);
     RowTakenException[] taken = new RowTakenException[1];
     TransactionLostException[] over = new TransactionLostException[1];
     StepResult result;

@@ -9,6 +9,7 @@ import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Script;
 import dev.lockstep.server.execute.StatementRunner;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.sql.RowLock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -37,7 +38,7 @@ final class TakenSteps {
   private volatile boolean wrote;
   private volatile boolean onlyPlainReads = true;
   private volatile boolean definesSchema;
-  private boolean locksRows;
+  private boolean hasUnclaimedRows;
   private boolean mayHaveInserted;
 
   /**
@@ -98,17 +99,18 @@ final class TakenSteps {
   }
 
   /** A query takes its rows, and so must run on the writer, where the others take theirs. */
-  void noteLocking() {
+  void noteLocking(RowLock lock) {
     onlyPlainReads = false;
-    locksRows = true;
+    hasUnclaimedRows |= lock.whenTaken() != RowLock.WhenTaken.WAIT;
   }
 
   boolean mayHaveInserted() {
     return mayHaveInserted;
   }
 
-  boolean locksRows() {
-    return locksRows;
+  /** Whether a query has not waited for its rows, and so has not claimed them before. */
+  boolean hasUnclaimedRows() {
+    return hasUnclaimedRows;
   }
 
   /** Gives their memory back. */

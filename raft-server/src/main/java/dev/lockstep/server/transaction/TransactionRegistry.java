@@ -316,9 +316,7 @@ public final class TransactionRegistry implements AutoCloseable {
 
   /** A transaction is about to commit: others that begin alike will probably do the same. */
   synchronized void learnFrom(ProvisionalTransaction transaction) {
-    if (transaction.claims.habit != null) {
-      transaction.claims.habit.committed(transaction.claims.held);
-    }
+    turns.learnFrom(transaction);
   }
 
   /**
@@ -512,11 +510,13 @@ public final class TransactionRegistry implements AutoCloseable {
     }
   }
 
-  /** The other transactions that have changed something, and are not given to the log. */
+  /** The other transactions that may have changed rows of a request, and are not in the log. */
   synchronized List<ProvisionalTransaction> changingBeside(ProvisionalTransaction transaction) {
+    Footprint rows =
+        transaction.isKnownByRows() ? transaction.claims.wanted : Footprint.everything();
     return open.stream()
         .filter(other -> other != transaction && other.state != State.COMMITTING)
-        .filter(ProvisionalTransaction::hasChanged)
+        .filter(other -> other.hasChanged() && other.footprint().conflicts(rows))
         .toList();
   }
 

@@ -5,11 +5,8 @@ import dev.lockstep.sql.rows.Footprint;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -29,8 +26,6 @@ final class Turns {
   /** Transactions that have rows at the same time; each request is compared with all of them. */
   private static final int HOLDERS_MAX = 128;
 
-  private static final int HABITS_MAX = 256;
-
   private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final TransactionOptions options;
@@ -42,11 +37,7 @@ final class Turns {
   /** Those that have rows and have not lent them, the oldest first. */
   private final Set<ProvisionalTransaction> holders = new LinkedHashSet<>();
 
-  /** By the hash of a transaction's first text, the least recently used first. */
-  private final Map<Integer, Habit> habits = new LinkedHashMap<>(16, 0.75f, true);
-
-  /** The holder among those that go one at a time, or null. */
-  private ProvisionalTransaction reader;
+  private final Habits habits = new Habits();
 
   private int proposed;
   private long proposedBytes;
@@ -108,15 +99,10 @@ final class Turns {
   void queue(ProvisionalTransaction transaction, Intent intent, long now) {
     Claims claims = transaction.claims;
     if (claims.habit == null) {
-      claims.habit = habitOf(intent.text());
+      claims.habit = habits.of(intent.text());
+      claims.beganUnknown = claims.habit.isNew();
     }
-    claims.wanted = claims.habit.footprintOf(intent);
-    if (intent.access() != null && transaction.isLong()) {
-      claims.wanted = Footprint.everything();
-    }
-    claims.wantsToRead = intent.reads() || claims.wanted.isWide();
-    claims.oneAtATime = intent.access() != null && claims.habit.goesOneAtATime(claims.wanted);
-    claims.blocker = null;
+    claims.want(intent, transaction.isLong());
     if (transaction.state == State.WAITING) {
       return;
     }
@@ -129,11 +115,8 @@ final class Turns {
     claims.passedByYounger = false;
   }
 
-  private Habit habitOf(String text) {
-    if (habits.size() > HABITS_MAX) {
-      habits.remove(habits.keySet().iterator().next());
-    }
-    return habits.computeIfAbsent(Objects.hashCode(text), first -> new Habit());
+  void learnFrom(ProvisionalTransaction committing) {
+    habits.learnFrom(committing.claims);
   }
 
   /** Its client has given up the request that waits, and may send another. */
@@ -153,9 +136,7 @@ final class Turns {
     leaveQueue(transaction);
     holders.remove(transaction);
     transaction.claims.passed.clear();
-    if (reader == transaction) {
-      reader = null;
-    }
+    habits.left(transaction.claims);
   }
 
   /** Others may have its rows, until its next request has had its turn. */
@@ -250,15 +231,10 @@ final class Turns {
       // Waiting is no part of its share of time.
       transaction.turnNanos += now - transaction.waitsNanos;
     }
-    if (claims.oneAtATime) {
-      reader = transaction;
-    }
-    claims.held.add(claims.wanted);
-    claims.hasRead |= claims.wantsToRead;
+    habits.granted(claims);
+    claims.takeWanted();
     // Several that are proposed will probably be applied before this one, which undoes its steps.
     claims.besideOthers = holders.size() > 1 || proposed > 1;
-    claims.overtakings += claims.overtaken ? 1 : 0;
-    claims.overtaken = false;
     transaction.state = State.ACTIVE;
     transaction.requesting = true;
     transaction.hadTurn = true;
@@ -273,7 +249,7 @@ final class Turns {
     // A scan keeps the writer, and steps of others would undo those for which the log is held.
     boolean hasWriter = (holder.requesting && holder.claims.wanted.isWide()) || holder.hasLog();
     return hasWriter
-        || (holder == reader && waiting.claims.oneAtATime)
+        || habits.keepsOut(holder.claims, waiting.claims)
         || hasRowsOf(holder, waiting);
   }
 
@@ -302,7 +278,7 @@ final class Turns {
         winner.claims.passed.add(victim);
         winner.claims.blocker = null;
         victim.claims.overtaken = true;
-        victim.claims.habit.deadlocked();
+        victim.claims.habit.deadlocked(victim.claims.hasReadUnlocked(winner.claims.wanted));
         counters.deadlock();
         return true;
       }
@@ -313,7 +289,7 @@ final class Turns {
   /** How likely it is that the one whom this one waits for is lost if it gives way. */
   private int harmOfPassing(ProvisionalTransaction waiting) {
     ProvisionalTransaction blocker = waiting.claims.blocker;
-    return !hasRowsOf(blocker, waiting) ? 0 : blocker.claims.hasRead ? 2 : 1;
+    return !hasRowsOf(blocker, waiting) ? 0 : blocker.claims.hasRead() ? 2 : 1;
   }
 
   private List<ProvisionalTransaction> circleFrom(ProvisionalTransaction first) {

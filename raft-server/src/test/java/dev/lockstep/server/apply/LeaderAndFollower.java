@@ -185,6 +185,9 @@ public final class LeaderAndFollower implements AutoCloseable {
         analyzer = StatementAnalyzer.open(leader.replica.currentFile());
       }
       RowAccess access = analyzer.rowAccess(analyzer.analyze(sql).statements().get(0));
+      if (sql.endsWith("FOR UPDATE")) {
+        access = access.forUpdate();
+      }
       return new Intent(
           sql.replaceAll("[0-9]+", "?"), access, List.<Object[]>of(new Object[0]), false);
     } catch (SQLException | StatementException e) {

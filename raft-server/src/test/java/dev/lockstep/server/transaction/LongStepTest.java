@@ -180,7 +180,7 @@ final class LongStepTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"10, 0, 0", "100, 0, 1", "100, 20, 0"})
+  @CsvSource({"10, 0, 0", "150, 0, 1", "150, 20, 0"})
   void longTransactionThatHadToRunAgainKeepsTheWriterUnlessItsClientPauses(
       int steps, long pauseSeconds, long reservations) throws Exception {
     TestTransaction transaction = cluster.begin(alice);

@@ -141,11 +141,11 @@ final class SideBySideTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"15, 15, true", "14, 14, false", "30, 10, false"})
+  @CsvSource({"16, 16, true", "15, 15, false", "30, 10, false"})
   void firstReadersAreTrustedSoonIfNoTwoHadTheSameRow(int commits, int rows, boolean trusted)
       throws Exception {
     for (int i = 0; i < commits; i++) {
-      begin(0, read(100 + i % rows), add(100 + i % rows)).commit();
+      begin(0, read(100 + i % rows), add(100 + i % rows), add(200 + i)).commit();
       cluster.deliverAll();
     }
 

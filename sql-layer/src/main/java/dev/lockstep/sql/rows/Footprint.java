@@ -20,6 +20,7 @@ public final class Footprint {
 
   private static final long EACH_KEY = 0x0101010101010101L;
   private static final int NEW_ROWS = Use.INSERT.bit() | Use.APPEND.bit() | Use.DRAW.bit();
+  private static final int FOUND_ROWS = Use.READ.bit() | Use.UPDATE.bit() | Use.DELETE.bit();
 
   /** A row, or with the key 0 a table. */
   private record Place(int hash, String table, int key, List<Object> values) {
@@ -88,6 +89,28 @@ public final class Footprint {
 
   public boolean conflicts(Footprint other) {
     return everything || other.everything || contested(other) != null;
+  }
+
+  /**
+   * Whether it needs more of rows than another one has. Rows that it adds or refers to count only
+   * if the other one has looked for them.
+   */
+  public boolean reachesBeyond(Footprint other) {
+    if (isWide()) {
+      return true;
+    }
+    for (Map.Entry<Place, Claim> own : claims.entrySet()) {
+      Claim claim = own.getValue();
+      Claim theirs = other.claims.get(own.getKey());
+      boolean more =
+          theirs == null
+              ? (claim.uses & FOUND_ROWS) != 0
+              : (claim.excludes & ~theirs.excludes) != 0;
+      if (more && own.getKey().key() != 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Where it conflicts with another one, for a person; null if it does not. */

@@ -93,6 +93,18 @@ public final class RowAccess {
     return returnsRows;
   }
 
+  /** Whether it may read rows that it neither changes nor takes with FOR UPDATE. */
+  public boolean readsUnlocked() {
+    return !isKnown() || touches.stream().anyMatch(touch -> touch.use() == Use.READ);
+  }
+
+  /** Tells of each table that it is known to touch. */
+  public void forEachTable(Consumer<String> action) {
+    if (isKnown()) {
+      touches.forEach(touch -> action.accept(touch.table()));
+    }
+  }
+
   /** Tells of each table in which it changes or deletes rows. */
   public void forEachChangedTable(Consumer<String> action) {
     for (Touch touch : touches == null ? List.<Touch>of() : touches) {
