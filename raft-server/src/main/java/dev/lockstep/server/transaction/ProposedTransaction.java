@@ -20,6 +20,7 @@ public final class ProposedTransaction {
   private final CommandResult result;
   private final byte[] entry;
   private Footprint footprint;
+  private StepTrail trail;
   private SessionValues before;
   private SessionValues after;
   private boolean leftOut;
@@ -66,8 +67,17 @@ public final class ProposedTransaction {
     return footprint;
   }
 
-  void setFootprint(Footprint touched) {
+  /** Null if it can only run as a whole. */
+  StepTrail trail() {
+    return trail;
+  }
+
+  void setSteps(Footprint touched, StepTrail steps) {
     footprint = touched;
+    trail = steps;
+    if (trail != null) {
+      trail.propose();
+    }
   }
 
   byte[] entry() {

@@ -55,7 +55,9 @@ final class Proposing {
     try {
       writer.checkOpen();
       registry.beginCommit(transaction, made);
-      access.speculation().propose(transaction, made, writer.scriptInPlace());
+      access
+          .speculation()
+          .propose(transaction, made, writer.scriptInPlace(), writer.trailIfSound());
       given = writer.propose(() -> proposer.propose(made.entry()));
       if (given && !transaction.definesSchema() && transaction.start().foreignKeys()) {
         registry.proposed(transaction);

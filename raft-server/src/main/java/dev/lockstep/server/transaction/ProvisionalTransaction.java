@@ -78,6 +78,7 @@ public final class ProvisionalTransaction {
   private final TransactionLimits limits;
   private final WriterRun writer;
   private final TakenSteps steps;
+  private final StepTrail trail;
   private final CertifiedReads reads;
   private final DrawnNumbers numbers;
 
@@ -126,7 +127,8 @@ public final class ProvisionalTransaction {
     this.registry = registry;
     this.start = start;
     this.limits = limits;
-    this.writer = new WriterRun(registry, this);
+    this.trail = new StepTrail(start);
+    this.writer = new WriterRun(registry, this, trail);
     this.steps = new TakenSteps(limits, bytes -> registry.takeRoom(this, bytes));
     start.script().forEach(step -> steps.add(step, TakenSteps.bytesOf(step)));
     this.reads = new CertifiedReads(registry, this, steps);
@@ -192,6 +194,10 @@ public final class ProvisionalTransaction {
     return steps.list();
   }
 
+  StepTrail trail() {
+    return trail;
+  }
+
   /** Whether what others write is kept back for it. */
   boolean hasLog() {
     return writer.hasLog();
@@ -205,6 +211,7 @@ public final class ProvisionalTransaction {
   /** It is over, and nobody works on it: its connection may know it for a long time yet. */
   void dropSteps() {
     steps.drop();
+    trail.drop();
   }
 
   /** Whether one of its statements was DDL. */
@@ -337,6 +344,8 @@ public final class ProvisionalTransaction {
     writer.expect(List.of(query));
     leaveSnapshot();
     steps.noteLocking(lock);
+    // Locks name rows by their rowids, which are the log's only on top of all that is proposed.
+    claims.besideOthers &= !registry.hasChangers(this);
     RowTakenException[] taken = new RowTakenException[1];
     TransactionLostException[] over = new TransactionLostException[1];
     StepResult result;
@@ -542,7 +551,7 @@ public final class ProvisionalTransaction {
     }
     claims.changed.took(steps().size(), result);
     steps.add(step, bytes);
-    writer.stepTook(runner.stepOperations());
+    writer.stepTook(step, runner.stepOperations());
     reads.ranOnWriter(writer.isPartial());
     return new StepResult(result, step.seen());
   }

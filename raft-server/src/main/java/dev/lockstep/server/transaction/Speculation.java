@@ -21,8 +21,8 @@ import java.util.function.Function;
 /**
  * The open SQLite transaction of a leader: the committed state, on it the transactions that are
  * proposed and not applied, in the order of their proposal, and on these the steps of one that goes
- * on. Each has a savepoint of its own, so that any number of them can be kept. Nothing of it counts
- * before the log says the same.
+ * on, or an {@link Overlay}. Each has a savepoint of its own, so that any number of them can be
+ * kept. Nothing of it counts before the log says the same.
  *
  * <p>It is used and changed only with the writer's lock held. What other threads know, that a
  * proposal has ended, they only record; {@link #takeEnded} takes it over, once at the beginning of
@@ -55,8 +55,8 @@ public final class Speculation {
   /** Whose steps are on top of all proposed ones; null if nobody's. */
   private ProvisionalTransaction top;
 
-  /** Whether some of its steps, or of the proposed ones, are left out. */
-  private boolean partial;
+  /** Stands on those that are built, in place of a transaction on top. */
+  private final Overlay overlay = new Overlay();
 
   /** Replaced whenever rows may have changed that an open transaction has. */
   private Object era = new Object();
@@ -84,7 +84,7 @@ public final class Speculation {
   /** Whether the transaction's steps are in place, on everything that is proposed at present. */
   boolean isOn(ProvisionalTransaction transaction) throws SQLException {
     takeEnded();
-    return open && top == transaction && !partial && built == proposed.size();
+    return open && top == transaction && built == proposed.size();
   }
 
   /** Whether nothing but the committed state is under the transaction on top. */
@@ -105,63 +105,93 @@ public final class Speculation {
     } else {
       beginWithoutForeignKeys();
     }
-    partial = false;
-    return putOnTop(transaction, start);
+    savepoint(built);
+    connection.savepoint();
+    top = transaction;
+    check();
+    return scriptOf(start);
   }
 
   /**
-   * As {@link #enter}, for some of a transaction's steps: they are never committed in place. Of the
-   * proposed ones only those are run that it needs.
+   * Makes room on the overlay for work of a transaction, and puts there the steps of the proposed
+   * ones that it needs. To be called after {@link #isOn}.
+   *
+   * @param rows what the work touches
+   * @param withOwn whether it needs such steps of its own transaction too
+   * @param reads whether it shows rows, and so must not see what others have not proposed
+   * @return false if one of its own steps has shown something else than before
    */
-  Script enterBeside(ProvisionalTransaction transaction, TransactionStart start)
+  boolean enterBeside(StepTrail trail, Footprint rows, boolean withOwn, boolean reads)
       throws SQLException, Interrupted {
-    takeEnded();
-    partial = true;
-    List<ProposedTransaction> needed = neededFor(transaction.footprint());
-    // What finds its rows by keys ends soon, and needs no budget.
-    if (!withoutForeignKeys && needed.stream().noneMatch(each -> each.footprint().isWide())) {
-      if (!open) {
-        begin(true);
-      }
-      Script script = putOnTop(transaction, start);
-      if (showSame(needed)) {
-        return script;
+    if (!overlay.isUsed() || overlay.isFull() || (reads && overlay.hasChanges())) {
+      beginOverlay(trail, reads);
+    }
+    Overlay.Needs needs = needsOf(withOwn ? trail : null, rows);
+    if (needs != null && needs.areBlocked(trail)) {
+      beginOverlay(trail, reads);
+      needs = needsOf(withOwn ? trail : null, rows);
+    }
+    if (needs != null) {
+      if (run(trail, needs)) {
+        return true;
       }
       rollback();
     }
     build();
-    return putOnTop(transaction, start);
+    beginOverlay(trail, reads);
+    return run(trail, needsOf(withOwn ? trail : null, rows));
   }
 
-  /** Those that are not in place and touch these rows, or the rows of another one of them. */
-  private List<ProposedTransaction> neededFor(Footprint rows) {
-    List<ProposedTransaction> needed = new ArrayList<>(0);
+  private boolean run(StepTrail trail, Overlay.Needs needs) throws Interrupted {
+    if (!needs.areMet()) {
+      counters.replayed();
+    }
+    return overlay.run(trail, needs, runner);
+  }
+
+  /**
+   * Undoes what stands on the proposed ones. A savepoint makes that cheap for the next query, and
+   * every change dearer: SQLite keeps a journal for it, and soon writes that to a file.
+   */
+  private void beginOverlay(StepTrail first, boolean reads) throws SQLException {
+    if (cannotGoBack() || (built == 0 && savepoints > 0 && !reads)) {
+      rollback();
+    }
+    if (!open) {
+      begin(true);
+    }
+    if (built > 0 || reads) {
+      savepoint(built);
+    }
+    overlay.enter(first);
+    check();
+  }
+
+  /** Whether only a rollback makes room for other steps. */
+  private boolean cannotGoBack() {
+    return withoutForeignKeys || (overlay.isUsed() && savepoints == 0);
+  }
+
+  /** Null if a proposed one is among them that can only run as a whole, within its budget. */
+  private Overlay.Needs needsOf(StepTrail own, Footprint rows) {
+    Overlay.Needs needs = overlay.needsOf(rows);
+    if (own != null) {
+      needs.addFrom(own);
+    }
     for (int i = proposed.size() - 1; i >= built; i--) {
-      Footprint touched = proposed.get(i).footprint();
-      boolean needs = touched.conflicts(rows);
-      for (int later = 0; !needs && later < needed.size(); later++) {
-        needs = touched.conflicts(needed.get(later).footprint());
-      }
-      if (needs) {
-        needed.add(0, proposed.get(i));
+      ProposedTransaction each = proposed.get(i);
+      if (needs.touch(each.footprint())) {
+        if (each.trail() == null || !each.trail().isOf(era) || each.footprint().isWide()) {
+          return null;
+        }
+        needs.addFrom(each.trail());
       }
     }
-    return needed;
+    return needs;
   }
 
-  private boolean showSame(List<ProposedTransaction> transactions) throws Interrupted {
-    try {
-      for (ProposedTransaction each : transactions) {
-        TransactionCommand command = each.command();
-        Script script = new Script(command.clockMillis(), command.seed(), SessionValues.NONE);
-        if (runner.firstDifference(command.steps(), script, null) >= 0) {
-          return false;
-        }
-      }
-      return true;
-    } catch (Dissolved e) {
-      return false;
-    }
+  Overlay overlay() {
+    return overlay;
   }
 
   /** Whether one of the proposed ones touches these rows. */
@@ -183,12 +213,8 @@ public final class Speculation {
     era = new Object();
   }
 
-  private Script putOnTop(ProvisionalTransaction transaction, TransactionStart start)
-      throws SQLException {
-    savepoint(built);
-    connection.savepoint();
-    top = transaction;
-    check();
+  /** The surroundings in which a transaction begins on those that are built. */
+  Script scriptOf(TransactionStart start) {
     return new Script(start.clockMillis(), start.seed(), valuesOf(start.session(), built));
   }
 
@@ -214,7 +240,7 @@ public final class Speculation {
 
   private void build() throws SQLException, Interrupted {
     takeEnded();
-    if (withoutForeignKeys) {
+    if (cannotGoBack()) {
       rollback();
     }
     boolean whole = false;
@@ -317,6 +343,7 @@ public final class Speculation {
     savepoints = position + 1;
     built = Math.min(built, position);
     top = null;
+    overlay.clear();
   }
 
   /**
@@ -324,8 +351,13 @@ public final class Speculation {
    * next one's come on top of them.
    *
    * @param script as the steps have left it; null if they are not in place
+   * @param trail null unless its steps may run again one by one
    */
-  void propose(ProvisionalTransaction transaction, ProposedTransaction proposal, Script script)
+  void propose(
+      ProvisionalTransaction transaction,
+      ProposedTransaction proposal,
+      Script script,
+      StepTrail trail)
       throws SQLException {
     boolean inPlace = isOn(transaction);
     if (proposal.isEnded()) {
@@ -342,8 +374,12 @@ public final class Speculation {
       definitions |= proposal.command() == null || Script.containsDefinition(proposal.command());
       built++;
       top = null;
+    } else if (overlay.hasChanges()
+        && (trail == null || overlay.isInTheWay(trail, transaction.footprint()))) {
+      // Steps that stand there would come before it.
+      undoTop();
     }
-    proposal.setFootprint(transaction.footprint());
+    proposal.setSteps(transaction.footprint(), trail);
     if (proposal.footprint().isEverything()) {
       beginEra();
     }
@@ -366,6 +402,8 @@ public final class Speculation {
     }
     if (built > first) {
       keep(first);
+    } else if (overlay.isUsed()) {
+      undoTop();
     }
     proposed.removeIf(ProposedTransaction::isEnded);
     beginEra();
@@ -379,8 +417,9 @@ public final class Speculation {
             ? built <= proposed.size()
                 && built <= savepoints
                 && savepoints <= built + 1
-                && (top == null || savepoints == built + 1)
-            : built == 0 && savepoints == 0 && top == null;
+                && (top == null || (savepoints == built + 1 && !overlay.isUsed()))
+                && (!overlay.isUsed() || built == 0 || savepoints == built + 1)
+            : built == 0 && savepoints == 0 && top == null && !overlay.isUsed();
     if (!right || !lock.isHeldByCurrentThread()) {
       throw new IllegalStateException(
           "the writer's transaction is not as it should be: open "
@@ -460,6 +499,7 @@ public final class Speculation {
     built = 0;
     savepoints = 0;
     top = null;
+    overlay.clear();
     definitions = false;
     withoutForeignKeys = false;
   }
@@ -467,12 +507,16 @@ public final class Speculation {
   /** Undoes the steps of this transaction, if they are in place. */
   void abandon(ProvisionalTransaction transaction) throws SQLException {
     takeEnded();
-    if (open && top == transaction) {
-      if (built == 0) {
-        rollback();
-      } else {
-        keep(built);
-      }
+    if (open && (top == transaction || overlay.isUsedBy(transaction.trail()))) {
+      undoTop();
+    }
+  }
+
+  private void undoTop() throws SQLException {
+    if (built == 0) {
+      rollback();
+    } else {
+      keep(built);
     }
   }
 

@@ -11,18 +11,73 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lets a step run on top of only those earlier steps of its transaction whose rows it touches, so
- * that switching between open transactions is cheap. For the thread that works on the transaction.
+ * What each step of a transaction has touched, so that one can run again without the others.
+ * Guarded by the writer's lock.
  */
 final class StepTrail {
-  /** What a step has touched, and the surroundings that it has left. */
-  private record Mark(Footprint footprint, int statementsRun, SessionValues values) {}
+  /** A step, with the surroundings in which it began. Equal to no other. */
+  final class Mark {
+    private final Step step;
+    private final Footprint footprint;
+    private final boolean changes;
+    private final int statementsBefore = statementsRun;
+    private final SessionValues valuesBefore = values;
 
-  private final List<Mark> marks = new ArrayList<>();
+    private Mark(Step step, Footprint footprint) {
+      this.step = step;
+      this.footprint = footprint;
+      this.changes = !PinnedSnapshot.canRun(step.statements());
+    }
 
-  /** There is another step. */
-  void add(Footprint footprint, Script script) {
-    marks.add(new Mark(footprint, script.statementsRun(), script.values()));
+    StepTrail trail() {
+      return StepTrail.this;
+    }
+
+    Footprint footprint() {
+      return footprint;
+    }
+
+    boolean changes() {
+      return changes;
+    }
+
+    /** Runs it again. */
+    boolean showsSame(ScriptRunner runner) throws Dissolved, Interrupted {
+      Script script = new Script(start.clockMillis(), start.seed(), valuesBefore);
+      script.setStatementsRun(statementsBefore);
+      return runner.firstDifference(List.of(step), script, null) < 0;
+    }
+  }
+
+  private final TransactionStart start;
+  private volatile List<Mark> marks = new ArrayList<>();
+  private int statementsRun;
+  private SessionValues values;
+
+  /** The {@link Speculation#era} in which the steps were last known to show what they did. */
+  private Object era;
+
+  private int overtakings;
+  private boolean proposed;
+
+  StepTrail(TransactionStart start) {
+    this.start = start;
+  }
+
+  /** There is another step, which has left the script like this. */
+  Mark add(Step step, Footprint footprint, Script script) {
+    if (values == null) {
+      values = script.valuesBefore();
+    }
+    Mark mark = new Mark(step, footprint);
+    marks.add(mark);
+    statementsRun = script.statementsRun();
+    values = script.values();
+    return mark;
+  }
+
+  List<Mark> marks() {
+    return marks;
   }
 
   /** Whether it knows all of them. */
@@ -30,30 +85,40 @@ final class StepTrail {
     return marks.size() == steps.size();
   }
 
-  /**
-   * Runs the steps again that the next one needs, and passes over the others.
-   *
-   * @return whether they show what they did
-   */
-  boolean replay(List<Step> steps, Footprint next, ScriptRunner runner, Script script)
-      throws Dissolved, Interrupted {
-    Footprint needed = new Footprint();
-    needed.add(next);
-    boolean[] runs = new boolean[steps.size()];
-    for (int i = runs.length - 1; i >= 0; i--) {
-      Footprint touched = marks.get(i).footprint();
-      runs[i] = !PinnedSnapshot.canRun(steps.get(i).statements()) && touched.conflicts(needed);
-      if (runs[i]) {
-        needed.add(touched);
-      }
+  /** Makes new surroundings as the steps have left them. */
+  void passOver(Script script) {
+    if (values != null) {
+      script.setStatementsRun(statementsRun);
+      script.setValues(values);
     }
-    for (int i = 0; i < runs.length; i++) {
-      if (runs[i] && runner.firstDifference(steps.subList(i, i + 1), script, null) >= 0) {
-        return false;
-      }
-      script.setStatementsRun(marks.get(i).statementsRun());
-      script.setValues(marks.get(i).values());
-    }
-    return true;
+  }
+
+  /** All steps show at present what they did. */
+  void verified(Object presentEra, Claims claims) {
+    era = presentEra;
+    overtakings = claims.overtakings;
+  }
+
+  /** Whether nobody can have changed its rows since then. */
+  boolean isVerified(Object presentEra, Claims claims) {
+    return isOf(presentEra) && overtakings == claims.overtakings;
+  }
+
+  boolean isOf(Object presentEra) {
+    return era == presentEra;
+  }
+
+  /** Its transaction is given to the log: others may stand on its steps. */
+  void propose() {
+    proposed = true;
+  }
+
+  boolean isProposed() {
+    return proposed;
+  }
+
+  /** Gives the memory of the steps back. For any thread. */
+  void drop() {
+    marks = new ArrayList<>();
   }
 }

@@ -20,6 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -512,12 +513,20 @@ public final class TransactionRegistry implements AutoCloseable {
 
   /** The other transactions that may have changed rows of a request, and are not in the log. */
   synchronized List<ProvisionalTransaction> changingBeside(ProvisionalTransaction transaction) {
+    return changersOf(transaction).filter(other -> other.state != State.COMMITTING).toList();
+  }
+
+  /** Whether there is such a one, be it in the log or not. */
+  synchronized boolean hasChangers(ProvisionalTransaction transaction) {
+    return changersOf(transaction).findAny().isPresent();
+  }
+
+  private Stream<ProvisionalTransaction> changersOf(ProvisionalTransaction transaction) {
     Footprint rows =
         transaction.isKnownByRows() ? transaction.claims.wanted : Footprint.everything();
     return open.stream()
-        .filter(other -> other != transaction && other.state != State.COMMITTING)
-        .filter(other -> other.hasChanged() && other.footprint().conflicts(rows))
-        .toList();
+        .filter(other -> other != transaction && other.hasChanged())
+        .filter(other -> other.footprint().conflicts(rows));
   }
 
   /** A transaction has these rows because it has changed them, unless another one has them. */

@@ -52,16 +52,13 @@ final class WriterRun implements WriterLock.Interruptible {
   /** Its latest, or null. */
   private volatile Reservation reservation;
 
-  private final StepTrail trail = new StepTrail();
+  private final StepTrail trail;
 
   /** Whether the last work ran without all that comes before it in the log. */
   private boolean partial;
 
-  // When the steps were last known to show what they did.
-  private Object era;
-  private int overtakings;
-
-  WriterRun(TransactionRegistry registry, ProvisionalTransaction transaction) {
+  WriterRun(TransactionRegistry registry, ProvisionalTransaction transaction, StepTrail trail) {
+    this.trail = trail;
     this.registry = registry;
     this.access = registry.access();
     this.transaction = transaction;
@@ -227,8 +224,6 @@ final class WriterRun implements WriterLock.Interruptible {
         throw new Interrupted();
       }
       long replayNanos = replay() ? System.nanoTime() - start : 0;
-      era = access.speculation().era();
-      overtakings = transaction.claims.overtakings;
       T result = work.run(access.runner(), script);
       // A client that pauses for longer would not use it.
       if (!transaction.isShort() && replayNanos > log.pauseNanos()) {
@@ -255,48 +250,68 @@ final class WriterRun implements WriterLock.Interruptible {
    */
   private boolean replay() throws SQLException, Interrupted, TransactionLostException {
     Speculation speculation = access.speculation();
-    if (speculation.isOn(transaction)) {
-      return false;
-    }
+    boolean inPlace = speculation.isOn(transaction);
+    Object era = speculation.era();
+    boolean ran = !inPlace && putInPlace(speculation);
+    trail.verified(era, transaction.claims);
+    return ran;
+  }
+
+  private boolean putInPlace(Speculation speculation)
+      throws SQLException, Interrupted, TransactionLostException {
     stepsNanos = 0;
     List<Step> steps = transaction.steps();
     Claims claims = transaction.claims;
-    TransactionStart start = transaction.start();
-    partial = claims.besideOthers && transaction.isKnownByRows() && trail.covers(steps);
-    script =
-        partial
-            ? speculation.enterBeside(transaction, start)
-            : speculation.enter(transaction, start);
-    boolean unchanged = partial && era == speculation.era() && overtakings == claims.overtakings;
-    long index = !partial && speculation.isOnCommittedState() ? access.appliedIndex() : 0;
-    if (steps.isEmpty()) {
-      stepsTook(0);
-      seenIndex = index;
+    partial = claims.besideOthers && isKnownByTrail();
+    if (partial && (steps.isEmpty() || trail.isVerified(speculation.era(), claims))) {
+      if (!speculation.enterBeside(trail, claims.wanted, true, showsRows())) {
+        undo();
+        throw transaction.conflict();
+      }
+      script = speculation.scriptOf(transaction.start());
+      trail.passOver(script);
+      stepsTook(operations);
+      seenIndex = 0;
       return false;
     }
+    if (partial) {
+      speculation.enterBeside(trail, transaction.footprint(), false, true);
+      script = speculation.scriptOf(transaction.start());
+      trail.marks().forEach(speculation.overlay()::add);
+    } else {
+      script = speculation.enter(transaction, transaction.start());
+    }
+    long index = !partial && speculation.isOnCommittedState() ? access.appliedIndex() : 0;
+    stepsTook(steps.isEmpty() ? 0 : runAll(steps));
+    seenIndex = index;
+    return !steps.isEmpty();
+  }
+
+  private boolean isKnownByTrail() {
+    return transaction.isKnownByRows() && trail.covers(transaction.steps());
+  }
+
+  private boolean showsRows() {
+    return transaction.claims.wantsToRead()
+        || expected.size() != 1
+        || expected.get(0).kind() != StatementCommand.Kind.CHANGE;
+  }
+
+  /** Returns the operations that they took. */
+  private long runAll(List<Step> steps) throws SQLException, Interrupted, TransactionLostException {
     registry.counters().replayed();
     if (transaction.definesSchema()) {
-      speculation.noteDefinition();
+      access.speculation().noteDefinition();
     }
     long before = access.connection().writer().operations();
-    boolean same;
     try {
-      same =
-          unchanged
-              ? trail.replay(steps, claims.wanted, access.runner(), script)
-              : access.runner().firstDifference(steps, script, null) < 0;
+      if (access.runner().firstDifference(steps, script, null) < 0) {
+        return access.connection().writer().operations() - before;
+      }
     } catch (Dissolved e) {
-      speculation.rollback();
-      same = false;
+      undo();
     }
-    if (!same) {
-      throw transaction.conflict();
-    }
-    if (!unchanged) {
-      stepsTook(access.connection().writer().operations() - before);
-    }
-    seenIndex = index;
-    return true;
+    throw transaction.conflict();
   }
 
   private void undo() throws SQLException {
@@ -317,11 +332,20 @@ final class WriterRun implements WriterLock.Interruptible {
   }
 
   /** There is another step, which ran on the others and took so many operations. */
-  void stepTook(long stepOperations) {
+  void stepTook(Step step, long stepOperations) {
     stepsTook(operations + stepOperations);
-    if (!transaction.footprint().isEverything()) {
-      trail.add(transaction.claims.wanted, script);
+    if (partial) {
+      access.speculation().overlay().add(trail.add(step, transaction.claims.wanted, script));
+    } else if (!transaction.footprint().isEverything()) {
+      trail.add(step, transaction.claims.wanted, script);
     }
+  }
+
+  /** Null unless others can run single steps of it that they need. With the writer's lock held. */
+  StepTrail trailIfSound() {
+    boolean sound =
+        isKnownByTrail() && trail.isVerified(access.speculation().era(), transaction.claims);
+    return sound ? trail : null;
   }
 
   /** Whether the present work runs without all that comes before it in the log. */

@@ -45,6 +45,9 @@ final class Interleaving implements AutoCloseable {
   /** Whether requests tell which rows they touch. */
   private final boolean byRows;
 
+  /** Whether they touch single rows only, so that their steps stand on the writer together. */
+  private final boolean keyed;
+
   private final LeaderAndFollower cluster;
   private final List<Client> clients = new ArrayList<>();
 
@@ -75,6 +78,7 @@ final class Interleaving implements AutoCloseable {
   Interleaving(Path directory, long seed) {
     random = new Random(seed);
     byRows = seed % 2 == 0;
+    keyed = seed % 4 == 0;
     cluster = new LeaderAndFollower(directory);
     for (int i = 0; i < CLIENTS; i++) {
       clients.add(new Client(cluster.openSession(i + 1)));
@@ -120,7 +124,7 @@ final class Interleaving implements AutoCloseable {
 
   private void step(Client client) {
     if (client.transaction == null) {
-      boolean queued = random.nextInt(3) > 0;
+      boolean queued = keyed || random.nextInt(3) > 0;
       client.transaction =
           cluster.begin(
               client.session, queued ? TransactionMode.QUEUED : TransactionMode.OPTIMISTIC);
@@ -128,7 +132,7 @@ final class Interleaving implements AutoCloseable {
       client.work.transaction = true;
     }
     try {
-      boolean several = random.nextInt(12) == 0;
+      boolean several = !keyed && random.nextInt(12) == 0;
       String sql = several ? FAILING : statement(true);
       if (!request(client, several || !byRows ? Intent.unknown(null) : cluster.intentOf(sql))) {
         return;
@@ -205,8 +209,9 @@ final class Interleaving implements AutoCloseable {
   }
 
   private String statement(boolean inTransaction) {
-    int k = 1 + random.nextInt(4);
-    return switch (random.nextInt(inTransaction ? 16 : 7)) {
+    int k = 1 + random.nextInt(keyed ? 10 : 4);
+    int kind = random.nextInt(inTransaction ? 16 : 7);
+    return switch (keyed && kind % 8 != 7 ? kind % 4 : kind) {
       case 0, 1 -> "UPDATE kv SET v = v + " + random.nextInt(5) + " WHERE k = " + k;
       case 2 -> "INSERT INTO kv VALUES (" + k + ", " + random.nextInt(60) + ")";
       case 3 -> "DELETE FROM kv WHERE k = " + k;

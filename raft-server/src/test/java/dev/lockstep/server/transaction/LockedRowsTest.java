@@ -76,6 +76,34 @@ final class LockedRowsTest {
   }
 
   @Test
+  void rowOfAProposedInsertIsLockedUnderTheRowidThatItIsGoingToHave() throws Exception {
+    cluster.execute(alice, "CREATE TABLE named(name TEXT PRIMARY KEY)");
+    for (String name : List.of("a", "b")) {
+      String insert = "INSERT INTO named VALUES ('" + name + "')";
+      TestTransaction writer = cluster.begin(name.equals("a") ? alice : bob);
+      writer.requestFor(cluster.intentOf(insert)).run(insert);
+      writer.commit();
+    }
+    cluster.registry().access().lock().lock();
+    try {
+      cluster.registry().access().rollback();
+    } finally {
+      cluster.registry().access().lock().unlock();
+    }
+    RowLock.Key rowid = new RowLock.Key("named", "`named`.`rowid`", "`rowid`");
+    RowLock lock =
+        new RowLock(WhenTaken.WAIT, List.of(rowid), "SELECT name", "FROM named", "name = 'b'", "");
+    String query = lock.query(java.util.Map.of());
+    TestTransaction locker = cluster.begin(SessionId.NONE);
+
+    locker.requestFor(cluster.intentOf(query + " FOR UPDATE"));
+    locker.provisional.stepLocking(TestReplica.statement(query), lock, new Footprint());
+
+    assertThat(cluster.registry().rowsOfOthers(cluster.begin(SessionId.NONE).provisional))
+        .containsEntry("named", List.of(2L));
+  }
+
+  @Test
   void rowIsForAnotherTransactionWhenTheFirstIsOver() throws Exception {
     RowLock first = lock(WhenTaken.WAIT, "id = 1", "");
     TestTransaction holder = cluster.begin(alice, TransactionMode.OPTIMISTIC);
