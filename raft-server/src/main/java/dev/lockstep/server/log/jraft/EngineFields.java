@@ -7,6 +7,14 @@ import java.lang.invoke.VarHandle;
 final class EngineFields {
   private EngineFields() {}
 
+  static Class<?> nested(Class<?> owner, String name) {
+    try {
+      return Class.forName(owner.getName() + "$" + name, false, owner.getClassLoader());
+    } catch (ClassNotFoundException e) {
+      throw new LinkageError("this version of the engine has no class " + name, e);
+    }
+  }
+
   static VarHandle find(Class<?> owner, String name, Class<?> type) {
     try {
       return MethodHandles.privateLookupIn(owner, MethodHandles.lookup())

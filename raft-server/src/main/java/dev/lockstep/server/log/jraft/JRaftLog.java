@@ -378,7 +378,23 @@ public final class JRaftLog implements ReplicatedLog {
     }
   }
 
-  private void give(OpenProposal open) {
+  private void give(List<OpenProposal> group) {
+    if (group.size() < 2 || !giveTogether(group)) {
+      group.forEach(this::giveAlone);
+    }
+  }
+
+  private boolean giveTogether(List<OpenProposal> group) {
+    try {
+      group.forEach(open -> connections.announce(open.command.length));
+      return TaskQueue.offer(node, group);
+    } catch (RuntimeException | OutOfMemoryError e) {
+      LOG.debug("a group of commands goes one by one", e);
+      return false;
+    }
+  }
+
+  private void giveAlone(OpenProposal open) {
     try {
       connections.announce(open.command.length);
       node.apply(new Task(ByteBuffer.wrap(open.command), open, open.term));

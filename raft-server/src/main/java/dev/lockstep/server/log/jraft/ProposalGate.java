@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 final class ProposalGate {
   /** Takes the proposals that pass; may end them at once, and throws nothing. */
   interface Engine {
-    void accept(OpenProposal proposal);
+    void accept(List<OpenProposal> group);
   }
 
   /** Runs a task after a while, on another thread; throws nothing. */
@@ -100,7 +100,7 @@ final class ProposalGate {
     List<OpenProposal> group = begin(regardless);
     while (group != null) {
       // Without the lock: the engine ends proposals, and whoever waits for them has locks too.
-      group.forEach(engine::accept);
+      engine.accept(group);
       group = next();
     }
   }

@@ -26,7 +26,7 @@ final class ProposalGateTest {
       new OpenProposals(
           100_000,
           new ProposalGate(
-              open -> engine.accept(open),
+              group -> group.forEach(open -> engine.accept(open)),
               (nanos, task) -> alarms.add(new Alarm(now + nanos, task)),
               () -> now));
 

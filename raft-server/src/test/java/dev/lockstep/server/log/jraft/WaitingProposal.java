@@ -2,6 +2,7 @@ package dev.lockstep.server.log.jraft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.lockstep.server.log.CommitDelay;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.Proposal;
 import java.util.concurrent.CompletableFuture;
@@ -10,12 +11,23 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A proposal that counts how often it was ended. */
 final class WaitingProposal implements Proposal {
   private final String command;
+  private final CommitDelay delay;
   private final AtomicInteger ends = new AtomicInteger();
   private final CompletableFuture<Long> index = new CompletableFuture<>();
   private volatile LogFailure failure;
 
   WaitingProposal(String command) {
+    this(command, CommitDelay.NONE);
+  }
+
+  WaitingProposal(String command, CommitDelay delay) {
     this.command = command;
+    this.delay = delay;
+  }
+
+  @Override
+  public CommitDelay delay() {
+    return delay;
   }
 
   static String text(byte[] command) {
