@@ -10,6 +10,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import org.sqlite.core.Codes;
 import org.sqlite.core.CoreStatement;
+import org.sqlite.core.DB;
 
 /**
  * Between SQLite's values and the protocol's. Rows are read below JDBC: a {@code ResultSet} asks
@@ -26,20 +27,20 @@ public final class RowEncoder {
   public static void encodeRow(PreparedStatement statement, int columns, WireWriter out)
       throws SQLException {
     ((CoreStatement) statement)
-        .pointer.safeRunConsume(
-            (database, pointer) -> {
-              for (int i = 0; i < columns; i++) {
-                switch (database.column_type(pointer, i)) {
-                  case Codes.SQLITE_INTEGER ->
-                      Values.writeInteger(out, database.column_long(pointer, i));
-                  case Codes.SQLITE_FLOAT ->
-                      Values.writeReal(out, database.column_double(pointer, i));
-                  case Codes.SQLITE_TEXT -> writeText(out, database.column_blob(pointer, i));
-                  case Codes.SQLITE_BLOB -> writeBlob(out, database.column_blob(pointer, i));
-                  default -> Values.writeNull(out);
-                }
-              }
-            });
+        .pointer.safeRunConsume((database, pointer) -> encodeRow(database, pointer, columns, out));
+  }
+
+  static void encodeRow(DB database, long pointer, int columns, WireWriter out)
+      throws SQLException {
+    for (int i = 0; i < columns; i++) {
+      switch (database.column_type(pointer, i)) {
+        case Codes.SQLITE_INTEGER -> Values.writeInteger(out, database.column_long(pointer, i));
+        case Codes.SQLITE_FLOAT -> Values.writeReal(out, database.column_double(pointer, i));
+        case Codes.SQLITE_TEXT -> writeText(out, database.column_blob(pointer, i));
+        case Codes.SQLITE_BLOB -> writeBlob(out, database.column_blob(pointer, i));
+        default -> Values.writeNull(out);
+      }
+    }
   }
 
   /** The bytes of the texts and blobs in the row that the statement stands on. Copies them. */

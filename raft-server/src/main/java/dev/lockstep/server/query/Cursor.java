@@ -5,6 +5,7 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.server.execute.NativeRows;
 import dev.lockstep.server.execute.RowEncoder;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.request.MemoryBudget;
@@ -181,11 +182,22 @@ public final class Cursor implements OpenRows {
 
   private RowBatch read(int count, WireWriter out, boolean whole, BooleanSupplier enough)
       throws SQLException {
-    int max = rowsMax(count);
+    int taken = NativeRows.with(statement, rows -> read(rows, rowsMax(count), out, whole, enough));
+    if (heldBytes > 0 || !whole) {
+      // The client has rows already, and cannot be refused any more.
+      long more = keptBytes() - heldBytes;
+      lease.openRows().take(more);
+      heldBytes += more;
+    }
+    return new RowBatch(taken, out.buffer(), 0, out.size());
+  }
+
+  private int read(NativeRows rows, int max, WireWriter out, boolean whole, BooleanSupplier enough)
+      throws SQLException {
     int taken = 0;
     while (onRow && taken < max && out.size() < BATCH_BYTES && !enough.getAsBoolean()) {
       int end = out.size();
-      if (!encodeRow(out, whole)) {
+      if (!encodeRow(rows, out, whole)) {
         if (whole || taken == 0) {
           throw new RowsMemory.ShortException();
         }
@@ -195,15 +207,9 @@ public final class Cursor implements OpenRows {
       rowBytesMax = Math.max(rowBytesMax, out.size() - end);
       taken++;
       rowsLeft--;
-      onRow = rowsLeft > 0 && Stepping.next(statement);
+      onRow = rowsLeft > 0 && rows.next();
     }
-    if (heldBytes > 0 || !whole) {
-      // The client has rows already, and cannot be refused any more.
-      long more = keptBytes() - heldBytes;
-      lease.openRows().take(more);
-      heldBytes += more;
-    }
-    return new RowBatch(taken, out.buffer(), 0, out.size());
+    return taken;
   }
 
   /**
@@ -217,7 +223,7 @@ public final class Cursor implements OpenRows {
       return false;
     }
     if (ahead == null) {
-      ahead = new ReadAhead();
+      ahead = new ReadAhead(lease.openRows());
     }
     lease.lendTo(ahead);
     boolean permitted = lease.readsAhead().tryAcquire();
@@ -279,9 +285,13 @@ public final class Cursor implements OpenRows {
     return false;
   }
 
-  /** The event that {@link #next} may be called. */
+  /** The event that {@link #next} may be called. May pause for a moment. */
   CompletableFuture<Void> ready() {
-    return ahead == null ? CompletableFuture.completedFuture(null) : ahead.ready();
+    if (ahead == null) {
+      return CompletableFuture.completedFuture(null);
+    }
+    ahead.gather();
+    return ahead.ready();
   }
 
   /**
@@ -323,12 +333,12 @@ public final class Cursor implements OpenRows {
   }
 
   /** Returns false if there is no memory for it; it can be encoded again then. */
-  private boolean encodeRow(WireWriter out, boolean whole) throws SQLException {
+  private boolean encodeRow(NativeRows rows, WireWriter out, boolean whole) throws SQLException {
     if (COPIES != null) {
       COPIES.acquireUninterruptibly();
     }
     try {
-      RowEncoder.encodeRow(statement, columns.size(), out);
+      rows.encode(columns.size(), out);
       return true;
     } catch (RowsMemory.ShortException | OutOfMemoryError e) {
       return false;

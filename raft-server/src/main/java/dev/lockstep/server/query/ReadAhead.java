@@ -1,10 +1,13 @@
 package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.server.request.MemoryBudget;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The next batches of a cursor, read while its client is busy with those before. One thread reads,
@@ -13,11 +16,25 @@ import java.util.concurrent.CompletableFuture;
  */
 final class ReadAhead {
   /** With two, the reading goes on while a fetch takes one. */
-  private static final int BATCHES_MAX = 2;
+  private static final int BATCHES_MIN = 2;
+
+  /** For a client that has taken so many, while there is plenty of memory. */
+  static final int BATCHES_MAX = 8;
+
+  /** Too short for all of these to be read, if each has at least {@link #LARGE_BYTES}. */
+  private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+  private static final int LARGE_BYTES = 64 << 10;
 
   private record Batch(RowBatch rows, RowsMemory memory) {}
 
   private final Deque<Batch> batches = new ArrayDeque<>(BATCHES_MAX);
+  private final MemoryBudget budget;
+
+  /** Batches that the client has taken, and the size of the last one. */
+  private long taken;
+
+  private int takenBytes;
 
   /** Kept for the fetch that would have met it. */
   private Throwable failure;
@@ -26,9 +43,20 @@ final class ReadAhead {
   private volatile boolean hurried;
   private CompletableFuture<Void> changed = new CompletableFuture<>();
 
+  /**
+   * @param budget accounts the batches
+   */
+  ReadAhead(MemoryBudget budget) {
+    this.budget = budget;
+  }
+
+  private int batchesMax() {
+    return taken >= BATCHES_MAX && budget.hasPlenty() ? BATCHES_MAX : BATCHES_MIN;
+  }
+
   /** Whether the caller is to read now. */
   synchronized boolean begin() {
-    if (reading || failure != null || batches.size() >= BATCHES_MAX) {
+    if (reading || failure != null || batches.size() >= batchesMax()) {
       return false;
     }
     reading = true;
@@ -48,7 +76,7 @@ final class ReadAhead {
     } else {
       batches.add(new Batch(rows, memory));
     }
-    reading = more && !hurried && batches.size() < BATCHES_MAX;
+    reading = more && !hurried && batches.size() < batchesMax();
     changed.complete(null);
     changed = new CompletableFuture<>();
     return reading;
@@ -75,6 +103,20 @@ final class ReadAhead {
     return reading;
   }
 
+  /**
+   * Lets some batches of a long result come together, if none is here. To wake a waiting thread for
+   * each of them costs the reading one a tenth of its time.
+   */
+  void gather() {
+    if (isOutrun()) {
+      LockSupport.parkNanos(GATHER_NANOS);
+    }
+  }
+
+  private synchronized boolean isOutrun() {
+    return reading && batches.isEmpty() && takenBytes >= LARGE_BYTES && batchesMax() > BATCHES_MIN;
+  }
+
   /** The event that {@link #take} has something, or that the reader is free. */
   synchronized CompletableFuture<Void> ready() {
     return reading && batches.isEmpty() ? changed.copy() : CompletableFuture.completedFuture(null);
@@ -97,6 +139,8 @@ final class ReadAhead {
       batches.push(new Batch(batch.rows().after(first), batch.memory()));
     } else {
       batch.memory().close();
+      taken++;
+      takenBytes = first.byteCount();
     }
     return first;
   }

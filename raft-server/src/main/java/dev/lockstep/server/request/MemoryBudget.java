@@ -43,6 +43,11 @@ public final class MemoryBudget {
     return held.get() >= bytesMax;
   }
 
+  /** Whether so much is free that some can go to what is not needed yet. */
+  public boolean hasPlenty() {
+    return held.get() < bytesMax / 4;
+  }
+
   public void release(long bytes) {
     if (held.addAndGet(-bytes) < 0) {
       throw new IllegalStateException("more bytes given back than taken: " + held.get());

@@ -101,6 +101,27 @@ final class ReadAheadTest {
   }
 
   @Test
+  void moreIsReadAheadForALongResultWhileThereIsPlentyOfMemory() throws SQLException {
+    long batch = heldAfter(1) / 2;
+
+    assertThat(heldAfter(2 * ReadAhead.BATCHES_MAX) / batch).isEqualTo(ReadAhead.BATCHES_MAX);
+
+    lease.openRows().take(MEMORY_BYTES / 2);
+    assertThat((heldAfter(2 * ReadAhead.BATCHES_MAX) - MEMORY_BYTES / 2) / batch).isEqualTo(2);
+    lease.openRows().release(MEMORY_BYTES / 2);
+  }
+
+  private long heldAfter(int fetches) throws SQLException {
+    try (Cursor cursor = open("WHERE i > 100000")) {
+      for (int i = 0; i < fetches; i++) {
+        fetch(cursor, 500);
+        reading.join();
+      }
+      return lease.openRows().held();
+    }
+  }
+
+  @Test
   void nothingIsReadAheadBesideAnotherCursor() throws SQLException {
     try (Cursor one = open("");
         Cursor other = open("")) {

@@ -1,0 +1,46 @@
+package dev.lockstep.server.execute;
+
+import dev.lockstep.protocol.WireWriter;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import org.sqlite.core.Codes;
+import org.sqlite.core.CoreStatement;
+import org.sqlite.core.DB;
+
+/**
+ * The rows of a running statement, for which its connection is locked once instead of twice for
+ * each row. Valid only inside {@link #with}.
+ */
+public final class NativeRows {
+  private final DB database;
+  private final long pointer;
+
+  /** Takes some rows, and returns how many. */
+  public interface Reading {
+    int read(NativeRows rows) throws SQLException;
+  }
+
+  private NativeRows(DB database, long pointer) {
+    this.database = database;
+    this.pointer = pointer;
+  }
+
+  public static int with(PreparedStatement statement, Reading reading) throws SQLException {
+    return ((CoreStatement) statement)
+        .pointer.safeRunInt((database, pointer) -> reading.read(new NativeRows(database, pointer)));
+  }
+
+  /** Appends the values of the row that the statement stands on. */
+  public void encode(int columns, WireWriter out) throws SQLException {
+    RowEncoder.encodeRow(database, pointer, columns, out);
+  }
+
+  /** Goes to the next row; false if there is none. */
+  public boolean next() throws SQLException {
+    int code = database.step(pointer);
+    if (code != Codes.SQLITE_ROW && code != Codes.SQLITE_DONE) {
+      database.throwex(code);
+    }
+    return code == Codes.SQLITE_ROW;
+  }
+}
