@@ -71,7 +71,7 @@ final class Overlay {
   }
 
   /** Whether it has a step on these rows of another transaction that is not proposed. */
-  boolean isInTheWay(StepTrail own, Footprint rows) {
+  private boolean isInTheWay(StepTrail own, Footprint rows) {
     for (Mark mark : present) {
       if (mark.trail() != own && !mark.trail().isProposed() && mark.footprint().conflicts(rows)) {
         return true;

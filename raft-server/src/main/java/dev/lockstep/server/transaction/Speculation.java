@@ -374,10 +374,6 @@ public final class Speculation {
       definitions |= proposal.command() == null || Script.containsDefinition(proposal.command());
       built++;
       top = null;
-    } else if (overlay.hasChanges()
-        && (trail == null || overlay.isInTheWay(trail, transaction.footprint()))) {
-      // Steps that stand there would come before it.
-      undoTop();
     }
     proposal.setSteps(transaction.footprint(), trail);
     if (proposal.footprint().isEverything()) {

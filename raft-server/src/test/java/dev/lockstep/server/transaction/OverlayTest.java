@@ -8,6 +8,7 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.apply.LeaderAndFollower;
 import dev.lockstep.server.apply.LeaderAndFollower.TestTransaction;
+import dev.lockstep.server.apply.TestReplica;
 import dev.lockstep.server.command.CommandResult;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -36,7 +37,7 @@ final class OverlayTest {
       sessions.add(cluster.openSession(i));
     }
     cluster.execute(sessions.get(0), "CREATE TABLE t(id INTEGER PRIMARY KEY, v)");
-    cluster.execute(sessions.get(0), "CREATE TABLE line(id INT PRIMARY KEY, of REFERENCES t)");
+    cluster.execute(sessions.get(0), "CREATE TABLE line(id INT PRIMARY KEY, of REFERENCES t, v)");
     cluster.execute(sessions.get(0), "CREATE TABLE other(id INTEGER PRIMARY KEY)");
     cluster.execute(sessions.get(0), "CREATE TABLE few(id INTEGER PRIMARY KEY, v CHECK (v < 2))");
     // So that nobody is alone.
@@ -94,14 +95,25 @@ final class OverlayTest {
     return transaction;
   }
 
+  /** So that a transaction which ends is not undone at once. */
+  private void whileWriterIsTaken(Runnable action) {
+    WriterLock lock = cluster.registry().access().lock();
+    lock.lock();
+    try {
+      action.run();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   @Test
   void changesOnDifferentRowsRunOnceBeforeTheirCommit() throws Exception {
     TestTransaction first = begin(0, insert(1));
     TestTransaction second = begin(1, insert(2));
     long replays = cluster.counter("replays");
 
-    step(first, "INSERT INTO line VALUES (1, 1)");
-    step(second, "INSERT INTO line VALUES (2, 2)");
+    step(first, "INSERT INTO line VALUES (1, 1, 0)");
+    step(second, "INSERT INTO line VALUES (2, 2, 0)");
     step(first, add(1));
     first.commit();
     step(begin(2), add(1));
@@ -122,11 +134,11 @@ final class OverlayTest {
 
   @Test
   void stepsComeBackWhenTheyAreNeeded() throws Exception {
-    TestTransaction first = begin(0, insert(1), insert(2), add(1));
+    TestTransaction first = begin(0, insert(1), insert(2), "INSERT INTO line VALUES (1, 1, 0)");
     assertThat(countByMistake(1)).isZero();
     long replays = cluster.counter("replays");
 
-    assertThat(step(first, add(1)).updateCounts()).containsExactly(1);
+    assertThat(step(first, "UPDATE line SET v = 1 WHERE id = 1").updateCounts()).containsExactly(1);
 
     assertThat(cluster.counter("replays")).isEqualTo(replays + 1);
   }
@@ -147,14 +159,7 @@ final class OverlayTest {
     TestTransaction gone = begin(0, insert(1));
     TestTransaction other = begin(1, insert(2));
 
-    // As when another thread has the writer: nobody undoes it at once.
-    WriterLock lock = cluster.registry().access().lock();
-    lock.lock();
-    try {
-      gone.provisional.rollback();
-    } finally {
-      lock.unlock();
-    }
+    whileWriterIsTaken(gone.provisional::rollback);
 
     assertThat(step(other, add(1)).updateCounts()).containsExactly(0);
   }
@@ -162,11 +167,10 @@ final class OverlayTest {
   @Test
   void changeOfAProposalThatHasFailedIsNotSeen() throws Exception {
     begin(0, insert(1)).commit();
-    TestTransaction other = begin(1, insert(2));
 
-    cluster.fail(1);
+    whileWriterIsTaken(() -> cluster.fail(1));
 
-    assertThat(step(other, add(1)).updateCounts()).containsExactly(0);
+    assertThat(step(begin(1), add(1)).updateCounts()).containsExactly(0);
   }
 
   @Test
@@ -182,12 +186,25 @@ final class OverlayTest {
   }
 
   @Test
-  void nobodyStandsOnAProposalThatIsGoingToBeLost() throws Exception {
-    TestTransaction doomed = begin(0, add(2), insert(1));
-    cluster.execute(sessions.get(2), insert(2));
-    doomed.commit();
+  void nobodyStandsOnAProposalThatAnAutocommitWriteHasOvertaken() throws Exception {
+    begin(0, add(2), insert(1)).commit();
+    SessionId other = sessions.get(2);
+    cluster.propose(TestReplica.execute(other, cluster.nextSequence(other), insert(2)));
+    cluster.overtake();
+    cluster.deliver(1);
 
     assertThat(step(begin(1), add(1)).updateCounts()).containsExactly(0);
+  }
+
+  @Test
+  void nobodyStandsOnAProposalWhoseRowsWereLentAndChanged() throws Exception {
+    TestTransaction lender = begin(0, add(2), insert(1));
+    TestTransaction borrower = borrow(begin(1), insert(2));
+    borrower.run(insert(2));
+    borrower.commit();
+    lender.commit();
+
+    assertThat(step(begin(2), add(1)).updateCounts()).containsExactly(0);
   }
 
   /** A step that stood on too much or too little shows another count or error at its commit. */
