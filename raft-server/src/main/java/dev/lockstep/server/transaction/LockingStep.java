@@ -48,14 +48,42 @@ final class LockingStep {
 
   /** Runs the query itself. */
   interface Step {
-    StepResult run(List<StatementCommand> statements) throws Dissolved, Interrupted;
+    StepResult run(ScriptRunner runner, Script script, List<StatementCommand> statements)
+        throws Dissolved, Interrupted;
   }
 
-  StepResult run(ScriptRunner runner, Script script, Step step)
+  /** How it has ended on the writer: with one of these. */
+  private record End(StepResult result, RowTakenException taken, TransactionLostException lost) {}
+
+  StepResult run(WriterRun writer, WriterRun.Wish wish, Step step)
+      throws WriterRun.GivenUp, RowTakenException, TransactionLostException {
+    End end = writer.run((runner, script) -> attempt(runner, script, step), wish);
+    if (end.lost() != null) {
+      throw end.lost();
+    }
+    if (end.taken() != null) {
+      throw end.taken();
+    }
+    return end.result();
+  }
+
+  private End attempt(ScriptRunner runner, Script script, Step step) throws Dissolved, Interrupted {
+    try {
+      return new End(lockAndRun(runner, script, step), null, null);
+    } catch (RowTakenException e) {
+      return new End(null, e, null);
+    } catch (TransactionLostException e) {
+      return new End(null, null, e);
+    }
+  }
+
+  private StepResult lockAndRun(ScriptRunner runner, Script script, Step step)
       throws Dissolved, Interrupted, RowTakenException, TransactionLostException {
     lockChangesOfOthers(runner, script);
     Map<String, List<Object>> skipped =
-        lock.whenTaken() == WhenTaken.SKIP ? registry.rowsOfOthers(transaction) : Map.of();
+        lock.whenTaken() == WhenTaken.SKIP
+            ? registry.locking().rowsOfOthers(transaction)
+            : Map.of();
     CommandResult keys = runner.runStep(List.of(withText(lock.withKeys(skipped))), script.aside());
     if (keys instanceof CommandResult.Failed failed
         && failed.sqlState().equals(StatementRefused.TOO_LARGE)) {
@@ -74,7 +102,7 @@ final class LockingStep {
             null);
       }
       RowTakenException taken =
-          registry.takeRows(transaction, rows, lock.whenTaken() == WhenTaken.WAIT);
+          registry.locking().takeRows(transaction, rows, lock.whenTaken() == WhenTaken.WAIT);
       if (taken != null) {
         throw taken;
       }
@@ -83,18 +111,20 @@ final class LockingStep {
       }
       String named = lock.whenTaken() == WhenTaken.SKIP ? queryOf(rows) : null;
       if (named != null) {
-        return step.run(List.of(withText(named)));
+        return step.run(runner, script, List.of(withText(named)));
       }
     }
-    return step.run(List.of(skipped.isEmpty() ? query : withText(lock.query(skipped))));
+    return step.run(
+        runner, script, List.of(skipped.isEmpty() ? query : withText(lock.query(skipped))));
   }
 
   private void lockChangesOfOthers(ScriptRunner runner, Script script)
       throws Dissolved, Interrupted {
-    for (ProvisionalTransaction other : registry.changingBeside(transaction)) {
+    for (ProvisionalTransaction other : registry.locking().changingBeside(transaction)) {
       for (RowLock.Key key : lock.keys()) {
-        registry.takeChanged(
-            other, other.claims.changed.findNew(other.steps(), key, runner, script));
+        registry
+            .locking()
+            .takeChanged(other, other.claims.changed.findNew(other.steps(), key, runner, script));
       }
     }
   }

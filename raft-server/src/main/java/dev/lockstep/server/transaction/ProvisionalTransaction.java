@@ -345,49 +345,29 @@ public final class ProvisionalTransaction {
     leaveSnapshot();
     steps.noteLocking(lock);
     // Locks name rows by their rowids, which are the log's only on top of all that is proposed.
-    claims.besideOthers &= !registry.hasChangers(this);
-    RowTakenException[] taken = new RowTakenException[1];
-    TransactionLostException[] over = new TransactionLostException[1];
-    StepResult result;
+    claims.besideOthers &= !registry.locking().hasChangers(this);
+    LockingStep locking = new LockingStep(registry, this, query, lock, late);
     try {
-      result =
-          writer.run(
-              (runner, script) -> {
-                try {
-                  return new LockingStep(registry, this, query, lock, late)
-                      .run(
-                          runner,
-                          script,
-                          step -> {
-                            int bytes = TakenSteps.bytesOf(new Step(step, Digest.ZERO));
-                            Failed refusal = steps.admit(bytes);
-                            return refusal != null
-                                ? new StepResult(refusal, null)
-                                : runStep(
-                                    runner, script, step, bytes, false, new LargeResult(null));
-                          });
-                } catch (RowTakenException e) {
-                  taken[0] = e;
-                } catch (TransactionLostException e) {
-                  over[0] = e;
-                }
-                return null;
-              },
-              again);
+      return locking.run(writer, again, this::runLocked);
     } catch (WriterRun.GivenUp e) {
       return new StepResult(cancelledStatement(), null);
-    }
-    if (over[0] != null) {
-      throw over[0];
-    }
-    waitsForRow = taken[0] != null && taken[0].waits();
-    if (taken[0] != null) {
+    } catch (RowTakenException e) {
+      waitsForRow = e.waits();
       if (waitsForRow) {
         registry.passTurn(this);
       }
-      throw taken[0];
+      throw e;
     }
-    return result;
+  }
+
+  private StepResult runLocked(ScriptRunner runner, Script script, List<StatementCommand> query)
+      throws Dissolved, Interrupted {
+    waitsForRow = false;
+    int bytes = TakenSteps.bytesOf(new Step(query, Digest.ZERO));
+    Failed refusal = steps.admit(bytes);
+    return refusal != null
+        ? new StepResult(refusal, null)
+        : runStep(runner, script, query, bytes, false, new LargeResult(null));
   }
 
   /** The client allows so much time for a request: so long others may have to wait for it. */
@@ -416,7 +396,7 @@ public final class ProvisionalTransaction {
     registry.checkActive(this);
     if (waitsForRow) {
       waitsForRow = false;
-      registry.stopWaiting(this);
+      registry.locking().stopWaiting(this);
     }
     cancelled = false;
     int bytes;

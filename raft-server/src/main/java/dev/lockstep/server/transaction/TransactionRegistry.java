@@ -20,7 +20,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +53,7 @@ public final class TransactionRegistry implements AutoCloseable {
   // Guarded by this, with the state and times of all transactions.
   private final Turns turns;
   private final Set<ProvisionalTransaction> open = new LinkedHashSet<>();
-  private final RowLocks rowLocks = new RowLocks();
+  private final RowLocking locking = new RowLocking(this, open);
 
   /** Memory that the steps of the open ones may take together, and what they have taken. */
   private long stepBytesMax = STEP_BYTES_MAX;
@@ -472,7 +471,7 @@ public final class TransactionRegistry implements AutoCloseable {
       transaction.heldBytes = 0;
       idle = !transaction.requesting;
       turns.remove(transaction);
-      rowLocks.release(transaction);
+      locking.release(transaction);
       keys.release(transaction);
       if (transaction.proposal != null) {
         access.proposalEnded(transaction.proposal);
@@ -511,64 +510,8 @@ public final class TransactionRegistry implements AutoCloseable {
     }
   }
 
-  /** The other transactions that may have changed rows of a request, and are not in the log. */
-  synchronized List<ProvisionalTransaction> changingBeside(ProvisionalTransaction transaction) {
-    return changersOf(transaction).filter(other -> other.state != State.COMMITTING).toList();
-  }
-
-  /** Whether there is such a one, be it in the log or not. */
-  synchronized boolean hasChangers(ProvisionalTransaction transaction) {
-    return changersOf(transaction).findAny().isPresent();
-  }
-
-  private Stream<ProvisionalTransaction> changersOf(ProvisionalTransaction transaction) {
-    Footprint rows =
-        transaction.isKnownByRows() ? transaction.claims.wanted : Footprint.everything();
-    return open.stream()
-        .filter(other -> other != transaction && other.hasChanged())
-        .filter(other -> other.footprint().conflicts(rows));
-  }
-
-  /** A transaction has these rows because it has changed them, unless another one has them. */
-  synchronized void takeChanged(ProvisionalTransaction transaction, List<RowLocks.Row> rows) {
-    if (transaction.state != State.ENDED) {
-      rowLocks.takeFree(transaction, rows);
-    }
-  }
-
-  /** The keys of rows that other transactions have taken, by table. */
-  synchronized Map<String, List<Object>> rowsOfOthers(ProvisionalTransaction transaction) {
-    return rowLocks.ofOthers(transaction);
-  }
-
-  /**
-   * Takes rows for a transaction, all or none.
-   *
-   * @param mayWait whether it will ask again if another one has a row
-   * @return null if it has them now
-   * @throws TransactionLostException if the other one waits for this one
-   */
-  RowTakenException takeRows(
-      ProvisionalTransaction transaction, List<RowLocks.Row> rows, boolean mayWait)
-      throws TransactionLostException {
-    synchronized (this) {
-      check(transaction);
-      ProvisionalTransaction holder = rowLocks.take(transaction, rows);
-      if (holder == null) {
-        return null;
-      }
-      if (!mayWait || rowLocks.await(transaction, holder)) {
-        return new RowTakenException(mayWait);
-      }
-    }
-    throw transaction.lose(
-        new TransactionLostException(
-            "40P01", "deadlock: two transactions wait for rows that the other one has locked"));
-  }
-
-  /** The transaction goes on without the row that it has waited for. */
-  synchronized void stopWaiting(ProvisionalTransaction transaction) {
-    rowLocks.stopWaiting(transaction);
+  RowLocking locking() {
+    return locking;
   }
 
   /** From here on the log decides about the transaction. */

@@ -99,7 +99,7 @@ final class LockedRowsTest {
     locker.requestFor(cluster.intentOf(query + " FOR UPDATE"));
     locker.provisional.stepLocking(TestReplica.statement(query), lock, new Footprint());
 
-    assertThat(cluster.registry().rowsOfOthers(cluster.begin(SessionId.NONE).provisional))
+    assertThat(cluster.registry().locking().rowsOfOthers(cluster.begin(SessionId.NONE).provisional))
         .containsEntry("named", List.of(2L));
   }
 

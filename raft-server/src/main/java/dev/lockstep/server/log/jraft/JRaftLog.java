@@ -4,7 +4,6 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
 import com.alipay.sofa.jraft.entity.PeerId;
-import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
@@ -24,7 +23,6 @@ import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.log.TransferPace;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -379,29 +377,7 @@ public final class JRaftLog implements ReplicatedLog {
   }
 
   private void give(List<OpenProposal> group) {
-    if (group.size() < 2 || !giveTogether(group)) {
-      group.forEach(this::giveAlone);
-    }
-  }
-
-  private boolean giveTogether(List<OpenProposal> group) {
-    try {
-      group.forEach(open -> connections.announce(open.command.length));
-      return TaskQueue.offer(node, group);
-    } catch (RuntimeException | OutOfMemoryError e) {
-      LOG.debug("a group of commands goes one by one", e);
-      return false;
-    }
-  }
-
-  private void giveAlone(OpenProposal open) {
-    try {
-      connections.announce(open.command.length);
-      node.apply(new Task(ByteBuffer.wrap(open.command), open, open.term));
-    } catch (RuntimeException | Error e) {
-      // The engine throws before it queues the task, when it is being stopped or its pool rejects.
-      open.fail(Failures.stopped("the engine takes no command: " + e));
-    }
+    TaskQueue.give(node, group, open -> connections.announce(open.command.length));
   }
 
   @Override

@@ -3,12 +3,14 @@ package dev.lockstep.server.log.jraft;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.Task;
 import com.lmax.disruptor.InsufficientCapacityException;
 import com.lmax.disruptor.RingBuffer;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 
 /**
  * Puts a group of proposals into the engine's queue at once. Given one by one, the first often
@@ -27,8 +29,32 @@ final class TaskQueue {
 
   private TaskQueue() {}
 
+  /**
+   * Throws nothing: a proposal that the engine does not take fails.
+   *
+   * @param before is told of each proposal before the engine has it
+   */
+  static void give(NodeImpl node, List<OpenProposal> group, Consumer<OpenProposal> before) {
+    int given = 0;
+    try {
+      group.forEach(before);
+      if (group.size() > 1 && offer(node, group)) {
+        return;
+      }
+      for (; given < group.size(); given++) {
+        OpenProposal open = group.get(given);
+        node.apply(new Task(ByteBuffer.wrap(open.command), open, open.term));
+      }
+    } catch (RuntimeException | Error e) {
+      // The engine throws before it queues a task, when it is being stopped or its pool rejects.
+      for (OpenProposal open : group.subList(given, group.size())) {
+        open.fail(Failures.stopped("the engine takes no command: " + e));
+      }
+    }
+  }
+
   /** Returns false, having done nothing, if the engine stops or has no room for all. */
-  static boolean offer(NodeImpl node, List<OpenProposal> group) {
+  private static boolean offer(NodeImpl node, List<OpenProposal> group) {
     RingBuffer<?> queue = (RingBuffer<?>) QUEUE.get(node);
     if (STOPPING.getVolatile(node) != null || group.size() > queue.getBufferSize()) {
       return false;
