@@ -11,19 +11,9 @@ import java.util.Set;
  * text.
  */
 final class ColumnNames {
-  /** What may follow the list of a query's columns. */
+  /** What may follow the list of a query's columns. Not WINDOW, which may be a column. */
   private static final Set<String> ENDS =
-      Set.of(
-          "FROM",
-          "WHERE",
-          "GROUP",
-          "HAVING",
-          "WINDOW",
-          "ORDER",
-          "LIMIT",
-          "UNION",
-          "INTERSECT",
-          "EXCEPT");
+      Set.of("FROM", "WHERE", "GROUP", "HAVING", "ORDER", "LIMIT", "UNION", "INTERSECT", "EXCEPT");
 
   private ColumnNames() {}
 

@@ -15,6 +15,7 @@ final class ColumnNamesTest {
       quoteCharacter = '~',
       value = {
         "SELECT name AS n FROM t                             § name",
+        "SELECT window AS w, a AS b FROM t                   § window a",
         "SELECT name n, t.id AS i, other FROM t              § name id -",
         "select main.t.\"the name\" as 'n' from t            § the name",
         "SELECT DISTINCT a AS b, c + 1 AS d FROM t           § a -",

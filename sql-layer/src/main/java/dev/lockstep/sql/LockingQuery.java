@@ -271,11 +271,16 @@ record LockingQuery(
         depth++;
       } else if (shape.isSymbol(i, ')')) {
         depth--;
-      } else if (depth == 0 && words.contains(shape.word(i))) {
+      } else if (depth == 0 && words.contains(shape.word(i)) && !isColumn(shape, i)) {
         return i;
       }
     }
     return shape.tokens().size();
+  }
+
+  /** SQLite takes WINDOW for a keyword only before a name and AS. */
+  private static boolean isColumn(StatementShape shape, int index) {
+    return shape.word(index).equals("WINDOW") && !shape.word(index + 2).equals("AS");
   }
 
   private static String text(StatementShape shape, int begin, int end) {

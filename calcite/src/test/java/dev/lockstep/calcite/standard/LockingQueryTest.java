@@ -32,6 +32,7 @@ final class LockingQueryTest {
       writer.execute("CREATE TABLE job (id INTEGER PRIMARY KEY, state TEXT, owner INT)");
       writer.execute("CREATE TABLE lock (sched TEXT, name TEXT, PRIMARY KEY (sched, name))");
       writer.execute("CREATE TABLE pair (a, b, PRIMARY KEY (a, b)) WITHOUT ROWID");
+      writer.execute("CREATE TABLE room (id INTEGER PRIMARY KEY, window INT)");
       writer.execute("CREATE VIEW jobs AS SELECT * FROM job");
     }
     analyzer = StatementAnalyzer.open(file);
@@ -67,6 +68,8 @@ final class LockingQueryTest {
             + " # SELECT (SELECT count(*) FROM pair), max(id, abs(owner)), `job`.`id` FROM job",
         "SELECT owner IS DISTINCT FROM 1 FROM job FOR UPDATE"
             + " # SELECT owner IS DISTINCT FROM 1, `job`.`id` FROM job",
+        "SELECT id FROM room WHERE window = 1 FOR UPDATE"
+            + " # SELECT id, `room`.`id` FROM room WHERE window = 1",
         "SELECT state FROM job, lock FOR UPDATE OF state"
             + " # SELECT state, `job`.`id` FROM job, lock",
         "SELECT id FROM job FETCH FIRST 2 ROWS ONLY FOR UPDATE"
@@ -111,6 +114,7 @@ final class LockingQueryTest {
         "DELETE FROM job WHERE id = (SELECT id FROM job LIMIT 1 FOR UPDATE SKIP LOCKED)",
         "SELECT DISTINCT state FROM job FOR UPDATE",
         "SELECT state FROM job GROUP BY state FOR UPDATE",
+        "SELECT rank() OVER w FROM job WINDOW w AS (ORDER BY id) FOR UPDATE",
         "SELECT id FROM job UNION SELECT 1 FOR UPDATE",
         "SELECT id FROM jobs FOR UPDATE",
         "SELECT 1 FOR UPDATE",

@@ -55,6 +55,7 @@ public final class Footprint {
   private final Map<Place, Claim> claims = new HashMap<>();
   private boolean everything;
   private boolean wide;
+  private boolean appends;
 
   /** Of what may touch anything, such as DDL. */
   public static Footprint everything() {
@@ -72,6 +73,11 @@ public final class Footprint {
     return wide || everything;
   }
 
+  /** Whether it adds rows whose rowids depend on which others have come before. */
+  public boolean appends() {
+    return appends;
+  }
+
   /** Whether it has more rows than are worth comparing. */
   boolean isFull() {
     return claims.size() > CLAIMS_MAX;
@@ -79,6 +85,7 @@ public final class Footprint {
 
   public void add(Footprint other) {
     wide |= other.wide;
+    appends |= other.appends;
     everything |= other.everything || isFull();
     if (everything) {
       claims.clear();
@@ -154,6 +161,11 @@ public final class Footprint {
     claimRow(table, key, values, use);
   }
 
+  /** A new row that has a NULL in this key, and so is like no other. */
+  void addWithoutKey(String table, int key) {
+    claimTable(table, at(key, Use.INSERT.bit()), 0);
+  }
+
   /**
    * A row whose rowid SQLite chooses.
    *
@@ -161,6 +173,7 @@ public final class Footprint {
    */
   void addAppended(String table, int rowidKey) {
     int others = Use.APPEND.conflicts() & ~Use.INSERT.bit();
+    appends = true;
     claimTable(table, Use.APPEND.bit(), EACH_KEY * others | at(rowidKey, Use.INSERT.bit()));
   }
 

@@ -14,6 +14,9 @@ import java.util.Arrays;
 record Operand(int parameter, String literal, int token, String sequence) {
   private static final int CHARACTERS_MAX = 100;
 
+  /** Of a column that is left out and has no default. */
+  static final Operand NULL = new Operand(-1, null, -1);
+
   Operand(int parameter, String literal, int token) {
     this(parameter, literal, token, null);
   }

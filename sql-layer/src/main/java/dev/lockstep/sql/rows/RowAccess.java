@@ -18,19 +18,35 @@ public final class RowAccess {
   /** Of SKIP LOCKED and NOWAIT: it waits for no rows, and has locks for those that it takes. */
   public static final RowAccess NOT_WAITING = new RowAccess(List.of(), null, Map.of(), false);
 
+  /** Which row is meant by a key whose values are left out, or have a NULL. */
+  enum WhenNull {
+    /** None that anybody finds by this key. */
+    NO_ROW,
+    /** REPLACE takes the column's default. */
+    ANY_ROW,
+    /** A new one at the end. */
+    NEXT_ROWID,
+    /** The same, and whether the statement fails depends on that rowid. */
+    CHECKED_ROWID;
+
+    boolean isNewRowid() {
+      return this == NEXT_ROWID || this == CHECKED_ROWID;
+    }
+  }
+
   /**
    * A row, or any row of a table.
    *
    * @param key the number of the table's key, from 1; 0 for any row
    * @param values for the columns of that key
    */
-  record Touch(String table, int key, List<Operand> values, Use use, boolean isNewRowid) {
+  record Touch(String table, int key, List<Operand> values, Use use, WhenNull whenNull) {
     static Touch ofTable(String table, Use use) {
-      return new Touch(table, 0, List.of(), use, false);
+      return new Touch(table, 0, List.of(), use, WhenNull.NO_ROW);
     }
 
     Touch forUpdate() {
-      return use == Use.READ ? new Touch(table, key, values, Use.UPDATE, isNewRowid) : this;
+      return use == Use.READ ? new Touch(table, key, values, Use.UPDATE, whenNull) : this;
     }
 
     /** The place of the value that is the next number of a sequence, or -1. */
@@ -142,10 +158,13 @@ public final class RowAccess {
               && !addNumbered(footprint, touch, values, reserved)) {
             return Footprint.everything();
           }
-        } else if (touch.isNewRowid() && (values.isEmpty() || values.contains(null))) {
+        } else if (touch.whenNull().isNewRowid() && (values.isEmpty() || values.contains(null))) {
           addNewRowid(footprint, touch, drawsKeys);
-        } else if (touch.key() == 0) {
+        } else if (touch.key() == 0
+            || (touch.whenNull() == WhenNull.ANY_ROW && values.contains(null))) {
           footprint.addTable(touch.table(), use);
+        } else if (use == Use.INSERT && values.contains(null)) {
+          footprint.addWithoutKey(touch.table(), touch.key());
         } else if (!values.contains(null) || use != Use.EXISTS) {
           footprint.addRow(touch.table(), touch.key(), values, use);
         }
@@ -179,7 +198,7 @@ public final class RowAccess {
   private void addNewRowid(Footprint footprint, Touch touch, boolean drawn) {
     if (drawn) {
       footprint.addDrawing(touch.table(), touch.key());
-    } else if (returnsRows && touch.key() != 0) {
+    } else if ((returnsRows && touch.key() != 0) || touch.whenNull() == WhenNull.CHECKED_ROWID) {
       // Only a rowid that is a column can be among what a simple statement returns.
       footprint.addTable(touch.table(), Use.INSERT);
     } else {

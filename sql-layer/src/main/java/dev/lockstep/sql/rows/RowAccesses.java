@@ -3,6 +3,7 @@ package dev.lockstep.sql.rows;
 import dev.lockstep.sql.SqlNames;
 import dev.lockstep.sql.TableUse;
 import dev.lockstep.sql.rows.RowAccess.Touch;
+import dev.lockstep.sql.rows.RowAccess.WhenNull;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -38,9 +39,7 @@ public final class RowAccesses {
    * @param trees what the statement's program uses
    */
   public RowAccess of(String sql, TableUse trees, boolean returnsRows) throws SQLException {
-    Map<String, Use> whole = new HashMap<>();
-    trees.reads().forEach(root -> whole.put(tableOfRoot.get(root), Use.READ));
-    trees.writes().forEach(root -> whole.put(tableOfRoot.get(root), Use.DELETE));
+    Map<String, Use> whole = tablesOf(trees);
     if (whole.containsKey(null) || SqlNames.lower(sql).contains("sqlite_")) {
       return RowAccess.UNKNOWN;
     }
@@ -61,11 +60,33 @@ public final class RowAccesses {
         touches.addAll(byCondition(table, simple));
       }
       addParents(table, simple.assigned, false, touches);
-      // What is left are the tables with children of a row that may go.
-      whole.keySet().removeIf(name -> name.equals(table.name()) || !mayDelete(simple));
+      whole = mayDelete(simple) ? reachedByDeleting(table, whole) : Map.of();
     }
     whole.forEach((name, use) -> touches.add(Touch.ofTable(name, use)));
     return new RowAccess(touches, keyed, numbers, returnsRows);
+  }
+
+  private Map<String, Use> tablesOf(TableUse trees) {
+    Map<String, Use> tables = new HashMap<>();
+    trees.reads().forEach(root -> tables.put(tableOfRoot.get(root), Use.READ));
+    trees.writes().forEach(root -> tables.put(tableOfRoot.get(root), Use.DELETE));
+    return tables;
+  }
+
+  /** Those of a program's tables that matter beyond the rows which it may delete in one of them. */
+  private Map<String, Use> reachedByDeleting(TableKeys table, Map<String, Use> all)
+      throws SQLException {
+    Map<String, Use> children = new HashMap<>();
+    for (Map.Entry<String, Use> each : all.entrySet()) {
+      if (each.getValue() != Use.READ && !each.getKey().equals(table.name())) {
+        // A cascade can lead anywhere, also back to other rows of this table.
+        return all;
+      }
+      if (keysOf(each.getKey()).refersTo(table.name())) {
+        children.put(each.getKey(), each.getValue());
+      }
+    }
+    return children;
   }
 
   /** How many of its values are the next number of each sequence. */
@@ -89,14 +110,14 @@ public final class RowAccesses {
     return simple.use == Use.READ
         || (table.plain()
             && simple.assigned.keySet().stream().noneMatch(table::isInKey)
-            && !(mayDelete(simple) && table.refersToItself())
+            && !(mayDelete(simple) && table.refersTo(table.name()))
             && !(simple.resolvesConflicts && table.keys().size() > 1));
   }
 
   private void addInsert(SimpleStatement insert, TableKeys table, List<Touch> touches)
       throws SQLException {
     if (table.keys().isEmpty()) {
-      touches.add(new Touch(table.name(), 0, List.of(), Use.INSERT, true));
+      touches.add(new Touch(table.name(), 0, List.of(), Use.INSERT, WhenNull.NEXT_ROWID));
     }
     for (int i = 0; i < insert.rows.size(); i++) {
       Map<String, Operand> row = row(insert, table, i);
@@ -107,10 +128,17 @@ public final class RowAccesses {
         touches.add(
             values == null
                 ? Touch.ofTable(table.name(), Use.INSERT)
-                : new Touch(table.name(), key, values, Use.INSERT, rowid));
+                : new Touch(table.name(), key, values, Use.INSERT, whenNull(insert, table, rowid)));
       }
       addParents(table, row, true, touches);
     }
+  }
+
+  private static WhenNull whenNull(SimpleStatement insert, TableKeys table, boolean rowid) {
+    if (rowid) {
+      return table.rowidIsConstrained() ? WhenNull.CHECKED_ROWID : WhenNull.NEXT_ROWID;
+    }
+    return insert.resolvesConflicts ? WhenNull.ANY_ROW : WhenNull.NO_ROW;
   }
 
   private static Map<String, Operand> row(SimpleStatement insert, TableKeys table, int number) {
@@ -120,7 +148,7 @@ public final class RowAccesses {
       String column = columns.get(i);
       row.put(column, row.containsKey(column) ? null : insert.rows.get(number).get(i));
     }
-    for (Map.Entry<String, Operand> column : table.numbered().entrySet()) {
+    for (Map.Entry<String, Operand> column : table.omitted().entrySet()) {
       if (!row.containsKey(column.getKey())) {
         row.put(column.getKey(), column.getValue());
       }
@@ -174,7 +202,7 @@ public final class RowAccesses {
     for (int key = 1; key <= table.keys().size(); key++) {
       List<Operand> values = values(table, key, known);
       if (values != null) {
-        return new Touch(table.name(), key, values, use, false);
+        return new Touch(table.name(), key, values, use, WhenNull.NO_ROW);
       }
     }
     return Touch.ofTable(table.name(), use);

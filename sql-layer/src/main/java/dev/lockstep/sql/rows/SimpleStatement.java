@@ -20,8 +20,10 @@ import java.util.Set;
 final class SimpleStatement {
   private static final Set<String> NOT_SIMPLE =
       Set.of("select", "join", "union", "intersect", "except", "rowid", "oid", "_rowid_");
+
+  /** Not WINDOW, which may be a column. */
   private static final Set<String> AFTER_WHERE =
-      Set.of("", "group", "order", "limit", "returning", "having", "window");
+      Set.of("", "group", "order", "limit", "returning", "having");
 
   /** A longer list behind IN claims its table, which is less than everything. */
   private static final int LISTED_MAX = Footprint.CLAIMS_MAX / 2;

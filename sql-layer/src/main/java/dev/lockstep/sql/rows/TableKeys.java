@@ -19,18 +19,22 @@ import java.util.Map;
  * @param columns in the order in which an INSERT without names fills them
  * @param keys the columns of each unique key, the primary one first
  * @param rowid the column that is the INTEGER PRIMARY KEY, or null
- * @param numbered the columns whose default is the next number of a sequence
+ * @param rowidIsConstrained whether a CHECK or a foreign key looks at that column
+ * @param omitted what a column gets that an INSERT leaves out, if that is NULL or the next number
+ *     of a sequence
  * @param plain whether a change of a row does only what its statement says: there is no trigger, no
- *     generated column, no ON CONFLICT, and no unique index that is missing in {@code keys}
+ *     generated column, no ON CONFLICT, no unique index that is missing in {@code keys}, and no key
+ *     that rounds integers
  */
 record TableKeys(
     String name,
     List<String> columns,
     List<List<String>> keys,
     String rowid,
+    boolean rowidIsConstrained,
     boolean autoincrement,
     List<ForeignKey> foreignKeys,
-    Map<String, Operand> numbered,
+    Map<String, Operand> omitted,
     boolean plain) {
   /** The number of the key that {@link #rowid} is. */
   static final int ROWID_KEY = 1;
@@ -74,19 +78,50 @@ record TableKeys(
         keys.add(key);
       }
     }
+    List<String> reals =
+        column(
+            connection,
+            "SELECT name FROM pragma_table_info(?)"
+                + " WHERE type LIKE '%real%' OR type LIKE '%floa%' OR type LIKE '%doub%'",
+            name);
+    plain &= keys.stream().flatMap(List::stream).noneMatch(reals::contains);
+    List<ForeignKey> foreignKeys = foreignKeys(connection, name);
     return new TableKeys(
         name,
         column(connection, "SELECT name FROM pragma_table_info(?)", name),
         keys,
         rowid.isEmpty() ? null : rowid.get(0),
+        !rowid.isEmpty()
+            && (isChecked(definition.get(0), rowid.get(0))
+                || foreignKeys.stream().anyMatch(key -> key.from().containsAll(rowid))),
         hasWord(definition.get(0), "autoincrement"),
-        foreignKeys(connection, name),
-        numbered(connection, name, rowid),
+        foreignKeys,
+        omitted(connection, name, rowid),
         plain);
   }
 
   private static boolean hasWord(String sql, String word) {
     return SqlTokens.of(sql).stream().anyMatch(token -> token.isWord(sql, word));
+  }
+
+  private static boolean isChecked(String definition, String rowid) {
+    List<String> names = List.of(rowid, "rowid", "oid", "_rowid_");
+    boolean inCheck = false;
+    int depth = 0;
+    for (SqlToken token : SqlTokens.of(definition)) {
+      if (token.isWord(definition, "check")) {
+        inCheck = true;
+        depth = 0;
+      } else if (token.isSymbol(definition, '(')) {
+        depth++;
+      } else if (token.isSymbol(definition, ')')) {
+        depth--;
+        inCheck &= depth > 0;
+      } else if (inCheck && names.contains(SqlNames.lower(token.unquoted(definition)))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean hasHiddenEffects(Connection connection, String name) throws SQLException {
@@ -128,27 +163,30 @@ record TableKeys(
   }
 
   /** SQLite ignores the default of an INTEGER PRIMARY KEY. */
-  private static Map<String, Operand> numbered(
+  private static Map<String, Operand> omitted(
       Connection connection, String name, List<String> rowid) throws SQLException {
     String rest = " FROM pragma_table_info(?) WHERE dflt_value IS NOT NULL ORDER BY cid";
     List<String> columns = column(connection, "SELECT name" + rest, name);
     List<String> defaults = column(connection, "SELECT dflt_value" + rest, name);
-    Map<String, Operand> numbered = new HashMap<>();
+    Map<String, Operand> omitted = new HashMap<>();
+    String plain = "SELECT name FROM pragma_table_info(?) WHERE dflt_value IS NULL";
+    column(connection, plain, name).forEach(column -> omitted.put(column, Operand.NULL));
     for (int i = 0; i < columns.size(); i++) {
       List<SqlToken> tokens = SqlTokens.of(defaults.get(i));
       String sequence = NextValueFunction.calledAt(defaults.get(i), tokens, 0, tokens.size());
-      if (sequence != null && !rowid.contains(columns.get(i))) {
-        numbered.put(columns.get(i), Operand.nextOf(sequence));
+      if (sequence != null) {
+        omitted.put(columns.get(i), Operand.nextOf(sequence));
       }
     }
-    return numbered;
+    rowid.forEach(omitted::remove);
+    return omitted;
   }
 
   boolean isInKey(String column) {
     return keys.stream().anyMatch(key -> key.contains(column));
   }
 
-  boolean refersToItself() {
-    return foreignKeys.stream().anyMatch(key -> key.parent().equals(name));
+  boolean refersTo(String table) {
+    return foreignKeys.stream().anyMatch(key -> key.parent().equals(table));
   }
 }

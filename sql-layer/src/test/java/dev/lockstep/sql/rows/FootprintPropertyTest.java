@@ -66,6 +66,15 @@ final class FootprintPropertyTest {
       INSERT INTO sale DEFAULT VALUES RETURNING id
       INSERT INTO tag DEFAULT VALUES
       INSERT INTO refund (product) VALUES (?)
+      INSERT INTO tag (id) VALUES (?)
+      INSERT INTO line (sale, n) VALUES (?, ?)
+      SELECT * FROM team WHERE id = ?
+      UPDATE team SET window = 1 WHERE id = ? AND window = 5 OR id = 2
+      DELETE FROM team WHERE id = ?
+      INSERT INTO seat (note) VALUES (1)
+      INSERT INTO extra VALUES (?)
+      INSERT OR REPLACE INTO code VALUES (?)
+      INSERT INTO code VALUES (?)
       """
           .lines()
           .toList();
@@ -96,7 +105,7 @@ final class FootprintPropertyTest {
   void statementSeesNothingOfOneWithAnotherFootprint() throws Exception {
     int apart = 0;
     try (Shop shop = new Shop(directory)) {
-      for (int i = 0; i < 60_000; i++) {
+      for (int i = 0; i < 90_000; i++) {
         Call before = any();
         Call other = any();
         Call own = any();

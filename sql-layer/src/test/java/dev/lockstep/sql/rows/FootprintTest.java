@@ -33,6 +33,18 @@ final class FootprintTest {
           UPDATE product SET stock = 0 WHERE id IN (1, 2) | DELETE FROM product WHERE id IN (3, 4) |
           UPDATE product SET stock = 0 WHERE id IN (1, 2) | SELECT * FROM product WHERE id IN (2, 3) | product [2]
           DELETE FROM line WHERE sale = 1 AND n IN (1, 2) | DELETE FROM line WHERE sale = 2 AND n = 1 |
+          INSERT INTO tag VALUES (3, NULL) | INSERT INTO tag (id) VALUES (4) |
+          INSERT INTO tag (id) VALUES (3) | SELECT * FROM tag WHERE name IS NULL | tag
+          DELETE FROM line WHERE sale = 1 AND n = 1 | UPDATE product SET stock = 0 WHERE id = 1 |
+          DELETE FROM product WHERE id = 2 | INSERT INTO line (sale, n) VALUES (1, 2) | line
+          DELETE FROM team WHERE id = 1 | SELECT lead FROM team WHERE id = 2 | team
+          UPDATE team SET window = 1 WHERE id = 1 AND window = 5 OR id = 2 | SELECT * FROM team WHERE id = 2 | team
+          UPDATE team SET window = 1 WHERE id = 1 AND window = 5 | SELECT * FROM team WHERE id = 2 |
+          INSERT INTO seat (note) VALUES (1) | INSERT INTO seat (note) VALUES (1) | seat
+          INSERT INTO extra VALUES (NULL) | INSERT INTO extra VALUES (NULL) | extra
+          INSERT INTO extra VALUES (1) | INSERT INTO extra VALUES (2) |
+          INSERT INTO size VALUES (9007199254740993) | INSERT INTO size VALUES (9007199254740992) | size
+          REPLACE INTO code VALUES (NULL) | INSERT INTO code VALUES ('a') | code
           SELECT last_insert_rowid() | SELECT count(*) FROM sale | the database
           """)
   void statementsMeetOnlyWhereTheyMust(String one, String other, String where) throws Exception {

@@ -24,6 +24,15 @@ final class Shop implements AutoCloseable {
       CREATE TRIGGER back AFTER INSERT ON refund BEGIN UPDATE product SET stock = stock + 1 WHERE id = new.product; END
       CREATE VIEW stocked AS SELECT 1 AS id, sum(stock) FROM product
       CREATE TABLE ticket (id BIGINT PRIMARY KEY DEFAULT (nextval('s')), note)
+      CREATE TABLE team (id INT PRIMARY KEY, window INT, lead REFERENCES player ON DELETE SET NULL)
+      CREATE TABLE player (id INT PRIMARY KEY, team REFERENCES team ON DELETE CASCADE)
+      CREATE TABLE seat (id INTEGER PRIMARY KEY, note CHECK (note <> 0), CHECK ((id) < 2))
+      CREATE TABLE extra (id INTEGER PRIMARY KEY REFERENCES product)
+      CREATE TABLE size (cm REAL PRIMARY KEY)
+      CREATE TABLE code (name TEXT NOT NULL DEFAULT 'a' UNIQUE)
+      INSERT INTO team VALUES (1, 0, NULL), (2, 0, NULL)
+      INSERT INTO player VALUES (1, 1)
+      UPDATE team SET lead = 1 WHERE id = 2
       INSERT INTO product VALUES (1, 1), (2, 5)
       INSERT INTO person VALUES (1, 'a', 0, NULL), (2, '1', 0, 1)
       INSERT INTO sale VALUES (1, 'x', NULL), (2, 'y', NULL)
