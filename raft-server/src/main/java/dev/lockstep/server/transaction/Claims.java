@@ -102,6 +102,10 @@ final class Claims {
     return exposed;
   }
 
+  boolean hasReadUnlocked() {
+    return !unlocked.isEmpty();
+  }
+
   /** Whether it has read one of these rows without a lock. */
   boolean hasReadUnlocked(Footprint rows) {
     return held.isEverything() || unlocked.stream().anyMatch(rows::conflicts);

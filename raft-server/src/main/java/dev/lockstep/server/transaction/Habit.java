@@ -29,7 +29,7 @@ final class Habit {
 
   private int firstCommits;
 
-  /** Whether they read without a lock, or have been in a deadlock. */
+  /** Whether they read, or have been in a deadlock. */
   private boolean needsTrust;
 
   /**
@@ -49,7 +49,7 @@ final class Habit {
                 intent.drawsKeys(),
                 table -> isNew() || changedTables.contains(table),
                 intent::numbersOf);
-    needsTrust |= intent.readsUnlocked() || footprint.isWide();
+    needsTrust |= intent.reads() || footprint.isWide();
     return footprint;
   }
 
@@ -81,15 +81,15 @@ final class Habit {
   }
 
   /**
-   * @param latest the rows of a recent commit of any habit
+   * @param metOthers whether it has met a recent commit of any habit
    */
-  void committed(Claims claims, Footprint latest) {
+  void committed(Claims claims, boolean metOthers) {
     if (claims.beganUnknown) {
       // It has claimed all that it read for a change, which tells nothing about the others.
       previous = isNew() ? new Footprint() : previous;
       return;
     }
-    boolean met = claims.held.isWide() || claims.meets(latest) || claims.meets(previous);
+    boolean met = claims.held.isWide() || metOthers || claims.meets(previous);
     earn(met ? -MEETING : 1);
     previous = claims.held;
     if (firstRows != null) {
@@ -109,10 +109,10 @@ final class Habit {
   }
 
   /**
-   * One of them has given way in a deadlock.
+   * One of them was in a deadlock.
    *
-   * @param overUnlocked whether that was over a row which it had read without a lock. Any other
-   *     deadlock is the application's own, and counts like a meeting
+   * @param overUnlocked whether that was over a row which one of the two had read without a lock.
+   *     Any other deadlock is the application's own, and counts like a meeting
    */
   void deadlocked(boolean overUnlocked) {
     needsTrust = true;

@@ -1,6 +1,5 @@
 package dev.lockstep.server.transaction;
 
-import dev.lockstep.sql.rows.Footprint;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,14 +16,22 @@ import java.util.Set;
 final class Habits {
   private static final int HABITS_MAX = 256;
 
+  /** So many commits are compared with one that has read without a lock, if no other one comes. */
+  private static final int COMMITS_REMEMBERED = 10 * Habit.TRUSTED;
+
   /** By the hash of a transaction's first text, the least recently used first. */
   private final Map<Integer, Habit> byText = new LinkedHashMap<>(16, 0.75f, true);
 
   /** The holders among those that go one at a time, with the tables that they have for that. */
   private final Map<Claims, Set<String>> admitted = new HashMap<>();
 
-  /** The rows of the latest commit that could have lost in a deadlock. */
-  private Footprint latestExposed = new Footprint();
+  /** The latest commit that could have lost in a deadlock, or null. */
+  private Claims latestExposed;
+
+  /** The latest of those that has read without a lock, or null; and the commits since. */
+  private Claims latestUnlocked;
+
+  private int commitsSinceUnlocked;
 
   Habit of(String firstText) {
     if (byText.size() > HABITS_MAX) {
@@ -56,11 +63,35 @@ final class Habits {
 
   /** A transaction is about to commit: others that begin alike will probably do the same. */
   void learnFrom(Claims claims) {
-    if (claims.habit != null) {
-      claims.habit.committed(claims, latestExposed);
+    if (claims.habit == null) {
+      return;
+    }
+    claims.habit.committed(claims, meetsOthers(claims));
+    if (++commitsSinceUnlocked > COMMITS_REMEMBERED) {
+      latestUnlocked = null;
     }
     if (claims.isExposed() && !claims.beganUnknown && !claims.held.isEverything()) {
-      latestExposed = claims.held;
+      latestExposed = claims;
+      if (claims.hasReadUnlocked()) {
+        latestUnlocked = claims;
+        commitsSinceUnlocked = 0;
+      }
+    }
+  }
+
+  /** Who locks what it reads can lose too, to one that does not. */
+  private boolean meetsOthers(Claims claims) {
+    return (latestExposed != null && claims.meets(latestExposed.held))
+        || (latestUnlocked != null && claims.isExposed() && latestUnlocked.meets(claims.held));
+  }
+
+  /** The victim gives way in a deadlock. */
+  void deadlocked(Claims victim, Claims winner) {
+    boolean overUnlocked =
+        victim.hasReadUnlocked(winner.wanted) || winner.hasReadUnlocked(victim.wanted);
+    victim.habit.deadlocked(overUnlocked);
+    if (overUnlocked && winner.hasRead()) {
+      winner.habit.deadlocked(true);
     }
   }
 }

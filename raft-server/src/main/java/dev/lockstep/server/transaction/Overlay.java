@@ -70,10 +70,14 @@ final class Overlay {
     return present.size() >= STEPS_MAX;
   }
 
-  /** Whether it has a step on these rows of another transaction that is not proposed. */
+  /**
+   * Whether it has a step on these rows of another transaction that is not proposed, or one whose
+   * rowids may be others in the order of the log.
+   */
   private boolean isInTheWay(StepTrail own, Footprint rows) {
     for (Mark mark : present) {
-      if (mark.trail() != own && !mark.trail().isProposed() && mark.footprint().conflicts(rows)) {
+      boolean foreign = mark.trail() != own && !mark.trail().isProposed();
+      if ((foreign || mark.footprint().appends()) && mark.footprint().conflicts(rows)) {
         return true;
       }
     }

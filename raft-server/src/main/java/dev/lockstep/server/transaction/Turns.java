@@ -278,7 +278,7 @@ final class Turns {
         winner.claims.passed.add(victim);
         winner.claims.blocker = null;
         victim.claims.overtaken = true;
-        victim.claims.habit.deadlocked(victim.claims.hasReadUnlocked(winner.claims.wanted));
+        habits.deadlocked(victim.claims, winner.claims);
         counters.deadlock();
         return true;
       }

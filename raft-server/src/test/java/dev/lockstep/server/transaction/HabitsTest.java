@@ -117,8 +117,15 @@ final class HabitsTest {
   }
 
   @Test
-  void whoLocksWhatItReadsNeedsNoTrust() throws Exception {
-    assertThat(goesBeside(read("t", 2) + LOCK, read("t", 1) + LOCK)).isTrue();
+  void whoLocksWhatItReadsGoesOneAtATimeOnlyAmongThoseWhoDoNot() throws Exception {
+    List<String> locking = List.of(read("t", 1) + LOCK, read("t", 2) + LOCK, add("t", 1));
+    List<String> plain = List.of(read("t", 2), read("t", 1), add("t", 1));
+    commitEach(16, i -> locking);
+    assertThat(goesBeside(read("t", 4) + LOCK, read("t", 3) + LOCK)).isTrue();
+
+    commitEach(4, i -> i < 2 ? plain : locking);
+
+    assertThat(goesBeside(read("t", 4) + LOCK, read("t", 3))).isFalse();
   }
 
   @Test

@@ -186,6 +186,17 @@ final class OverlayTest {
   }
 
   @Test
+  void rowidsThatSqliteChoosesAreThoseOfTheLogsOrder() throws Exception {
+    TestTransaction first = begin(0, "INSERT INTO t (v) VALUES (10)");
+    begin(1, "INSERT INTO t (v) VALUES (20)").commit();
+    first.commit();
+
+    StatementResult result = step(begin(2), "UPDATE t SET v = 0 WHERE id = 1 AND v = 20");
+
+    assertThat(result.updateCounts()).containsExactly(1);
+  }
+
+  @Test
   void nobodyStandsOnAProposalThatAnAutocommitWriteHasOvertaken() throws Exception {
     begin(0, add(2), insert(1)).commit();
     SessionId other = sessions.get(2);
