@@ -46,7 +46,7 @@ final class SimpleStatement {
   /** The columns that it says are IN a list of parameters and literals. */
   final Map<String, List<Operand>> listed = new LinkedHashMap<>();
 
-  /** The columns behind SET; null where the value is computed. */
+  /** The columns behind SET; null where the value is computed, or there are several. */
   final Map<String, Operand> assigned = new HashMap<>();
 
   /** The columns that an INSERT names; null if it names none. */
@@ -160,7 +160,7 @@ final class SimpleStatement {
         return -1;
       }
       int end = find(i + 1, Set.of(",", "from", "where", "returning", "on"));
-      assigned.put(name(i + 1), operand(i + 3, end));
+      assigned.put(name(i + 1), assigned.containsKey(name(i + 1)) ? null : operand(i + 3, end));
       i = end;
     } while (is(i, ","));
     return i;

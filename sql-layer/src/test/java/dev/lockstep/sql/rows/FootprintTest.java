@@ -45,6 +45,7 @@ final class FootprintTest {
           INSERT INTO extra VALUES (1) | INSERT INTO extra VALUES (2) |
           INSERT INTO size VALUES (9007199254740993) | INSERT INTO size VALUES (9007199254740992) | size
           REPLACE INTO code VALUES (NULL) | INSERT INTO code VALUES ('a') | code
+          INSERT INTO line VALUES (1, 1, 1) ON CONFLICT (sale, n) DO UPDATE SET product = 5 ON CONFLICT DO UPDATE SET product = 1 | INSERT INTO product VALUES (5, 1) | product
           SELECT last_insert_rowid() | SELECT count(*) FROM sale | the database
           """)
   void statementsMeetOnlyWhereTheyMust(String one, String other, String where) throws Exception {
