@@ -19,7 +19,6 @@ import java.sql.SQLException;
 import java.sql.SQLTransientException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @Tag("slow")
 final class FullDiskIT {
-  private static final int ATTEMPTS_MAX = 10;
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final int MIB = 1 << 20;
 
@@ -267,37 +265,21 @@ final class FullDiskIT {
   @Test
   void anEngineThatFoundNoRoomForItsLogIsOpenedAgain() throws Exception {
     cluster = LocalCluster.start(directory, 1);
-    SmallDisk disk = moveToDisk("log", 400);
-    int rows = 0;
-    boolean stopped = false;
+    SmallDisk disk = moveToDisk("log", 100);
     try (Connection connection = connect("")) {
       createTable(connection);
       insert(connection, 1_000);
-      rows++;
-      // Whether so many writes are let in before the last room is gone, is for the threads to say.
-      for (int attempt = 0; attempt < ATTEMPTS_MAX && !stopped; attempt++) {
-        disk.fill(21 * MIB);
-        List<CompletableFuture<Boolean>> writes = new ArrayList<>();
-        for (int i = 0; i < 5; i++) {
-          writes.add(CompletableFuture.supplyAsync(this::insertMuch));
-        }
-        await()
-            .atMost(PATIENCE)
-            .until(
-                () ->
-                    cluster.leader().isEmpty()
-                        || writes.stream().allMatch(CompletableFuture::isDone));
-        stopped = cluster.leader().isEmpty();
-        assertThat(cluster.status("n1").healthy()).isTrue();
+      // More than is kept free, and less than one write needs beside the log's open segment.
+      disk.fill(6 * MIB);
+      CompletableFuture<Boolean> write = CompletableFuture.supplyAsync(this::insertMuch);
+      await().atMost(PATIENCE).until(() -> cluster.leader().isEmpty() || write.isDone());
+      assertThat(cluster.leader()).as("the engine had no room").isEmpty();
+      assertThat(cluster.status("n1").healthy()).isTrue();
 
-        disk.empty();
-        await().atMost(PATIENCE).until(() -> full(cluster.status("n1")).isEmpty());
-        cluster.awaitLeader(PATIENCE);
-        for (CompletableFuture<Boolean> write : writes) {
-          rows += write.get() ? 1 : 0;
-        }
-      }
-      assertThat(stopped).as("the engine had no room").isTrue();
+      disk.empty();
+      await().atMost(PATIENCE).until(() -> full(cluster.status("n1")).isEmpty());
+      cluster.awaitLeader(PATIENCE);
+      int rows = write.get() ? 2 : 1;
       insert(connection, 1_000);
       assertThat(count(connection)).isEqualTo(rows + 1);
     }
