@@ -56,6 +56,24 @@ public final class Stepping {
     return ((CoreStatement) statement).pointer.safeRunInt(DB::column_count);
   }
 
+  /**
+   * Of the row on which it stands, as a parameter would have it.
+   *
+   * @param column from 0
+   */
+  public static Object value(PreparedStatement statement, int column) throws SQLException {
+    return ((CoreStatement) statement)
+        .pointer.safeRun(
+            (database, pointer) ->
+                switch (database.column_type(pointer, column)) {
+                  case Codes.SQLITE_INTEGER -> database.column_long(pointer, column);
+                  case Codes.SQLITE_FLOAT -> database.column_double(pointer, column);
+                  case Codes.SQLITE_TEXT -> database.column_text(pointer, column);
+                  case Codes.SQLITE_BLOB -> database.column_blob(pointer, column);
+                  default -> null;
+                });
+  }
+
   /** Runs a query without parameters for the first value of its first row. */
   public static long queryLong(PreparedStatement statement) throws SQLException {
     try {

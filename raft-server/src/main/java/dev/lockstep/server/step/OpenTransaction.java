@@ -82,11 +82,13 @@ final class OpenTransaction {
    * any case.
    */
   void awaitTurn(Request request, Intent intent) throws RefusedException, TransactionLostException {
-    CompletableFuture<TransactionLostException> turn = new CompletableFuture<>();
-    provisional.whenTurn(intent, turn::complete);
-    TransactionLostException lost = request.await(turn);
-    if (lost != null) {
-      throw lost;
+    for (Intent next = intent; next != null; next = provisional.lookUpKeys(next)) {
+      CompletableFuture<TransactionLostException> turn = new CompletableFuture<>();
+      provisional.whenTurn(next, turn::complete);
+      TransactionLostException lost = request.await(turn);
+      if (lost != null) {
+        throw lost;
+      }
     }
     queuedNanos += System.nanoTime() - request.arrivedNanos();
   }

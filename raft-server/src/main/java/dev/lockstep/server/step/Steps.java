@@ -237,7 +237,8 @@ public final class Steps {
           provisional.numbers().takesAnyAsRow() ? RowAccess.UNKNOWN : access,
           only.call().parameterRows(),
           draws,
-          numbers);
+          numbers,
+          null);
     } catch (SQLException e) {
       return Intent.unknown(text);
     }

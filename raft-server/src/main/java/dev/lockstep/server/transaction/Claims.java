@@ -1,6 +1,7 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.sql.rows.Footprint;
+import dev.lockstep.sql.rows.KeyLookup;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +17,12 @@ final class Claims {
 
   /** Of the present request. */
   Footprint wanted = Footprint.everything();
+
+  /** What finds the rest of those; null if there is no more, or the request has taken them. */
+  KeyLookup lookup;
+
+  /** Whether the request has its turn for that. It keeps others from its rows, but may let go. */
+  boolean looksUp;
 
   /** Null before its first request. */
   Habit habit;
@@ -71,22 +78,44 @@ final class Claims {
     if (intent.access() != null && alone) {
       wanted = Footprint.everything();
     }
-    wantsToRead = intent.reads() || wanted.isWide();
-    wantsUnlocked = intent.readsUnlocked() || wanted.isWide();
+    lookup = intent.access() == null || wanted.isEverything() ? null : habit.lookupOf(intent);
+    looksUp = false;
+    wantsToRead = intent.reads() || wanted.hasGroups();
+    wantsUnlocked = intent.readsUnlocked() || wanted.hasGroups();
     oneAtATime = intent.access() != null && habit.goesOneAtATime(wanted);
     blocker = null;
   }
 
   /** The request has its turn. */
+  void granted() {
+    overtakings += overtaken ? 1 : 0;
+    overtaken = false;
+    looksUp = lookup != null;
+    if (!looksUp) {
+      takeWanted();
+    }
+  }
+
+  /** The rows are its own until the end. */
   void takeWanted() {
+    lookup = null;
+    looksUp = false;
     exposed = exposed || (hasRead && wanted.reachesBeyond(held));
     held.add(wanted);
     hasRead |= wantsToRead;
     if (wantsUnlocked && !held.isEverything()) {
       unlocked.add(wanted);
     }
-    overtakings += overtaken ? 1 : 0;
-    overtaken = false;
+  }
+
+  Footprint heldAndWanted() {
+    if (!looksUp) {
+      return held;
+    }
+    Footprint both = new Footprint();
+    both.add(held);
+    both.add(wanted);
+    return both;
   }
 
   boolean wantsToRead() {
@@ -116,7 +145,12 @@ final class Claims {
     return exposed && hasReadUnlocked(rows);
   }
 
+  /** Whether the request must wait for who has these rows. */
+  boolean needs(Footprint rows) {
+    return wanted.conflicts(rows) || (overtaken && held.conflicts(rows));
+  }
+
   boolean conflictsWith(Claims holder) {
-    return wanted.conflicts(holder.held) || (overtaken && held.conflicts(holder.held));
+    return needs(holder.held) || (holder.looksUp && needs(holder.wanted));
   }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.sql.rows.Footprint;
+import dev.lockstep.sql.rows.KeyLookup;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -44,13 +45,22 @@ final class Habit {
     Footprint footprint =
         intent
             .access()
-            .footprint(
-                intent.parameters(),
-                intent.drawsKeys(),
-                table -> isNew() || changedTables.contains(table),
-                intent::numbersOf);
-    needsTrust |= intent.reads() || footprint.isWide();
+            .footprint(intent.parameters(), intent.drawsKeys(), this::mayChange, intent::numbersOf);
+    if (intent.found() != null) {
+      footprint.add(intent.found());
+    }
+    needsTrust |= intent.reads() || footprint.hasGroups();
     return footprint;
+  }
+
+  /** What completes that; null if nothing does. */
+  KeyLookup lookupOf(Intent intent) {
+    return intent.access().lookup(intent.parameters(), intent.drawsKeys(), this::mayChange);
+  }
+
+  /** Whether they may go on to change what they read in a table. */
+  private boolean mayChange(String table) {
+    return isNew() || changedTables.contains(table);
   }
 
   /** Whether none of them has come to its commit, so that they may go on to any table. */

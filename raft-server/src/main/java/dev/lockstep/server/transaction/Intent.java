@@ -1,6 +1,7 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.NumberRange;
+import dev.lockstep.sql.rows.Footprint;
 import dev.lockstep.sql.rows.RowAccess;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -13,23 +14,29 @@ import java.util.stream.LongStream;
  * @param parameters its rows of parameters
  * @param drawsKeys whether the leader draws the keys of the rows that it inserts
  * @param numbers of sequences that it is given
+ * @param found what a lookup has found that it touches too; null before the first one
  */
 public record Intent(
     String text,
     RowAccess access,
     List<Object[]> parameters,
     boolean drawsKeys,
-    List<NumberRange> numbers) {
+    List<NumberRange> numbers,
+    Footprint found) {
   public static final Intent COMMIT = new Intent(null, null, List.of(), false);
 
   /** Of a request without numbers. */
   public Intent(String text, RowAccess access, List<Object[]> parameters, boolean drawsKeys) {
-    this(text, access, parameters, drawsKeys, List.of());
+    this(text, access, parameters, drawsKeys, List.of(), null);
   }
 
   /** Of a request that may touch anything. */
   public static Intent unknown(String text) {
     return new Intent(text, RowAccess.UNKNOWN, List.of(), false);
+  }
+
+  Intent with(Footprint newFound) {
+    return new Intent(text, access, parameters, drawsKeys, numbers, newFound);
   }
 
   /** Whether the client is shown what others could change. */

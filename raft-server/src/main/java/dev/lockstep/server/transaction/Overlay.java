@@ -84,6 +84,11 @@ final class Overlay {
     return false;
   }
 
+  /** What a lookup has found may come before the rows that are appended here, or without them. */
+  void allowForAppended(Footprint found) {
+    present.forEach(mark -> found.mayAppendBefore(mark.footprint()));
+  }
+
   /** SQLite has undone it. */
   void clear() {
     present.clear();

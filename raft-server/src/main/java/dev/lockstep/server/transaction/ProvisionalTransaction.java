@@ -168,6 +168,15 @@ public final class ProvisionalTransaction {
     return steps.wrote();
   }
 
+  /**
+   * Whether its only step is a query. Until its next request, another one may read the row that
+   * this will ask for and then ask for the first: a deadlock in which one is lost. So that time
+   * should be short. For any thread.
+   */
+  public boolean hasReadOnce() {
+    return steps.count() == 1 && !steps.wrote();
+  }
+
   boolean mayHaveInserted() {
     return steps.mayHaveInserted();
   }
@@ -274,9 +283,32 @@ public final class ProvisionalTransaction {
     whenTurn(Intent.unknown(null), onTurn);
   }
 
-  /** The same for a request that tells what it touches, and waits only for who has that. */
+  /**
+   * The same for a request that tells what it touches, and waits only for who has that. {@link
+   * #lookUpKeys} follows.
+   */
   public void whenTurn(Intent intent, TransactionRegistry.TurnCompletion onTurn) {
     registry.requestTurn(this, intent, onTurn);
+  }
+
+  /**
+   * Completes the claims of a request whose turn has come, with the keys that its rows have at
+   * present. To be called before its step; blocks like that.
+   *
+   * @return null if it has all its rows; else this request is over, and the next one waits for them
+   *     with this intent
+   */
+  public Intent lookUpKeys(Intent intent) throws TransactionLostException {
+    if (claims.lookup == null) {
+      return null;
+    }
+    KeySearch search = new KeySearch(registry, this, intent);
+    Footprint found = reads.areOnSnapshot() ? search.skip() : search.run();
+    if (found == null) {
+      return null;
+    }
+    requestEnded();
+    return intent.with(found);
   }
 
   /** Guarded by the registry. */

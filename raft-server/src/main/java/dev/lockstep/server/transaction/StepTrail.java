@@ -7,6 +7,7 @@ import dev.lockstep.server.execute.Script;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.sql.rows.Footprint;
+import dev.lockstep.sql.rows.KeyLookup;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +19,12 @@ final class StepTrail {
   /** A step, with the surroundings in which it began. Equal to no other. */
   final class Mark {
     private final Step step;
-    private final Footprint footprint;
+    private Footprint footprint;
+
+    /** Has found a part of that; null if none has, or the footprint holds in any state. */
+    private KeyLookup lookup = nextLookup;
+
+    private final int verificationsAtLookup = verificationsAtNextLookup;
     private final boolean changes;
     private final int statementsBefore = statementsRun;
     private final SessionValues valuesBefore = values;
@@ -33,7 +39,14 @@ final class StepTrail {
       return StepTrail.this;
     }
 
+    /** Whole tables once others may have changed the keys that it has looked up. */
     Footprint footprint() {
+      if (lookup != null && verificationsAtLookup != verifications) {
+        Footprint wider = lookup.wholeTables();
+        wider.add(footprint);
+        footprint = wider;
+        lookup = null;
+      }
       return footprint;
     }
 
@@ -60,8 +73,22 @@ final class StepTrail {
   private int overtakings;
   private boolean proposed;
 
+  /** How often they had to be verified because others may have changed their rows. */
+  private int verifications;
+
+  /** Of the step that comes next, or null. */
+  private KeyLookup nextLookup;
+
+  private int verificationsAtNextLookup;
+
   StepTrail(TransactionStart start) {
     this.start = start;
+  }
+
+  /** The rows of the next step were looked up just now. */
+  void lookedUp(KeyLookup lookup) {
+    nextLookup = lookup;
+    verificationsAtNextLookup = verifications;
   }
 
   /** There is another step, which has left the script like this. */
@@ -71,6 +98,7 @@ final class StepTrail {
     }
     Mark mark = new Mark(step, footprint);
     marks.add(mark);
+    nextLookup = null;
     statementsRun = script.statementsRun();
     values = script.values();
     return mark;
@@ -95,6 +123,7 @@ final class StepTrail {
 
   /** All steps show at present what they did. */
   void verified(Object presentEra, Claims claims) {
+    verifications += isVerified(presentEra, claims) ? 0 : 1;
     era = presentEra;
     overtakings = claims.overtakings;
   }

@@ -250,6 +250,7 @@ public final class TransactionRegistry implements AutoCloseable {
       long now = nanoTime.getAsLong();
       transaction.onTurn = null;
       transaction.requesting = false;
+      transaction.claims.looksUp = false;
       transaction.activeNanos = now;
       if (transaction.state == State.WAITING) {
         turns.giveUp(transaction);
@@ -312,6 +313,14 @@ public final class TransactionRegistry implements AutoCloseable {
       // Somebody has seen that there is no such row. The commit waits for that one.
       transaction.claims.overtaken = true;
     }
+  }
+
+  /** As {@link Turns#takeFound}. */
+  synchronized boolean takeFound(
+      ProvisionalTransaction transaction, Footprint found, boolean complete)
+      throws TransactionLostException {
+    check(transaction);
+    return turns.takeFound(transaction, found, complete);
   }
 
   /** A transaction is about to commit: others that begin alike will probably do the same. */

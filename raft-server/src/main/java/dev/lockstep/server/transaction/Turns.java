@@ -115,6 +115,31 @@ final class Turns {
     claims.passedByYounger = false;
   }
 
+  /**
+   * A request has looked up its rows, and takes all or none. So it does not hold a row by one key
+   * while it waits for another.
+   *
+   * @param complete false if it is going to look again
+   * @return false if it must wait for them
+   */
+  boolean takeFound(ProvisionalTransaction transaction, Footprint found, boolean complete) {
+    Claims claims = transaction.claims;
+    // With a whole table it has to go one at a time.
+    if (found.isWide() && !claims.wanted.isWide()) {
+      return false;
+    }
+    claims.wanted.add(found);
+    for (ProvisionalTransaction holder : holders) {
+      if (standsBefore(holder, transaction) && claims.conflictsWith(holder.claims)) {
+        return false;
+      }
+    }
+    if (complete) {
+      claims.takeWanted();
+    }
+    return true;
+  }
+
   void learnFrom(ProvisionalTransaction committing) {
     habits.learnFrom(committing.claims);
   }
@@ -179,7 +204,7 @@ final class Turns {
       if (blocks(holder, waiting)) {
         if (nanosUntilLent(holder, waiting, now) > 0) {
           claims.blocker = holder;
-          claims.blockerHasRows = claims.conflictsWith(holder.claims);
+          claims.blockerHasRows = claims.needs(holder.claims.held);
           claims.passedByYounger |= holder.beganNanos - waiting.waitsNanos > 0;
           return false;
         }
@@ -232,7 +257,7 @@ final class Turns {
       transaction.turnNanos += now - transaction.waitsNanos;
     }
     habits.granted(claims);
-    claims.takeWanted();
+    claims.granted();
     // Several that are proposed will probably be applied before this one, which undoes its steps.
     claims.besideOthers = holders.size() > 1 || proposed > 1;
     transaction.state = State.ACTIVE;
@@ -243,7 +268,7 @@ final class Turns {
   }
 
   private boolean blocks(ProvisionalTransaction holder, ProvisionalTransaction waiting) {
-    if (holder == waiting || (waiting.claims.passed.contains(holder) && holder.claims.overtaken)) {
+    if (!standsBefore(holder, waiting)) {
       return false;
     }
     // A scan keeps the writer, and steps of others would undo those for which the log is held.
@@ -251,6 +276,13 @@ final class Turns {
     return hasWriter
         || habits.keepsOut(holder.claims, waiting.claims)
         || hasRowsOf(holder, waiting);
+  }
+
+  /** Whether it is another one, and has not given way. */
+  private static boolean standsBefore(
+      ProvisionalTransaction holder, ProvisionalTransaction waiting) {
+    return holder != waiting
+        && !(waiting.claims.passed.contains(holder) && holder.claims.overtaken);
   }
 
   private boolean hasRowsOf(ProvisionalTransaction holder, ProvisionalTransaction waiting) {

@@ -275,7 +275,7 @@ final class WriterRun implements WriterLock.Interruptible {
       return false;
     }
     if (partial) {
-      speculation.enterBeside(trail, transaction.footprint(), false, true);
+      speculation.enterBeside(trail, claims.heldAndWanted(), false, true);
       script = speculation.scriptOf(transaction.start());
       trail.marks().forEach(speculation.overlay()::add);
     } else {
@@ -292,9 +292,9 @@ final class WriterRun implements WriterLock.Interruptible {
   }
 
   private boolean showsRows() {
-    return transaction.claims.wantsToRead()
-        || expected.size() != 1
-        || expected.get(0).kind() != StatementCommand.Kind.CHANGE;
+    boolean changes =
+        expected.size() == 1 && expected.get(0).kind() == StatementCommand.Kind.CHANGE;
+    return transaction.claims.wantsToRead() || !(changes || transaction.claims.looksUp);
   }
 
   /** Returns the operations that they took. */

@@ -226,6 +226,7 @@ public final class LeaderAndFollower implements AutoCloseable {
     public final ProvisionalTransaction provisional;
     public final List<TransactionCommand.Step> script = new ArrayList<>();
     boolean turn;
+    private Intent incomplete;
     public TransactionLostException lost;
     public Waiter commit;
 
@@ -248,6 +249,7 @@ public final class LeaderAndFollower implements AutoCloseable {
     /** A request begins that tells what it touches. */
     public TestTransaction requestFor(Intent intent) {
       turn = false;
+      incomplete = intent;
       provisional.whenTurn(
           intent,
           reason -> {
@@ -257,7 +259,20 @@ public final class LeaderAndFollower implements AutoCloseable {
       return this;
     }
 
+    /** Whether the turn has come, and it has all its rows once it has looked up their keys. */
     public boolean hasTurn() {
+      while (turn && incomplete != null) {
+        try {
+          incomplete = provisional.lookUpKeys(incomplete);
+        } catch (TransactionLostException e) {
+          incomplete = null;
+          lost = e;
+          provisional.requestEnded();
+        }
+        if (incomplete != null) {
+          requestFor(incomplete);
+        }
+      }
       return turn;
     }
 
@@ -284,10 +299,11 @@ public final class LeaderAndFollower implements AutoCloseable {
     }
 
     private CommandResult run(List<StatementCommand> statements) throws TransactionLostException {
+      boolean mayRun = hasTurn();
       if (lost != null) {
         throw lost;
       }
-      assertThat(turn).as("the turn has come").isTrue();
+      assertThat(mayRun).as("the turn has come").isTrue();
       try {
         StepResult result = provisional.step(statements);
         if (result.seen() != null) {

@@ -8,30 +8,40 @@ import java.util.Map;
  * The rows and tables that statements touch, or more. Statements whose footprints do not conflict
  * have the same results in any order. Not safe for use by several threads while it grows.
  *
- * <p>A row is known by one of its table's unique keys. What is found by different keys may be the
- * same row, so each table has a byte for each of its keys, with the uses that were made of it.
+ * <p>A row is claimed by the values of a {@link Key}. What is found by different keys may be the
+ * same row, so a change is complete only with what its {@link KeyLookup} finds.
  */
 public final class Footprint {
-  /** Keys of a table, numbered from 1; the number 0 stands for the whole table. */
-  static final int KEYS_MAX = 7;
+  /** With more claims it is cheaper to run alone than to compare them. */
+  static final int CLAIMS_MAX = 1_024;
 
-  /** With more rows it is cheaper to run alone than to compare them. */
-  static final int CLAIMS_MAX = 512;
-
-  private static final long EACH_KEY = 0x0101010101010101L;
-  private static final int NEW_ROWS = Use.INSERT.bit() | Use.APPEND.bit() | Use.DRAW.bit();
   private static final int FOUND_ROWS = Use.READ.bit() | Use.UPDATE.bit() | Use.DELETE.bit();
 
-  /** A row, or with the key 0 a table. */
-  private record Place(int hash, String table, int key, List<Object> values) {
-    Place(String table, int key, List<Object> values) {
-      this(31 * (31 * table.hashCode() + key) + values.hashCode(), table, key, values);
+  /** Among the uses of a table: a row gets a rowid that its statement gives. */
+  private static final int GIVES_ROWID = 1 << Use.values().length;
+
+  /** A row or a group; without values any group of the key; without a key the table. */
+  private record Place(int hash, String table, Key key, List<Object> values) {
+    Place(String table, Key key, List<Object> values) {
+      this(31 * (31 * table.hashCode() + numberOf(key)) + values.hashCode(), table, key, values);
+    }
+
+    private static int numberOf(Key key) {
+      return key == null ? 0 : key.number();
+    }
+
+    String describe() {
+      if (values.isEmpty()) {
+        return table;
+      }
+      boolean primary = key.isUnique() && key.number() == 1;
+      return table + (primary ? "" : " (" + String.join(", ", key.columns()) + ")") + " " + values;
     }
 
     @Override
     public boolean equals(Object other) {
       return other instanceof Place place
-          && key == place.key
+          && numberOf(key) == numberOf(place.key)
           && table.equals(place.table)
           && values.equals(place.values);
     }
@@ -42,19 +52,40 @@ public final class Footprint {
     }
   }
 
-  private record Claim(long uses, long excludes) {
+  /**
+   * @param rowid of a table: the greatest one that a row may have which is looked for
+   * @param appendsAfter of a table: a rowid below those of the rows that are appended
+   */
+  private record Claim(int uses, int excludes, long rowid, long appendsAfter) {
+    Claim(int uses, int excludes) {
+      this(uses, excludes, Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+
+    Claim(Use use) {
+      this(use.bit(), use.conflicts());
+    }
+
     Claim with(Claim other) {
-      return new Claim(uses | other.uses, excludes | other.excludes);
+      return new Claim(
+          uses | other.uses,
+          excludes | other.excludes,
+          Math.max(rowid, other.rowid),
+          Math.min(appendsAfter, other.appendsAfter));
     }
 
     boolean conflicts(Claim other) {
-      return (uses & other.excludes) != 0 || (other.uses & excludes) != 0;
+      return keepsOut(other) || other.keepsOut(this);
+    }
+
+    private boolean keepsOut(Claim other) {
+      return (excludes & other.uses) != 0 || appendsAfter < other.rowid;
     }
   }
 
   private final Map<Place, Claim> claims = new HashMap<>();
   private boolean everything;
   private boolean wide;
+  private boolean groups;
   private boolean appends;
 
   /** Of what may touch anything, such as DDL. */
@@ -73,6 +104,11 @@ public final class Footprint {
     return wide || everything;
   }
 
+  /** Whether it has a whole group, or more: which rows these are depends on other statements. */
+  public boolean hasGroups() {
+    return groups || isWide();
+  }
+
   /** Whether it adds rows whose rowids depend on which others have come before. */
   public boolean appends() {
     return appends;
@@ -85,6 +121,7 @@ public final class Footprint {
 
   public void add(Footprint other) {
     wide |= other.wide;
+    groups |= other.groups;
     appends |= other.appends;
     everything |= other.everything || isFull();
     if (everything) {
@@ -92,6 +129,19 @@ public final class Footprint {
     } else {
       other.claims.forEach((place, claim) -> claims.merge(place, claim, Claim::with));
     }
+  }
+
+  /** Whether adding the other one would change nothing. */
+  public boolean covers(Footprint other) {
+    if (everything || other.everything) {
+      return everything;
+    }
+    return other.claims.entrySet().stream()
+        .allMatch(
+            theirs -> {
+              Claim own = claims.get(theirs.getKey());
+              return own != null && own.with(theirs.getValue()).equals(own);
+            });
   }
 
   public boolean conflicts(Footprint other) {
@@ -113,7 +163,7 @@ public final class Footprint {
           theirs == null
               ? (claim.uses & FOUND_ROWS) != 0
               : (claim.excludes & ~theirs.excludes) != 0;
-      if (more && own.getKey().key() != 0) {
+      if (more && !own.getKey().values().isEmpty()) {
         return true;
       }
     }
@@ -126,7 +176,7 @@ public final class Footprint {
       return "the database";
     }
     Place place = contested(other);
-    return place == null ? null : place.table() + (place.key() == 0 ? "" : " " + place.values());
+    return place == null ? null : place.describe();
   }
 
   private Place contested(Footprint other) {
@@ -145,57 +195,77 @@ public final class Footprint {
   /** Any row of a table. */
   void addTable(String table, Use use) {
     wide |= use != Use.EXISTS;
-    claimTable(table, use.bit(), EACH_KEY * use.conflicts());
+    claimTable(table, new Claim(use));
   }
 
-  /** The row with these values in a key. */
-  void addRow(String table, int key, List<Object> values, Use use) {
-    // A new row is claimed under all its keys. A deleted one frees keys that nobody knows.
-    int byOtherKeys =
-        switch (use) {
-          case INSERT -> 0;
-          case DELETE -> use.conflicts();
-          default -> use.conflicts() & ~NEW_ROWS;
-        };
-    claimTable(table, at(key, use.bit()), (EACH_KEY - at(key, 1)) * byOtherKeys);
-    claimRow(table, key, values, use);
+  /** The row or the group that is looked for by these values of a key. */
+  void addRow(Key key, List<Object> values, Use use) {
+    claim(key, values, new Claim(use));
+    claimTable(key.table(), new Claim(use.bit(), 0, greatestRowid(key, values), Long.MAX_VALUE));
+    if (!key.isUnique()) {
+      groups = true;
+      claim(key, List.of(), new Claim(use.bit(), 0));
+    }
   }
 
-  /** A new row that has a NULL in this key, and so is like no other. */
-  void addWithoutKey(String table, int key) {
-    claimTable(table, at(key, Use.INSERT.bit()), 0);
+  private static long greatestRowid(Key key, List<Object> values) {
+    return key.isRowid() && values.get(0) instanceof Long rowid ? rowid : Long.MAX_VALUE;
   }
 
-  /**
-   * A row whose rowid SQLite chooses.
-   *
-   * @param rowidKey the number of the key that is the rowid; 0 if there is none
-   */
-  void addAppended(String table, int rowidKey) {
-    int others = Use.APPEND.conflicts() & ~Use.INSERT.bit();
+  /** A key of a row that is added, or is claimed already. */
+  void addKeyOfRow(Key key, List<Object> values, Use use) {
+    claim(key, values, new Claim(key.isUnique() ? use : Use.MEMBER));
+    int givesRowid = use == Use.INSERT && key.isRowid() ? GIVES_ROWID : 0;
+    if (key.isUnique()) {
+      claimTable(key.table(), new Claim(use.bit() | givesRowid, 0));
+    }
+  }
+
+  /** A row joins a group that is not known. */
+  void addToAnyGroup(Key key) {
+    claim(key, List.of(), new Claim(0, Use.MEMBER.conflicts()));
+  }
+
+  /** A new row that has a NULL in a unique key, and so is like no other. */
+  void addWithoutKey(String table) {
+    claimTable(table, new Claim(Use.INSERT.bit(), 0));
+  }
+
+  /** A row whose rowid SQLite chooses, above this one. */
+  void addAppended(String table, long after) {
     appends = true;
-    claimTable(table, Use.APPEND.bit(), EACH_KEY * others | at(rowidKey, Use.INSERT.bit()));
+    int excludes = Use.DELETE.bit() | Use.DRAW.bit() | GIVES_ROWID;
+    claimTable(table, new Claim(Use.APPEND.bit(), excludes, Long.MIN_VALUE, after));
+  }
+
+  /** Its rows may get the rowids that those of the other one have at present. */
+  public void mayAppendBefore(Footprint other) {
+    if (appends && other.appends) {
+      claims.replaceAll(
+          (place, own) -> {
+            Claim theirs = other.claims.get(place);
+            return theirs == null || own.appendsAfter == Long.MAX_VALUE
+                ? own
+                : own.with(new Claim(0, 0, Long.MIN_VALUE, theirs.appendsAfter));
+          });
+    }
   }
 
   /** A row whose rowid is going to be drawn. */
-  void addDrawing(String table, int rowidKey) {
-    claimTable(table, at(rowidKey, Use.DRAW.bit()), at(rowidKey, Use.INSERT.bit()));
+  void addDrawing(String table) {
+    claimTable(table, new Claim(Use.DRAW.bit(), GIVES_ROWID));
   }
 
   /** That row, once its rowid is known. */
-  void addDrawn(String table, int rowidKey, long rowid) {
-    claimRow(table, rowidKey, List.of(rowid), Use.INSERT);
+  void addDrawn(Key rowid, long value) {
+    claim(rowid, List.of(value), new Claim(Use.INSERT));
   }
 
-  private static long at(int key, int uses) {
-    return (long) uses << (Byte.SIZE * key);
+  private void claimTable(String table, Claim claim) {
+    claims.merge(new Place(table, null, List.of()), claim, Claim::with);
   }
 
-  private void claimTable(String table, long uses, long excludes) {
-    claims.merge(new Place(table, 0, List.of()), new Claim(uses, excludes), Claim::with);
-  }
-
-  private void claimRow(String table, int key, List<Object> values, Use use) {
-    claims.merge(new Place(table, key, values), new Claim(use.bit(), use.conflicts()), Claim::with);
+  private void claim(Key key, List<Object> values, Claim claim) {
+    claims.merge(new Place(key.table(), key, values), claim, Claim::with);
   }
 }

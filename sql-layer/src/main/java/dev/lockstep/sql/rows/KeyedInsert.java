@@ -13,15 +13,15 @@ public final class KeyedInsert {
   /** Of a batch; a larger one would take much memory, and leaves its keys to SQLite. */
   public static final int ROWS_MAX = 1_000;
 
-  private final String table;
+  private final Key rowid;
   private final int parameter;
   private final String greatestKey;
   private final String exact;
   private final String atLeast;
 
   private KeyedInsert(TableKeys keys, String before, String behind, int parameter) {
-    String greatest =
-        "(SELECT ifnull(max(" + quoted(keys.rowid()) + "), 0) FROM " + quoted(keys.name()) + ")";
+    this.rowid = keys.keys().get(0);
+    String greatest = "(" + rowid.greatest() + ")";
     if (keys.autoincrement()) {
       greatest =
           "max("
@@ -31,7 +31,6 @@ public final class KeyedInsert {
               + keys.name().replace("'", "''")
               + "'))";
     }
-    this.table = keys.name();
     this.parameter = parameter;
     this.greatestKey = "SELECT " + greatest;
     this.exact = before + "?" + behind;
@@ -44,26 +43,26 @@ public final class KeyedInsert {
    *
    * @param row the values of its first row
    */
-  static KeyedInsert of(
-      String sql, SimpleStatement insert, TableKeys keys, Map<String, Operand> row) {
+  static KeyedInsert of(SimpleChange insert, TableKeys keys, Map<String, Operand> row) {
     if (keys.rowid() == null || insert.rows.size() > 1 || insert.resolvesConflicts) {
       return null;
     }
+    StatementText text = insert.text;
     if (!row.containsKey(keys.rowid())) {
       return new KeyedInsert(
           keys,
           insert.upToValueOf(keys.rowid()),
           insert.afterValues(),
-          insert.parametersBefore(insert.endOfRows));
+          text.parametersBefore(insert.endOfRows));
     }
     Operand key = row.get(keys.rowid());
     return key == null || !key.isNull()
         ? null
         : new KeyedInsert(
             keys,
-            sql.substring(0, insert.start(key.token())),
-            sql.substring(insert.start(key.token() + 1)),
-            insert.parametersBefore(key.token()));
+            text.sql().substring(0, text.start(key.token())),
+            text.sql().substring(text.start(key.token() + 1)),
+            text.parametersBefore(key.token()));
   }
 
   static String quoted(String name) {
@@ -72,7 +71,7 @@ public final class KeyedInsert {
 
   /** In lower case. */
   public String table() {
-    return table;
+    return rowid.table();
   }
 
   /** A query for the key behind which SQLite would go on. */
@@ -106,7 +105,7 @@ public final class KeyedInsert {
   public Footprint rows(long first, int count) {
     Footprint rows = new Footprint();
     for (int i = 0; i < count; i++) {
-      rows.addDrawn(table, TableKeys.ROWID_KEY, first + i);
+      rows.addDrawn(rowid, first + i);
     }
     return rows;
   }

@@ -4,26 +4,35 @@ import dev.lockstep.sql.SqlNames;
 import java.util.Arrays;
 
 /**
- * A parameter, a literal, or the next number of a sequence.
+ * A parameter, a literal, the next number of a sequence, or a column of another row.
  *
  * @param parameter its number from 0; -1 for a literal
- * @param literal null for NULL
+ * @param literal a Long or String; null for NULL
  * @param token its place in the text
  * @param sequence whose number it is, in lower case; else null
+ * @param column in lower case; else null
  */
-record Operand(int parameter, String literal, int token, String sequence) {
+record Operand(int parameter, Object literal, int token, String sequence, String column) {
   private static final int CHARACTERS_MAX = 100;
 
   /** Of a column that is left out and has no default. */
   static final Operand NULL = new Operand(-1, null, -1);
 
-  Operand(int parameter, String literal, int token) {
-    this(parameter, literal, token, null);
+  Operand(int parameter, Object literal, int token) {
+    this(parameter, literal, token, null, null);
   }
 
   /** Null for no sequence. */
   static Operand nextOf(String sequence) {
-    return sequence == null ? null : new Operand(-1, null, -1, sequence);
+    return sequence == null ? null : new Operand(-1, null, -1, sequence, null);
+  }
+
+  static Operand ofColumn(String column) {
+    return new Operand(-1, null, -1, null, column);
+  }
+
+  boolean isColumn() {
+    return column != null;
   }
 
   boolean isNumbered() {
@@ -31,15 +40,19 @@ record Operand(int parameter, String literal, int token, String sequence) {
   }
 
   boolean isNull() {
-    return parameter < 0 && literal == null && sequence == null;
+    return parameter < 0 && literal == null && sequence == null && column == null;
+  }
+
+  /** Of a parameter or literal. */
+  Object given(Object[] parameters) {
+    return parameter < 0 ? literal : parameters[parameter];
   }
 
   /**
-   * Its value, the same for all that some affinity or collation makes equal: 1, 1.0 and '1'; 'a'
-   * and 'A '. A false match only makes somebody wait.
+   * What stands for a value in a claim, the same for all that some affinity or collation makes
+   * equal: 1, 1.0 and '1'; 'a' and 'A '. A false match only makes somebody wait.
    */
-  Object value(Object[] parameters) {
-    Object value = parameter < 0 ? literal : parameters[parameter];
+  static Object alike(Object value) {
     if (value instanceof Double real) {
       return Math.round(real);
     }

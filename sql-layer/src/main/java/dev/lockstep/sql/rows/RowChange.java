@@ -10,14 +10,16 @@ public final class RowChange {
   private final String source;
   private final int[] parameters;
 
-  private RowChange(SimpleStatement change) {
-    boolean limited = change.beginOfLimit < change.endOfLimit;
+  private RowChange(SimpleChange change) {
     this.table = change.table;
     this.source =
-        change.text(change.beginOfTable, change.endOfTable)
+        change.text.between(change.beginOfTable, change.endOfTable)
             + " "
-            + change.text(change.beginOfWhere, Math.min(change.endOfWhere, change.beginOfLimit))
-            + (limited ? " " + change.text(change.beginOfLimit, change.endOfLimit) : "");
+            + change.text.between(
+                change.beginOfWhere, Math.min(change.endOfWhere, change.beginOfLimit))
+            + (change.hasLimit()
+                ? " " + change.text.between(change.beginOfLimit, change.endOfLimit)
+                : "");
     this.parameters =
         IntStream.concat(
                 parametersIn(change, change.beginOfWhere, change.endOfWhere),
@@ -25,8 +27,8 @@ public final class RowChange {
             .toArray();
   }
 
-  private static IntStream parametersIn(SimpleStatement change, int from, int to) {
-    return IntStream.range(change.parametersBefore(from), change.parametersBefore(to));
+  private static IntStream parametersIn(SimpleChange change, int from, int to) {
+    return IntStream.range(change.text.parametersBefore(from), change.text.parametersBefore(to));
   }
 
   /**
@@ -35,9 +37,9 @@ public final class RowChange {
    * @param sql a statement that SQLite has compiled
    */
   public static RowChange of(String sql) {
-    SimpleStatement simple =
-        sql.length() > RowAccesses.CHARACTERS_MAX ? null : SimpleStatement.of(sql);
-    if (simple == null || (simple.use != Use.UPDATE && simple.use != Use.DELETE)) {
+    SimpleChange simple =
+        sql.length() > RowAccesses.CHARACTERS_MAX ? null : SimpleChange.of(StatementText.of(sql));
+    if (simple == null || simple.use == Use.INSERT) {
       return null;
     }
     RowChange change = new RowChange(simple);

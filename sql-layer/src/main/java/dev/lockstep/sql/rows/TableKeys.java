@@ -1,27 +1,29 @@
 package dev.lockstep.sql.rows;
 
+import static dev.lockstep.sql.rows.Pragmas.column;
+
 import dev.lockstep.sql.NextValueFunction;
 import dev.lockstep.sql.SqlNames;
 import dev.lockstep.sql.SqlToken;
 import dev.lockstep.sql.SqlTokens;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What tells the rows of a table apart, and what they refer to. Names are in lower case.
  *
  * @param columns in the order in which an INSERT without names fills them
- * @param keys the columns of each unique key, the primary one first
+ * @param keys the primary one, the other unique ones, then the groups
  * @param rowid the column that is the INTEGER PRIMARY KEY, or null
  * @param rowidIsConstrained whether a CHECK or a foreign key looks at that column
  * @param omitted what a column gets that an INSERT leaves out, if that is NULL or the next number
  *     of a sequence
+ * @param comparisons how a column's values are compared: as "number" or "text"; else no entry
  * @param plain whether a change of a row does only what its statement says: there is no trigger, no
  *     generated column, no ON CONFLICT, no unique index that is missing in {@code keys}, and no key
  *     that rounds integers
@@ -29,20 +31,20 @@ import java.util.Map;
 record TableKeys(
     String name,
     List<String> columns,
-    List<List<String>> keys,
+    List<Key> keys,
     String rowid,
     boolean rowidIsConstrained,
     boolean autoincrement,
     List<ForeignKey> foreignKeys,
     Map<String, Operand> omitted,
+    Map<String, String> comparisons,
     boolean plain) {
-  /** The number of the key that {@link #rowid} is. */
-  static final int ROWID_KEY = 1;
-
   /**
    * @param to the parent's columns; nulls for its primary key
+   * @param onDelete the action, such as "no action" or "cascade"
    */
-  record ForeignKey(String parent, List<String> from, List<String> to) {}
+  record ForeignKey(
+      String parent, List<String> from, List<String> to, String onUpdate, String onDelete) {}
 
   /** Null if there is no such table. */
   static TableKeys read(Connection connection, String name) throws SQLException {
@@ -54,42 +56,18 @@ record TableKeys(
     if (definition.isEmpty()) {
       return null;
     }
-    List<List<String>> keys = new ArrayList<>();
     List<String> rowid =
         column(
             connection,
             "SELECT name FROM pragma_table_info(?1) WHERE pk"
                 + " AND NOT EXISTS (SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk')",
             name);
-    if (!rowid.isEmpty()) {
-      keys.add(rowid);
-    }
-    boolean plain = !hasWord(definition.get(0), "conflict") && !hasHiddenEffects(connection, name);
-    for (String index :
-        column(
-            connection,
-            "SELECT name FROM pragma_index_list(?) WHERE \"unique\" AND NOT partial"
-                + " ORDER BY origin <> 'pk', name",
-            name)) {
-      List<String> key = column(connection, "SELECT name FROM pragma_index_info(?)", index);
-      if (key.contains(null) || keys.size() == Footprint.KEYS_MAX) {
-        plain = false;
-      } else {
-        keys.add(key);
-      }
-    }
-    List<String> reals =
-        column(
-            connection,
-            "SELECT name FROM pragma_table_info(?)"
-                + " WHERE type LIKE '%real%' OR type LIKE '%floa%' OR type LIKE '%doub%'",
-            name);
-    plain &= keys.stream().flatMap(List::stream).noneMatch(reals::contains);
     List<ForeignKey> foreignKeys = foreignKeys(connection, name);
+    KeyList keys = new KeyList(connection, name, rowid, foreignKeys);
     return new TableKeys(
         name,
         column(connection, "SELECT name FROM pragma_table_info(?)", name),
-        keys,
+        keys.keys(),
         rowid.isEmpty() ? null : rowid.get(0),
         !rowid.isEmpty()
             && (isChecked(definition.get(0), rowid.get(0))
@@ -97,7 +75,10 @@ record TableKeys(
         hasWord(definition.get(0), "autoincrement"),
         foreignKeys,
         omitted(connection, name, rowid),
-        plain);
+        comparisons(connection, name, hasWord(definition.get(0), "collate")),
+        keys.isExact()
+            && !hasWord(definition.get(0), "conflict")
+            && !hasHiddenEffects(connection, name));
   }
 
   private static boolean hasWord(String sql, String word) {
@@ -142,24 +123,11 @@ record TableKeys(
           new ForeignKey(
               column(connection, "SELECT \"table\"" + rest, name).get(0),
               column(connection, "SELECT \"from\"" + rest, name),
-              column(connection, "SELECT \"to\"" + rest, name)));
+              column(connection, "SELECT \"to\"" + rest, name),
+              column(connection, "SELECT on_update" + rest, name).get(0),
+              column(connection, "SELECT on_delete" + rest, name).get(0)));
     }
     return found;
-  }
-
-  private static List<String> column(Connection connection, String query, String parameter)
-      throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(query)) {
-      statement.setString(1, parameter);
-      try (ResultSet rows = statement.executeQuery()) {
-        List<String> values = new ArrayList<>();
-        while (rows.next()) {
-          String value = rows.getString(1);
-          values.add(value == null ? null : SqlNames.lower(value));
-        }
-        return values;
-      }
-    }
   }
 
   /** SQLite ignores the default of an INTEGER PRIMARY KEY. */
@@ -182,11 +150,50 @@ record TableKeys(
     return omitted;
   }
 
-  boolean isInKey(String column) {
-    return keys.stream().anyMatch(key -> key.contains(column));
+  /**
+   * By SQLite's rules of affinity.
+   *
+   * @param collates whether some column has a collation of its own
+   */
+  private static Map<String, String> comparisons(
+      Connection connection, String name, boolean collates) throws SQLException {
+    List<String> columns = column(connection, "SELECT name FROM pragma_table_info(?)", name);
+    List<String> types = column(connection, "SELECT type FROM pragma_table_info(?)", name);
+    Map<String, String> comparisons = new HashMap<>();
+    for (int i = 0; i < columns.size(); i++) {
+      String type = types.get(i);
+      if (type.contains("int") || !type.matches("|any|.*(char|clob|text|blob).*")) {
+        comparisons.put(columns.get(i), "number");
+      } else if (type.matches(".*(char|clob|text).*") && !collates) {
+        comparisons.put(columns.get(i), "text");
+      }
+    }
+    return comparisons;
   }
 
-  boolean refersTo(String table) {
-    return foreignKeys.stream().anyMatch(key -> key.parent().equals(table));
+  /** Whether a join of two columns finds what a search for the value of the other one does. */
+  boolean comparesLike(String column, TableKeys other, String otherColumn) {
+    String own = comparisons.get(column);
+    return own != null && own.equals(other.comparisons.get(otherColumn));
+  }
+
+  boolean hasDefault(String column) {
+    return !Operand.NULL.equals(omitted.get(column));
+  }
+
+  Stream<Key> uniqueKeys() {
+    return keys.stream().filter(Key::isUnique);
+  }
+
+  /** Null if there is none of just these columns. */
+  Key keyOf(List<String> keyColumns) {
+    return keys.stream().filter(key -> key.columns().equals(keyColumns)).findFirst().orElse(null);
+  }
+
+  /** The columns of this table that a foreign key refers to; none if it lacks a primary key. */
+  List<String> referredToBy(ForeignKey key) {
+    return key.to().contains(null)
+        ? uniqueKeys().findFirst().map(Key::columns).orElse(List.of())
+        : key.to();
   }
 }

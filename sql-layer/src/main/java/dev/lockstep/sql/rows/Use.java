@@ -1,11 +1,11 @@
 package dev.lockstep.sql.rows;
 
-/** What a statement does with a row. */
+/** What a statement does with a row, or with all rows of a group. */
 enum Use {
   /** Looks whether it is there, for a foreign key. */
   EXISTS,
   READ,
-  /** Changes it, but none of its keys. */
+  /** Changes it, but none of its unique keys. */
   UPDATE,
   /** Adds it under keys that the statement gives. */
   INSERT,
@@ -14,7 +14,9 @@ enum Use {
   /** Adds it under a rowid that SQLite chooses, and that the client is not told. */
   APPEND,
   /** Adds it under a rowid that the leader has drawn. */
-  DRAW;
+  DRAW,
+  /** Of a group: changes or adds one of its rows, or removes one. */
+  MEMBER;
 
   private static final int ALL = (1 << values().length) - 1;
 
@@ -29,7 +31,7 @@ enum Use {
       case READ -> ALL & ~(EXISTS.bit() | READ.bit());
       case UPDATE -> ALL & ~EXISTS.bit();
       case INSERT, DELETE -> ALL;
-      case APPEND, DRAW -> ALL & ~bit();
+      case APPEND, DRAW, MEMBER -> ALL & ~bit();
     };
   }
 }

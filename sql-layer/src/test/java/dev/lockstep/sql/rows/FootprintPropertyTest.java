@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,6 +80,68 @@ final class FootprintPropertyTest {
           .lines()
           .toList();
 
+  /** On rows that have several keys. They are apart, so that they meet often. */
+  private static final List<String> BY_SEVERAL_KEYS =
+      """
+      SELECT * FROM item WHERE id = ?
+      SELECT * FROM item WHERE sku = ?
+      SELECT * FROM item WHERE sku = 1
+      SELECT * FROM item WHERE shelf = ? AND place = ?
+      SELECT * FROM item WHERE shelf = ?
+      SELECT * FROM item WHERE state IN (?, ?)
+      UPDATE item SET n = n + 1 WHERE id = ? RETURNING *
+      UPDATE item SET n = n + 1 WHERE sku = ? RETURNING *
+      UPDATE item SET n = n + 1 WHERE shelf = ? RETURNING *
+      UPDATE item SET sku = ?, shelf = ?, state = ? WHERE id = ?
+      UPDATE item SET sku = ? WHERE sku = ?
+      UPDATE item SET sku = lower(?) WHERE id = ?
+      UPDATE item SET place = ? WHERE id = ?
+      UPDATE item SET shelf = ? WHERE shelf = ?
+      UPDATE item SET state = state + 1 WHERE id = ?
+      UPDATE item SET id = ? WHERE state = ?
+      UPDATE item SET sku = ? WHERE n = 1
+      DELETE FROM item WHERE id = ?
+      DELETE FROM item WHERE shelf = ?
+      INSERT INTO item VALUES (?, ?, ?, ?, ?, 0)
+      INSERT INTO item (id, sku) VALUES (?, ?)
+      INSERT INTO item (id, sku, state) VALUES (?, ?, 3) ON CONFLICT (sku) DO UPDATE SET state = 2
+      INSERT OR IGNORE INTO item (id, sku, shelf, place) VALUES (?, ?, ?, ?)
+      REPLACE INTO item VALUES (?, ?, ?, 1, 1, 7)
+      SELECT * FROM shelf WHERE code = ?
+      SELECT * FROM shelf WHERE above = ?
+      UPDATE shelf SET code = ? WHERE id = ?
+      UPDATE shelf SET id = ? WHERE code = ?
+      UPDATE shelf SET above = ? WHERE id = ?
+      DELETE FROM shelf WHERE id = ?
+      DELETE FROM shelf WHERE code = ?
+      REPLACE INTO shelf VALUES (?, ?, NULL)
+      INSERT INTO shelf (code, above) VALUES (?, ?)
+      SELECT * FROM sticker WHERE shelf = ?
+      INSERT INTO sticker VALUES (?, 0)
+      UPDATE sticker SET shelf = ? WHERE shelf = ?
+      DELETE FROM sticker WHERE shelf = ?
+      SELECT * FROM part WHERE id = ?
+      INSERT INTO part (item) VALUES (?)
+      INSERT INTO part VALUES (?, ?, 0)
+      UPDATE part SET n = n + 1, item = ? WHERE id = ?
+      DELETE FROM part WHERE id = ?
+      SELECT * FROM remark WHERE id = ?
+      INSERT INTO remark VALUES (?, ?)
+      SELECT * FROM part p JOIN item i ON i.id = p.item WHERE p.id = ?
+      SELECT * FROM item i JOIN part p ON i.id = p.item AND p.id = ? WHERE i.n >= 0
+      SELECT * FROM item i LEFT JOIN part p ON i.id = p.item AND i.id = ? WHERE i.n >= 0
+      SELECT * FROM item i LEFT JOIN part p ON i.id = p.item OR p.n = 0 WHERE i.id = ?
+      SELECT * FROM item i LEFT JOIN part p ON i.id = p.item WHERE p.id = ?
+      SELECT * FROM part p RIGHT JOIN item i ON i.id = p.item AND i.id = ? WHERE i.n >= 0
+      SELECT * FROM item LEFT JOIN part p ON item.id = item LEFT OUTER JOIN remark ON part = p.id WHERE sku = ?
+      SELECT * FROM item a, item b, shelf WHERE a.id = ? AND b.shelf = a.shelf AND b.place = ? AND shelf.id = b.shelf
+      SELECT * FROM item JOIN shelf s ON s.code = item.place JOIN sticker k ON k.shelf = s.code WHERE item.id = ?
+      SELECT * FROM login WHERE id = ?
+      INSERT INTO login VALUES (?, ?, 0) ON CONFLICT DO UPDATE SET n = n + 1
+      """
+          .lines()
+          .toList();
+
   private static final Object[] VALUES = {1L, 1L, 2L, 3L, 4L, 1.0, "1", " 2.0", "a", "A", null};
 
   @TempDir Path directory;
@@ -91,8 +154,11 @@ final class FootprintPropertyTest {
     }
   }
 
-  private Call any() {
-    String sql = STATEMENTS.get(random.nextInt(STATEMENTS.size()));
+  private Call any(List<String> statements) {
+    return withAnyValues(statements.get(random.nextInt(statements.size())));
+  }
+
+  private Call withAnyValues(String sql) {
     return new Call(
         sql,
         sql.chars()
@@ -103,22 +169,46 @@ final class FootprintPropertyTest {
 
   @Test
   void statementSeesNothingOfOneWithAnotherFootprint() throws Exception {
+    assertThat(compare(STATEMENTS, 90_000)).isGreaterThan(30_000);
+  }
+
+  @Test
+  void statementSeesNothingOfOneThatHasOtherRowsByOtherKeys() throws Exception {
+    assertThat(compare(BY_SEVERAL_KEYS, 90_000)).isGreaterThan(20_000);
+  }
+
+  /** Returns how many pairs were apart. The other one is a batch of two rows, or of one. */
+  private int compare(List<String> statements, int pairs) throws Exception {
     int apart = 0;
     try (Shop shop = new Shop(directory)) {
-      for (int i = 0; i < 90_000; i++) {
-        Call before = any();
-        Call other = any();
-        Call own = any();
-        if (!shop.footprint(own.sql(), own.values().toArray())
-            .conflicts(shop.footprint(other.sql(), other.values().toArray()))) {
+      for (int i = 0; i < pairs; i++) {
+        Call before = any(statements);
+        Call own = any(statements);
+        Call first = any(statements);
+        List<Call> other = i % 4 == 0 ? List.of(first, withAnyValues(first.sql())) : List.of(first);
+        if (!footprint(shop, before, List.of(own)).conflicts(footprint(shop, before, other))) {
           apart++;
-          assertThat(last(shop, before, other, own))
+          Call[] all =
+              Stream.of(List.of(before), other, List.of(own))
+                  .flatMap(List::stream)
+                  .toArray(Call[]::new);
+          assertThat(last(shop, all))
               .as("seed %d: %s, %s, %s", seed, before, other, own)
               .isEqualTo(last(shop, before, own));
         }
       }
     }
-    assertThat(apart).isGreaterThan(30_000);
+    return apart;
+  }
+
+  private static Footprint footprint(Shop shop, Call before, List<Call> batch) throws Exception {
+    shop.run("BEGIN");
+    before.runIn(shop);
+    Footprint footprint =
+        shop.footprint(
+            batch.get(0).sql(), batch.stream().map(each -> each.values().toArray()).toList());
+    shop.run("ROLLBACK");
+    return footprint;
   }
 
   @Test
@@ -126,8 +216,8 @@ final class FootprintPropertyTest {
     int keyed = 0;
     try (Shop shop = new Shop(directory)) {
       for (int i = 0; i < 10_000; i++) {
-        Call before = any();
-        Call own = any();
+        Call before = any(STATEMENTS);
+        Call own = any(STATEMENTS);
         KeyedInsert insert = shop.access(own.sql()).keyedInsert();
         if (insert == null) {
           continue;

@@ -3,6 +3,7 @@ package dev.lockstep.sql.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +37,43 @@ final class FootprintTest {
           INSERT INTO tag VALUES (3, NULL) | INSERT INTO tag (id) VALUES (4) |
           INSERT INTO tag (id) VALUES (3) | SELECT * FROM tag WHERE name IS NULL | tag
           DELETE FROM line WHERE sale = 1 AND n = 1 | UPDATE product SET stock = 0 WHERE id = 1 |
-          DELETE FROM product WHERE id = 2 | INSERT INTO line (sale, n) VALUES (1, 2) | line
+          DELETE FROM product WHERE id = 2 | INSERT INTO line (sale, n) VALUES (1, 2) |
+          DELETE FROM product WHERE id = 1 | DELETE FROM line WHERE sale = 1 AND n = 1 | line (product) [1]
+          DELETE FROM shelf WHERE id = 4 | DELETE FROM shelf WHERE id = 3 |
+          DELETE FROM shelf WHERE id = 3 | DELETE FROM sticker WHERE shelf = '2' | sticker (shelf) [2]
+          DELETE FROM sale WHERE id = 2 | SELECT * FROM line WHERE sale = 1 AND n = 1 |
+          DELETE FROM sale WHERE id = 1 | SELECT * FROM line WHERE sale = 1 AND n = 1 | line [1, 1]
+          DELETE FROM item WHERE id = 1 | SELECT * FROM remark WHERE id = 2 |
+          DELETE FROM item WHERE id = 1 | SELECT * FROM remark WHERE id = 1 | remark [1]
+          INSERT INTO part (item) VALUES (2) | UPDATE part SET n = 1 WHERE id = 2 |
+          INSERT INTO part (item) VALUES (2) | INSERT INTO remark VALUES (3, 2) |
+          INSERT INTO part (item) VALUES (2) | SELECT * FROM part WHERE id = 3 | part
+          INSERT INTO part (item) VALUES (2) | DELETE FROM part WHERE id = 2 | part
+          SELECT * FROM part p JOIN item i ON i.id = p.item WHERE p.id = 1 | UPDATE item SET n = 1 WHERE id = 2 |
+          SELECT * FROM part p JOIN item i ON i.id = p.item WHERE p.id = 1 | UPDATE item SET n = 1 WHERE id = 1 | item [1]
+          SELECT * FROM item i LEFT JOIN part p ON i.id = p.item LEFT JOIN remark r ON r.part = p.id WHERE i.sku = 'a' | DELETE FROM remark WHERE id = 2 |
+          SELECT * FROM item i LEFT JOIN part p ON i.id = p.item LEFT JOIN remark r ON r.part = p.id WHERE i.sku = 'a' | DELETE FROM remark WHERE id = 1 | remark (part) [1]
+          SELECT * FROM item, product WHERE item.id = 1 AND stock > n | UPDATE item SET n = 1 WHERE id = 2 |
+          SELECT * FROM item, product WHERE item.id = 1 AND stock > n | UPDATE product SET stock = 1 WHERE id = 2 | product
+          SELECT * FROM item i LEFT JOIN part p ON i.id = 1 WHERE p.n IS NULL | UPDATE item SET n = 1 WHERE id = 2 | item
+          UPDATE item SET n = 1 WHERE id = 1 | SELECT * FROM item WHERE sku = '1' |
+          UPDATE item SET n = 1 WHERE id = 1 | SELECT * FROM item WHERE sku = 'a' | item (sku) [a]
+          UPDATE item SET sku = 'a', n = 1 WHERE id = 1 | UPDATE item SET sku = 'b', n = 1 WHERE id = 2 |
+          UPDATE item SET sku = 'b' WHERE id = 1 | UPDATE item SET sku = 'a' WHERE id = 2 | item (sku) [a]
+          UPDATE item SET sku = 'b' WHERE id = 1 | UPDATE item SET sku = 'b' WHERE id = 2 | item (sku) [b]
+          UPDATE item SET sku = lower('b') WHERE id = 1 | SELECT * FROM item WHERE id = 2 | item
+          UPDATE item SET place = 7 WHERE id = 1 | SELECT * FROM item WHERE shelf = 1 AND place = 7 | item (shelf, place) [1, 7]
+          UPDATE tag SET name = 'a' WHERE id = 2 | DELETE FROM tag WHERE id = 1 |
+          DELETE FROM item WHERE id = 1 | INSERT INTO item (id, sku) VALUES (9, 'z') |
+          SELECT * FROM item WHERE shelf = 2 | UPDATE item SET n = 1 WHERE id = 1 |
+          SELECT * FROM item WHERE shelf = 2 | UPDATE item SET shelf = 2 WHERE id = 2 | item (shelf) [2]
+          SELECT * FROM item WHERE shelf = 2 | INSERT INTO item VALUES (9, 'z', 1, 9, 1, 0) |
+          SELECT * FROM item WHERE state = 2 | INSERT INTO item (id, sku) VALUES (9, 'z') | item
+          DELETE FROM item WHERE shelf = 1 | UPDATE item SET n = 1 WHERE shelf = 2 |
+          DELETE FROM item WHERE shelf = 2 | SELECT * FROM item WHERE id = 3 | item [3]
+          SELECT * FROM line WHERE product = 2 | DELETE FROM line WHERE sale = 1 AND n = 1 | line
+          INSERT INTO item (id, sku) VALUES (8, 'a') ON CONFLICT (sku) DO UPDATE SET n = 1 | SELECT * FROM item WHERE id = 2 |
+          INSERT INTO item (id, sku) VALUES (8, 'a') ON CONFLICT (sku) DO UPDATE SET n = 1 | SELECT * FROM item WHERE id = 1 | item [1]
           DELETE FROM team WHERE id = 1 | SELECT lead FROM team WHERE id = 2 | team
           UPDATE team SET window = 1 WHERE id = 1 AND window = 5 OR id = 2 | SELECT * FROM team WHERE id = 2 | team
           UPDATE team SET window = 1 WHERE id = 1 AND window = 5 | SELECT * FROM team WHERE id = 2 |
@@ -51,6 +88,21 @@ final class FootprintTest {
   void statementsMeetOnlyWhereTheyMust(String one, String other, String where) throws Exception {
     try (Shop shop = new Shop(directory)) {
       assertThat(shop.footprint(one).describeConflict(shop.footprint(other))).isEqualTo(where);
+    }
+  }
+
+  @Test
+  void changeOfALargeGroupClaimsItsTable() throws Exception {
+    String change = "UPDATE sticker SET n = 1 WHERE shelf = 'a'";
+    try (Shop shop = new Shop(directory)) {
+      for (int i = 0; i < 64; i++) {
+        shop.run("INSERT INTO sticker VALUES ('a', 0)");
+      }
+      assertThat(shop.footprint(change).isWide()).isFalse();
+
+      shop.run("INSERT INTO sticker VALUES ('a', 0)");
+
+      assertThat(shop.footprint(change).isWide()).isTrue();
     }
   }
 

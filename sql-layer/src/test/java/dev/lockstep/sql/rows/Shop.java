@@ -30,6 +30,25 @@ final class Shop implements AutoCloseable {
       CREATE TABLE extra (id INTEGER PRIMARY KEY REFERENCES product)
       CREATE TABLE size (cm REAL PRIMARY KEY)
       CREATE TABLE code (name TEXT NOT NULL DEFAULT 'a' UNIQUE)
+      CREATE TABLE shelf (id INTEGER PRIMARY KEY, code TEXT UNIQUE, above REFERENCES shelf)
+      CREATE INDEX shelf_above ON shelf (above)
+      CREATE TABLE item (id INT PRIMARY KEY, sku TEXT NOT NULL DEFAULT 'a' UNIQUE, shelf INT REFERENCES shelf, place INT, state DEFAULT 1, n INT DEFAULT 0, UNIQUE (shelf, place))
+      CREATE INDEX item_state ON item (state, n)
+      CREATE TABLE sticker (shelf TEXT REFERENCES shelf (code), n)
+      CREATE INDEX sticker_shelf ON sticker (shelf)
+      CREATE TABLE login (id INT PRIMARY KEY, name TEXT, n INT DEFAULT 0)
+      CREATE UNIQUE INDEX login_name ON login (name COLLATE NOCASE)
+      CREATE INDEX login_exact ON login (name)
+      CREATE TABLE part (id INTEGER PRIMARY KEY, item INT REFERENCES item ON DELETE CASCADE, n INT DEFAULT 0)
+      CREATE INDEX part_item ON part (item)
+      CREATE TABLE remark (id INT PRIMARY KEY, part INT REFERENCES part ON DELETE SET NULL)
+      CREATE INDEX remark_part ON remark (part)
+      INSERT INTO shelf VALUES (1, 'a', NULL), (2, '1', 1), (3, '2', NULL), (4, NULL, NULL)
+      INSERT INTO item VALUES (1, 'a', 1, 1, 1, 0), (2, '1', 1, 2, 2, 0), (3, '2', 2, 1, 'a', 0)
+      INSERT INTO part VALUES (1, 1, 0), (2, 3, 0)
+      INSERT INTO remark VALUES (1, 1), (2, 2)
+      INSERT INTO sticker VALUES ('2', 0)
+      INSERT INTO login VALUES (1, 'a', 0)
       INSERT INTO team VALUES (1, 0, NULL), (2, 0, NULL)
       INSERT INTO player VALUES (1, 1)
       UPDATE team SET lead = 1 WHERE id = 2
@@ -56,9 +75,19 @@ final class Shop implements AutoCloseable {
   }
 
   Footprint footprint(String sql, Object... parameters) throws Exception {
-    return access(sql)
-        .footprint(
-            List.<Object[]>of(parameters), false, table -> false, sequence -> LongStream.of(7, 8));
+    return footprint(sql, List.<Object[]>of(parameters));
+  }
+
+  /** With what its lookup finds in the present state. */
+  Footprint footprint(String sql, List<Object[]> rows) throws Exception {
+    RowAccess access = access(sql);
+    Footprint footprint =
+        access.footprint(rows, false, table -> false, sequence -> LongStream.of(7, 8));
+    KeyLookup lookup = access.lookup(rows, false, table -> false);
+    if (lookup != null) {
+      footprint.add(lookup.find(writer, rows));
+    }
+    return footprint;
   }
 
   /** What a client sees of the statement. */

@@ -127,7 +127,8 @@ final class ReplicaClient {
 
   ClientOperation listDefinition() {
     sequence++;
-    return write(Type.DEFINE).definition("CREATE TABLE list(k INTEGER PRIMARY KEY, v TEXT)");
+    return write(Type.DEFINE)
+        .definition("CREATE TABLE list(k INTEGER PRIMARY KEY, v TEXT, name TEXT UNIQUE)");
   }
 
   private ClientOperation insert() {

@@ -131,19 +131,22 @@ final class TransactionClient {
         chance.delay(thinkMicros), "transaction client " + number + " goes on", action);
   }
 
+  /** Half of the lists are read by another key, which an append has to look up. */
   private static StatementCommand statement(Micro step) {
+    long key = step.key();
     if (step instanceof Micro.Append append) {
       return new StatementCommand(
           new StatementCall(
-              "INSERT INTO list VALUES (?, ?) ON CONFLICT (k) DO UPDATE SET v = v || ',' ||"
+              "INSERT INTO list VALUES (?, ?, ?) ON CONFLICT (k) DO UPDATE SET v = v || ',' ||"
                   + " excluded.v",
-              List.<Object[]>of(
-                  new Object[] {(long) append.key(), String.valueOf(append.value())})),
+              List.<Object[]>of(new Object[] {key, String.valueOf(append.value()), "list " + key})),
           Kind.CHANGE);
     }
+    boolean byName = key % 2 == 0;
     return new StatementCommand(
         new StatementCall(
-            "SELECT v FROM list WHERE k = ?", List.<Object[]>of(new Object[] {(long) step.key()})),
+            "SELECT v FROM list WHERE " + (byName ? "name" : "k") + " = ?",
+            List.<Object[]>of(new Object[] {byName ? "list " + key : key})),
         Kind.QUERY,
         Rows.RESULT,
         0);
@@ -264,11 +267,14 @@ final class TransactionClient {
           intent,
           lost ->
               group.simulation.after(
-                  0, "client " + number + " works", () -> run(transaction, lost, request)));
+                  0, "client " + number + " works", () -> run(transaction, lost, intent, request)));
     }
 
     private void run(
-        ProvisionalTransaction transaction, TransactionLostException lost, Request request) {
+        ProvisionalTransaction transaction,
+        TransactionLostException lost,
+        Intent intent,
+        Request request) {
       boolean mine = current == this && provisional == transaction;
       if (!mine || !isAlive()) {
         transaction.requestEnded();
@@ -277,15 +283,22 @@ final class TransactionClient {
         }
         return;
       }
+      Intent more = null;
       try {
         if (lost != null) {
           throw lost;
         }
-        request.run();
+        more = transaction.lookUpKeys(intent);
+        if (more == null) {
+          request.run();
+        }
       } catch (TransactionLostException e) {
         lost(e);
       } finally {
         transaction.requestEnded();
+      }
+      if (more != null) {
+        inTurn(more, request);
       }
     }
 
