@@ -373,6 +373,11 @@ final class Calls {
     return transactions.readOnlyView(nanoTime);
   }
 
+  /** Whether the connection's answer and its next request are to be in no queue. */
+  boolean isUrgent() {
+    return transactions.hasReadOnce();
+  }
+
   int openCursors() {
     return cursors.count();
   }

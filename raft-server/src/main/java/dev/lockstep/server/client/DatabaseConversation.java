@@ -160,7 +160,7 @@ final class DatabaseConversation implements Conversation {
   }
 
   private void callOnWorker(Request request, Plan known) {
-    if (!shared.workers().execute(() -> call(request, known))) {
+    if (!shared.workers().execute(() -> call(request, known), calls.isUrgent())) {
       request.answer(Failures.busy("too many requests wait for a thread of this node"));
     }
   }
@@ -170,7 +170,7 @@ final class DatabaseConversation implements Conversation {
     try {
       ServerMessage answer = request.start() ? calls.answer(request, known) : null;
       if (answer != null) {
-        if (shared.workers().hasBacklog()) {
+        if (!calls.isUrgent() && shared.workers().hasBacklog()) {
           request.leaveSending();
         }
         request.answer(answer);

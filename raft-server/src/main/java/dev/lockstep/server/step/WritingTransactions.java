@@ -253,6 +253,11 @@ public final class WritingTransactions {
     return latest != null && latest.number() >= number;
   }
 
+  boolean hasReadOnce() {
+    OpenTransaction transaction = latest;
+    return transaction != null && transaction.provisional().hasReadOnce() && !transaction.over();
+  }
+
   /** The application reads on in a result. Never blocks. */
   void used() {
     OpenTransaction transaction = latest;
