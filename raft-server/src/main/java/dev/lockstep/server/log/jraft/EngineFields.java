@@ -2,10 +2,22 @@ package dev.lockstep.server.log.jraft;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.List;
 
 /** Reaches what the engine keeps private. A version of it that lacks a field fails at the start. */
 final class EngineFields {
   private EngineFields() {}
+
+  /** Finds all of them now, instead of in the middle of the first write. */
+  static void findAll() {
+    try {
+      for (Class<?> user : List.of(AppliedEntries.class, Member.class, TaskQueue.class)) {
+        MethodHandles.lookup().ensureInitialized(user);
+      }
+    } catch (IllegalAccessException e) {
+      throw new LinkageError("a class of this package is not accessible", e);
+    }
+  }
 
   static Class<?> nested(Class<?> owner, String name) {
     try {

@@ -197,6 +197,7 @@ public final class JRaftLog implements ReplicatedLog {
     EngineSettings.apply();
     Files.createDirectories(options.directory());
     new LogFormats(options.directory()).upgrade();
+    EngineFields.findAll();
     return new JRaftLog(options, machine, access);
   }
 
