@@ -138,9 +138,9 @@ final class SeveralKeysTest {
     cluster.execute(sessions.get(3), "INSERT INTO other VALUES (2)");
     begin(1, rename(1, "x")).commit();
 
-    ask(older, add("id = 1")).run(add("id = 1"));
+    ask(older, rename(1, "y")).run(rename(1, "y"));
 
-    assertThat(ask(begin(2), "SELECT v FROM t WHERE name = 'x'").hasTurn()).isFalse();
+    assertThat(ask(begin(2), "INSERT INTO t VALUES (4, 'x', 4, 0)").hasTurn()).isFalse();
   }
 
   @Test
@@ -192,6 +192,43 @@ final class SeveralKeysTest {
     own.commit();
 
     assertStored("x1", "b1", "c0");
+  }
+
+  @Test
+  void stepSeesItsOwnRowUnderARowidThatAnAutocommitWriteHasFreed() throws Exception {
+    cluster.execute(sessions.get(0), "INSERT INTO note VALUES (1, 0)");
+    TestTransaction own = begin(0, "INSERT INTO note (v) VALUES (7)");
+    cluster.execute(sessions.get(1), "DELETE FROM note");
+    ask(own, add("id = 2")).run(add("id = 2"));
+    String query = "SELECT v FROM note WHERE id = 1";
+
+    ask(own, query).run(query);
+    own.commit();
+
+    assertStored("a0", "b1", "c0");
+  }
+
+  @Test
+  void whoHasChangedAGroupGivesWayLast() throws Exception {
+    TestTransaction older = begin(0, add("id = 1"));
+    TestTransaction younger = begin(1, add("team = 2"));
+
+    ask(older, add("id = 3"));
+
+    assertThat(ask(younger, add("id = 1")).hasTurn()).isTrue();
+  }
+
+  @Test
+  void changeOfALargeGroupGoesOneAtATimeLikeAScan() throws Exception {
+    for (int i = 100; i < 170; i++) {
+      cluster.execute(sessions.get(0), "INSERT INTO t (id, team) VALUES (" + i + ", 9)");
+      begin(0, add("team = " + i), "UPDATE note SET v = 1 WHERE id = " + i).commit();
+      cluster.deliverAll();
+    }
+
+    begin(0, add("team = 9"));
+
+    assertThat(ask(begin(1), "SELECT count(*) FROM note").hasTurn()).isFalse();
   }
 
   @Test
