@@ -23,6 +23,7 @@ import dev.lockstep.sql.SqlErrors;
 import dev.lockstep.sql.SqlFailure;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
@@ -46,7 +47,7 @@ final class BatchApplier {
   private final LongConsumer applying;
   private AppliedState state;
   private final FullTextWrites fullTextWrites;
-  private boolean constraintsDeferred;
+  private Set<String> deferringTables;
   private long schemaVersion;
   private long lastChangeIndex;
   private Users users;
@@ -77,7 +78,7 @@ final class BatchApplier {
     this.state = connection.readApplied();
     this.lastChangeIndex = state.index();
     this.applier = new CommandApplier(connection, runner, sessions, counters, state.index());
-    this.constraintsDeferred = connection.schema().defersConstraints();
+    this.deferringTables = connection.schema().deferringTables();
     this.fullTextWrites = new FullTextWrites(connection);
     this.schemaVersion = connection.writer().schemaVersion();
     this.users = connection.cluster().readUsers();
@@ -93,7 +94,12 @@ final class BatchApplier {
 
   /** Whether each command stands alone, because a constraint may be checked at the commit only. */
   boolean defersConstraints() {
-    return constraintsDeferred;
+    return !deferringTables.isEmpty();
+  }
+
+  /** The tables of such constraints. */
+  Set<String> deferringTables() {
+    return deferringTables;
   }
 
   /** Whether commands may be such that each must have a SQLite transaction of its own. */
@@ -179,7 +185,7 @@ final class BatchApplier {
   }
 
   private boolean isAlone(PendingCommand pending) throws SQLException {
-    return constraintsDeferred
+    return defersConstraints()
         || pending.containsDefinition()
         || pending.fixesContent()
         || pending.isCounted()
@@ -222,7 +228,7 @@ final class BatchApplier {
       // GRANT and its kin count as definitions.
       users = connection.cluster().readUsers();
       format = connection.readFormat();
-      constraintsDeferred = connection.schema().defersConstraints();
+      deferringTables = connection.schema().deferringTables();
       fullTextWrites.schemaChanged();
       applier.schemaChanged();
     }

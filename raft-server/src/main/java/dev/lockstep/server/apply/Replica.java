@@ -129,6 +129,7 @@ public final class Replica implements StateMachine, AutoCloseable {
             this::appliedIndex,
             this::valuesOf,
             id -> lockHolders().contains(id),
+            this::deferringTables,
             counters,
             room);
     this.transactions =
@@ -301,6 +302,10 @@ public final class Replica implements StateMachine, AutoCloseable {
   /** The sessions that have named locks, as of the last commit. */
   public Set<SessionId> lockHolders() {
     return sessions.locks().holders();
+  }
+
+  private Set<String> deferringTables() {
+    return writer.deferringTables();
   }
 
   private SessionValues valuesOf(SessionId id) {

@@ -199,6 +199,11 @@ final class StateWriter {
         .toList();
   }
 
+  /** As {@link BatchApplier#deferringTables}. With the writer's lock held. */
+  Set<String> deferringTables() {
+    return applier.deferringTables();
+  }
+
   /** How many of the commands stand already where the log says. */
   private int keepCommon(List<PendingCommand> commands) throws SQLException {
     if (applier.defersConstraints() || applier.hasFullTextTables()) {

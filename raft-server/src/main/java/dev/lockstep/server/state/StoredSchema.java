@@ -4,6 +4,8 @@ import dev.lockstep.sql.SqliteWriter;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashSet;
+import java.util.Set;
 
 /** What applying must know of the users' schema. For the thread that has the connection. */
 public final class StoredSchema {
@@ -14,11 +16,20 @@ public final class StoredSchema {
   }
 
   /**
-   * Whether a constraint of the schema may be deferred to the end of the transaction. Any other
-   * mention of the word has the same cautious consequence.
+   * The tables, in lower case, of which a constraint may be deferred to the end of the transaction.
+   * Any other mention of the word has the same cautious consequence.
    */
-  public boolean defersConstraints() throws SQLException {
-    return schemaHas("sql LIKE '%deferr%'");
+  public Set<String> deferringTables() throws SQLException {
+    try (Statement statement = writer.connection().createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT lower(tbl_name) FROM sqlite_schema WHERE sql LIKE '%deferr%'")) {
+      Set<String> tables = new HashSet<>();
+      while (rows.next()) {
+        tables.add(rows.getString(1));
+      }
+      return tables;
+    }
   }
 
   /** Whether the schema has a table of full-text search, whose writes are stored at the commit. */

@@ -59,7 +59,7 @@ final class Proposing {
           .speculation()
           .propose(transaction, made, writer.scriptInPlace(), writer.trailIfSound());
       given = writer.propose(() -> proposer.propose(made.entry()));
-      if (given && !transaction.definesSchema() && transaction.start().foreignKeys()) {
+      if (given && mayBeBuiltOn()) {
         registry.proposed(transaction);
       }
     } catch (SQLException e) {
@@ -71,6 +71,13 @@ final class Proposing {
       }
       access.lock().unlock();
     }
+  }
+
+  /** Whether others may have its rows before it is applied. */
+  private boolean mayBeBuiltOn() {
+    return !transaction.definesSchema()
+        && transaction.start().foreignKeys()
+        && !registry.access().mayFailAtCommit(transaction.footprint());
   }
 
   private byte[] encode(TransactionCommand command, int stepBytes) throws TransactionLostException {

@@ -5,9 +5,11 @@ import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.state.DiskRoom;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.sql.rows.Footprint;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -29,6 +31,7 @@ public final class WriterAccess {
   private final LongSupplier appliedIndex;
   private final Function<SessionId, SessionValues> sessions;
   private final Predicate<SessionId> lockHolders;
+  private final Supplier<Set<String>> deferringTables;
   private final TransactionCounters counters;
   private final DiskRoom room;
 
@@ -44,18 +47,21 @@ public final class WriterAccess {
    * @param appliedIndex the last entry whose effect is in it
    * @param sessions what the functions of a session answer in the committed state
    * @param lockHolders whether a session has a named lock
+   * @param deferringTables those with a constraint that is checked at the commit
    */
   public WriterAccess(
       Supplier<Path> file,
       LongSupplier appliedIndex,
       Function<SessionId, SessionValues> sessions,
       Predicate<SessionId> lockHolders,
+      Supplier<Set<String>> deferringTables,
       TransactionCounters counters,
       DiskRoom room) {
     this.file = file;
     this.appliedIndex = appliedIndex;
     this.sessions = sessions;
     this.lockHolders = lockHolders;
+    this.deferringTables = deferringTables;
     this.counters = counters;
     this.room = room;
   }
@@ -94,6 +100,11 @@ public final class WriterAccess {
 
   boolean hasNamedLock(SessionId session) {
     return lockHolders.test(session);
+  }
+
+  /** Whether changes of these rows may break a constraint that only their commit checks. */
+  boolean mayFailAtCommit(Footprint rows) {
+    return deferringTables.get().stream().anyMatch(rows::touches);
   }
 
   /** Goes on with another connection, or none; the former one is the caller's to close. */

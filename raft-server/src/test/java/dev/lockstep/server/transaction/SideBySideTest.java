@@ -179,6 +179,36 @@ final class SideBySideTest {
   }
 
   @Test
+  void whoFindsNoRowThatItMayInsertKeepsTheNextOneWaiting() throws Exception {
+    for (int i = 0; i < Habit.TRUSTED; i++) {
+      begin(0, read(100 + i), "INSERT INTO t VALUES (" + (100 + i) + ", 0)").commit();
+      cluster.deliverAll();
+    }
+
+    begin(0, read(5));
+
+    assertThat(ask(begin(1), read(6)).hasTurn()).isTrue();
+    assertThat(ask(begin(2), read(5)).hasTurn()).isFalse();
+  }
+
+  @Test
+  void nobodyReadsFromACommitThatMayBreakADeferredConstraint() throws Exception {
+    cluster.execute(
+        sessions.get(0), "CREATE TABLE c(of REFERENCES t DEFERRABLE INITIALLY DEFERRED)");
+    begin(0, add(1), "INSERT INTO c VALUES (9)").commit();
+    begin(1, add(2)).commit();
+
+    assertThat(ask(begin(2), add(2)).hasTurn()).isTrue();
+    TestTransaction reader = ask(begin(3), read(1));
+    assertThat(reader.hasTurn()).isFalse();
+
+    cluster.deliverAll();
+    reader.run(read(1));
+    reader.commit();
+    assertStored("0", "1", "0", "0");
+  }
+
+  @Test
   void scanDoesNotStarveBehindNewWriters() throws Exception {
     TestTransaction writer = begin(0, add(1));
     TestTransaction scan = ask(begin(1), "SELECT sum(v) FROM t");

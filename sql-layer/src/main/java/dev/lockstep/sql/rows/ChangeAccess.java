@@ -18,10 +18,16 @@ final class ChangeAccess {
   private final Tables tables;
   private final List<Touch> touches = new ArrayList<>();
 
+  /** Null where the value is computed. */
+  private final Map<String, Operand> assigned = new HashMap<>();
+
   private ChangeAccess(SimpleChange change, TableKeys table, Tables tables) {
     this.change = change;
     this.table = table;
     this.tables = tables;
+    change.assigned.forEach(
+        (column, value) ->
+            assigned.put(column, change.use == Use.INSERT ? upserted(column) : value));
   }
 
   /**
@@ -32,19 +38,26 @@ final class ChangeAccess {
   static RowAccess of(SimpleChange change, Set<String> used, Tables tables, boolean returnsRows)
       throws SQLException {
     TableKeys table = used.contains(change.table) ? tables.keysOf(change.table) : null;
-    boolean inserts = change.use == Use.INSERT;
-    if (table == null
-        || (inserts && table.uniqueKeys().anyMatch(key -> key.isAmong(change.assigned)))) {
+    if (table == null) {
       return null;
     }
-    Visit visit =
-        new Visit(
-            table,
-            change.mayDelete() ? Use.DELETE : Use.UPDATE,
-            inserts ? Map.of() : change.assigned);
-    return new Cascades(tables, used).follow(visit)
-        ? new ChangeAccess(change, table, tables).narrow(visit, returnsRows)
-        : null;
+    ChangeAccess access = new ChangeAccess(change, table, tables);
+    boolean deletes = change.use == Use.DELETE || change.replaces();
+    if (deletes && !access.assigned.isEmpty()) {
+      return null;
+    }
+    Visit visit = new Visit(table, deletes ? Use.DELETE : Use.UPDATE, access.assigned);
+    return new Cascades(tables, used).follow(visit) ? access.narrow(visit, returnsRows) : null;
+  }
+
+  /** The value that an upsert assigns to a column; null unless it is the same for all its rows. */
+  private Operand upserted(String column) {
+    if (change.setClauses > 1 || change.rows.size() > 1) {
+      return null;
+    }
+    Operand value =
+        change.copied.contains(column) ? row(0).get(column) : change.assigned.get(column);
+    return value == null || value.isNumbered() || column.equals(table.rowid()) ? null : value;
   }
 
   private RowAccess narrow(Visit visit, boolean returnsRows) throws SQLException {
@@ -55,7 +68,7 @@ final class ChangeAccess {
       addByCondition();
     }
     List<Path> roots = inserts && !change.resolvesConflicts ? List.of() : rootsOf(visit);
-    addParents(change.assigned, false);
+    addParents(assigned, false);
     for (int i = 0; i < change.rows.size(); i++) {
       addParents(row(i), true);
     }
@@ -121,7 +134,9 @@ final class ChangeAccess {
           ? Touch.ofTable(table.name(), Use.INSERT)
           : new Touch(table.name(), key, values, Use.INSERT, whenNull(key));
     }
-    boolean unknown = values == null || key.isAmong(change.assigned);
+    // An upsert may go on to move the new row, where no lookup has seen it.
+    boolean unknown =
+        values == null || (key.isAmong(assigned) && !values.equals(key.operandsIn(assigned)));
     return new Touch(table.name(), key, unknown ? List.of() : values, Use.MEMBER, whenNull(key));
   }
 
@@ -129,9 +144,18 @@ final class ChangeAccess {
     if (key.isRowid()) {
       return table.rowidIsConstrained() ? WhenNull.CHECKED_ROWID : WhenNull.NEXT_ROWID;
     }
-    return change.replaces() && key.columns().stream().anyMatch(table::hasDefault)
-        ? WhenNull.ANY_ROW
-        : WhenNull.NO_ROW;
+    return whenNull(key.columns());
+  }
+
+  /** SQLite may store another value in place of a NULL. */
+  private WhenNull whenNull(List<String> columns) {
+    boolean replaced =
+        columns.stream()
+            .anyMatch(
+                column ->
+                    column.equals(table.rowid())
+                        || (change.replaces() && table.hasDefault(column)));
+    return replaced ? WhenNull.ANY_ROW : WhenNull.NO_ROW;
   }
 
   private Map<String, Operand> row(int number) {
@@ -174,13 +198,21 @@ final class ChangeAccess {
       }
       Map<String, Operand> values = new HashMap<>();
       for (int i = 0; i < Math.min(to.size(), key.from().size()); i++) {
-        values.put(to.get(i), stored.get(key.from().get(i)));
+        String column = key.from().get(i);
+        values.put(to.get(i), table.reals().contains(column) ? null : stored.get(column));
       }
       touches.add(
           parent
               .uniqueKeys()
               .filter(own -> own.operandsIn(values) != null)
-              .map(own -> Touch.of(own, own.operandsIn(values), Use.EXISTS))
+              .map(
+                  own ->
+                      new Touch(
+                          own.table(),
+                          own,
+                          own.operandsIn(values),
+                          Use.EXISTS,
+                          whenNull(key.from())))
               .findFirst()
               .orElse(Touch.ofTable(parent.name(), Use.EXISTS)));
     }

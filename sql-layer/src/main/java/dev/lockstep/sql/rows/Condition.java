@@ -13,6 +13,10 @@ final class Condition {
   /** A longer list behind IN claims its table, which is less than everything. */
   private static final int LISTED_MAX = 256;
 
+  /** Without quotes these are no columns, even where a table has such a one. */
+  private static final Set<String> VALUE_WORDS =
+      Set.of("null", "current_date", "current_time", "current_timestamp");
+
   /**
    * @param qualifier the name or alias of its table; null if the text has none
    */
@@ -30,13 +34,13 @@ final class Condition {
   void add(StatementText text, int from, int to) {
     for (int i = from; i < to; i = text.after(i)) {
       // Behind these an AND need not hold for all rows.
-      if (text.is(i, "or") || text.is(i, "between") || text.is(i, "case")) {
+      if (text.is(i, "or") || text.is(i, "case")) {
         return;
       }
     }
     int begin = from;
     while (begin < to) {
-      int end = Math.min(to, text.find(begin, Set.of("and", ")")));
+      int end = endOfConjunct(text, begin, to);
       if (text.is(begin, "(") && text.after(begin) == end) {
         add(text, begin + 1, end - 1);
       } else {
@@ -46,20 +50,42 @@ final class Condition {
     }
   }
 
+  /** At the first AND that belongs to no BETWEEN. */
+  private static int endOfConjunct(StatementText text, int from, int to) {
+    int betweens = 0;
+    for (int i = from; i < to; i = text.after(i)) {
+      betweens += text.is(i, "between") ? 1 : text.is(i, "and") ? -1 : 0;
+      if (betweens < 0) {
+        return i;
+      }
+    }
+    return to;
+  }
+
   private void addComparison(StatementText text, int from, int to) {
     int operator = text.find(from, Set.of("=", "in"));
-    Column column = operator < to ? column(text, from, operator) : null;
-    if (column == null) {
+    if (operator >= to) {
       return;
     }
+    Column left = column(text, from, operator);
     if (text.is(operator, "in")) {
-      addList(text, column, operator + 1, to);
-    } else if (text.operand(operator + 1, to) != null) {
-      given.add(new Given(column, List.of(text.operand(operator + 1, to))));
-    } else if (column(text, operator + 1, to) != null) {
-      pairs.add(new Pair(column, column(text, operator + 1, to)));
-      pairs.add(new Pair(column(text, operator + 1, to), column));
+      addList(text, left, operator + 1, to);
+      return;
     }
+    int behind = operator + (text.is(operator + 1, "=") ? 2 : 1);
+    Column right = column(text, behind, to);
+    Operand value = left != null ? text.operand(behind, to) : text.operand(from, operator);
+    if (left != null && right != null) {
+      addPair(left, right);
+    } else if (value != null && (left != null || right != null)) {
+      given.add(new Given(left != null ? left : right, List.of(value)));
+    }
+  }
+
+  /** The two columns are equal. */
+  void addPair(Column one, Column other) {
+    pairs.add(new Pair(one, other));
+    pairs.add(new Pair(other, one));
   }
 
   /** Null unless these tokens are a name, perhaps with qualifiers. */
@@ -68,13 +94,13 @@ final class Condition {
     while (text.is(last + 1, ".")) {
       last += 2;
     }
-    return last + 1 == to && text.isName(last)
+    return last + 1 == to && text.isName(last) && !VALUE_WORDS.contains(text.word(last))
         ? new Column(last > from ? text.name(last - 2) : null, text.name(last))
         : null;
   }
 
   private void addList(StatementText text, Column column, int parenthesis, int to) {
-    if (text.after(parenthesis) != to) {
+    if (column == null || text.after(parenthesis) != to) {
       return;
     }
     List<Operand> values = new ArrayList<>();

@@ -114,6 +114,11 @@ public final class Footprint {
     return appends;
   }
 
+  /** Whether it has any rows of a table, in lower case. */
+  public boolean touches(String table) {
+    return everything || claims.containsKey(new Place(table, null, List.of()));
+  }
+
   /** Whether it has more rows than are worth comparing. */
   boolean isFull() {
     return claims.size() > CLAIMS_MAX;

@@ -28,16 +28,16 @@ final class KeyList {
   /**
    * @param rowid the column that is the INTEGER PRIMARY KEY, or none
    */
-  KeyList(Connection connection, String table, List<String> rowid, List<ForeignKey> foreignKeys)
+  KeyList(
+      Connection connection,
+      String table,
+      List<String> rowid,
+      List<ForeignKey> foreignKeys,
+      List<String> reals)
       throws SQLException {
     this.connection = connection;
     this.table = table;
-    this.reals =
-        column(
-            connection,
-            "SELECT name FROM pragma_table_info(?)"
-                + " WHERE type LIKE '%real%' OR type LIKE '%floa%' OR type LIKE '%doub%'",
-            table);
+    this.reals = reals;
     if (!rowid.isEmpty()) {
       keys.add(new Key(table, 1, rowid, Kind.ROWID, true));
     }

@@ -94,7 +94,7 @@ public final class KeyLookup {
       if (appended != null) {
         // A batch that replaces rows may delete the last one before it appends.
         long last =
-            roots.isEmpty()
+            roots.stream().noneMatch(root -> root.visit.use == Use.DELETE)
                 ? Stepping.queryLong(writer.prepare(appended.greatest()))
                 : Long.MIN_VALUE;
         found.addAppended(appended.table(), last);

@@ -1,7 +1,10 @@
 package dev.lockstep.sql.rows;
 
 import dev.lockstep.sql.SqlNames;
+import java.math.BigInteger;
 import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A parameter, a literal, the next number of a sequence, or a column of another row.
@@ -14,6 +17,10 @@ import java.util.Arrays;
  */
 record Operand(int parameter, Object literal, int token, String sequence, String column) {
   private static final int CHARACTERS_MAX = 100;
+
+  private static final Pattern NUMBER =
+      Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)(e[+-]?\\d++)?");
+  private static final Pattern INTEGER = Pattern.compile("([+-]?)0*(\\d{1,19})");
 
   /** Of a column that is left out and has no default. */
   static final Operand NULL = new Operand(-1, null, -1);
@@ -54,7 +61,7 @@ record Operand(int parameter, Object literal, int token, String sequence, String
    */
   static Object alike(Object value) {
     if (value instanceof Double real) {
-      return Math.round(real);
+      return ofReal(real);
     }
     if (value instanceof byte[] blob) {
       return Arrays.hashCode(blob);
@@ -62,18 +69,19 @@ record Operand(int parameter, Object literal, int token, String sequence, String
     return value instanceof String text ? ofText(SqlNames.lower(text.trim())) : value;
   }
 
+  private static Object ofReal(double real) {
+    return Math.abs(real) <= Long.MAX_VALUE ? (Object) Math.round(real) : (Object) real;
+  }
+
   private static Object ofText(String text) {
-    if (text.length() > CHARACTERS_MAX) {
-      return text.hashCode();
+    if (!NUMBER.matcher(text).matches()) {
+      return text.length() > CHARACTERS_MAX ? (Object) text.hashCode() : text;
     }
-    if (text.isEmpty() || !text.chars().allMatch(c -> "0123456789+-.e".indexOf(c) >= 0)) {
-      return text;
-    }
-    try {
-      boolean integer = text.indexOf('.') < 0 && text.indexOf('e') < 0;
-      return integer ? Long.parseLong(text) : Math.round(Double.parseDouble(text));
-    } catch (NumberFormatException noNumber) {
-      return text;
-    }
+    Matcher integer = INTEGER.matcher(text);
+    BigInteger exact =
+        integer.matches() ? new BigInteger(integer.group(1) + integer.group(2)) : null;
+    return exact != null && exact.bitLength() < Long.SIZE
+        ? (Object) exact.longValue()
+        : ofReal(Double.parseDouble(text));
   }
 }

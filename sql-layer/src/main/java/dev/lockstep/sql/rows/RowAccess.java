@@ -24,7 +24,7 @@ public final class RowAccess {
   enum WhenNull {
     /** None that anybody finds by this key. */
     NO_ROW,
-    /** REPLACE takes the column's default. */
+    /** REPLACE takes the column's default, and a rowid is chosen. */
     ANY_ROW,
     /** A new one at the end. */
     NEXT_ROWID,
@@ -181,13 +181,10 @@ public final class RowAccess {
     reached.forEach(touch -> action.accept(touch.table()));
   }
 
-  /** Tells of each table in which it changes or deletes rows, or adds some to a group. */
+  /** Tells of each table in which it adds, changes or deletes rows. */
   public void forEachChangedTable(Consumer<String> action) {
     for (Touch touch : reached) {
-      if (locks
-          || touch.use() == Use.UPDATE
-          || touch.use() == Use.DELETE
-          || touch.use() == Use.MEMBER) {
+      if (locks || (touch.use() != Use.READ && touch.use() != Use.EXISTS)) {
         action.accept(touch.table());
       }
     }

@@ -2,6 +2,7 @@ package dev.lockstep.sql.rows;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +21,12 @@ final class SimpleChange {
 
   /** The columns behind SET; null where the value is computed, or there are several. */
   final Map<String, Operand> assigned = new HashMap<>();
+
+  /** Those of them to which an upsert assigns the value of the new row. */
+  final Set<String> copied = new HashSet<>();
+
+  /** How often it says SET. */
+  int setClauses;
 
   /** The columns that an INSERT names; null if it names none. */
   List<String> columns;
@@ -60,10 +67,6 @@ final class SimpleChange {
   static SimpleChange of(StatementText text) {
     SimpleChange change = new SimpleChange(text);
     return text != null && change.parse() ? change : null;
-  }
-
-  boolean mayDelete() {
-    return use == Use.DELETE || resolvesConflicts;
   }
 
   boolean replaces() {
@@ -113,6 +116,7 @@ final class SimpleChange {
   /** Returns the token behind them; -1 if several columns are assigned at once. */
   private int assignments(int set) {
     int i = set;
+    setClauses++;
     do {
       if (!text.is(i + 2, "=")) {
         return -1;
@@ -120,6 +124,14 @@ final class SimpleChange {
       int end = text.find(i + 1, Set.of(",", "from", "where", "returning", "on"));
       String column = text.name(i + 1);
       assigned.put(column, assigned.containsKey(column) ? null : text.operand(i + 3, end));
+      if (end == i + 6
+          && text.is(i + 3, "excluded")
+          && text.is(i + 4, ".")
+          && text.name(i + 5).equals(column)) {
+        copied.add(column);
+      } else {
+        copied.remove(column);
+      }
       i = end;
     } while (text.is(i, ","));
     return i;

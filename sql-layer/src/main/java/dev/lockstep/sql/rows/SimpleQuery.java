@@ -1,8 +1,10 @@
 package dev.lockstep.sql.rows;
 
+import dev.lockstep.sql.rows.Condition.Column;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** A SELECT of one table, or with inner and left joins, as its text tells. */
 final class SimpleQuery {
@@ -23,8 +25,8 @@ final class SimpleQuery {
   private final StatementText text;
   private final List<Source> sources = new ArrayList<>();
 
-  /** The first tokens and the ends of the conditions that hold for all sources. */
-  private final List<int[]> common = new ArrayList<>();
+  /** Each adds a condition that holds for all sources. */
+  private final List<Consumer<Condition>> common = new ArrayList<>();
 
   private SimpleQuery(StatementText text) {
     this.text = text;
@@ -47,14 +49,14 @@ final class SimpleQuery {
       }
       i = source(i + 1, left);
     }
-    common.add(new int[] {i + 1, text.find(i, StatementText.AFTER_WHERE)});
     for (Source source : sources) {
-      common.forEach(tokens -> source.condition().add(text, tokens[0], tokens[1]));
+      source.condition().add(text, i + 1, text.find(i, StatementText.AFTER_WHERE));
+      common.forEach(adding -> adding.accept(source.condition()));
     }
     return true;
   }
 
-  /** Returns the token behind it and its ON. */
+  /** Returns the token behind it and its ON or USING. */
   private int source(int first, boolean left) {
     int i = text.is(first + 1, ".") ? first + 2 : first;
     String table = text.name(i);
@@ -65,17 +67,34 @@ final class SimpleQuery {
     }
     Source source = new Source(table, text.name(i), new Condition());
     sources.add(source);
-    if (!text.is(i + 1, "on")) {
-      return i + 1;
+    int word = i + 1;
+    if (!text.is(word, "on") && !text.is(word, "using")) {
+      return word;
     }
     // If such a word is a column here, no join follows it, and parsing fails.
-    int end = text.find(i + 2, AFTER_SOURCE);
+    int end = text.find(word + 1, AFTER_SOURCE);
+    Consumer<Condition> adding =
+        text.is(word, "on")
+            ? condition -> condition.add(text, word + 1, end)
+            : using(word + 2, end);
     if (left) {
       // The rows of the other tables stay, whatever it says.
-      source.condition().add(text, i + 2, end);
+      adding.accept(source.condition());
     } else {
-      common.add(new int[] {i + 2, end});
+      common.add(adding);
     }
     return end;
+  }
+
+  /** The text tells whose columns these are only if there are two tables so far. */
+  private Consumer<Condition> using(int from, int to) {
+    List<String> qualifiers = sources.stream().map(Source::qualifier).toList();
+    return condition -> {
+      for (int i = from; i < to && qualifiers.size() == 2; i += 2) {
+        condition.addPair(
+            new Column(qualifiers.get(0), text.name(i)),
+            new Column(qualifiers.get(1), text.name(i)));
+      }
+    };
   }
 }

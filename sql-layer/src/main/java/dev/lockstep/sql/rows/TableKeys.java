@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param omitted what a column gets that an INSERT leaves out, if that is NULL or the next number
  *     of a sequence
  * @param comparisons how a column's values are compared: as "number" or "text"; else no entry
+ * @param reals the columns that round large integers
  * @param plain whether a change of a row does only what its statement says: there is no trigger, no
  *     generated column, no ON CONFLICT, no unique index that is missing in {@code keys}, and no key
  *     that rounds integers
@@ -38,6 +39,7 @@ record TableKeys(
     List<ForeignKey> foreignKeys,
     Map<String, Operand> omitted,
     Map<String, String> comparisons,
+    List<String> reals,
     boolean plain) {
   /**
    * @param to the parent's columns; nulls for its primary key
@@ -63,7 +65,13 @@ record TableKeys(
                 + " AND NOT EXISTS (SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk')",
             name);
     List<ForeignKey> foreignKeys = foreignKeys(connection, name);
-    KeyList keys = new KeyList(connection, name, rowid, foreignKeys);
+    List<String> reals =
+        column(
+            connection,
+            "SELECT name FROM pragma_table_info(?)"
+                + " WHERE type LIKE '%real%' OR type LIKE '%floa%' OR type LIKE '%doub%'",
+            name);
+    KeyList keys = new KeyList(connection, name, rowid, foreignKeys, reals);
     return new TableKeys(
         name,
         column(connection, "SELECT name FROM pragma_table_info(?)", name),
@@ -76,6 +84,7 @@ record TableKeys(
         foreignKeys,
         omitted(connection, name, rowid),
         comparisons(connection, name, hasWord(definition.get(0), "collate")),
+        reals,
         keys.isExact()
             && !hasWord(definition.get(0), "conflict")
             && !hasHiddenEffects(connection, name));

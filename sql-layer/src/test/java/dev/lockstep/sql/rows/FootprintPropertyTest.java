@@ -136,6 +136,15 @@ final class FootprintPropertyTest {
       SELECT * FROM item LEFT JOIN part p ON item.id = item LEFT OUTER JOIN remark ON part = p.id WHERE sku = ?
       SELECT * FROM item a, item b, shelf WHERE a.id = ? AND b.shelf = a.shelf AND b.place = ? AND shelf.id = b.shelf
       SELECT * FROM item JOIN shelf s ON s.code = item.place JOIN sticker k ON k.shelf = s.code WHERE item.id = ?
+      SELECT * FROM item WHERE n BETWEEN 0 AND 9 AND ? == id
+      SELECT * FROM item WHERE n BETWEEN 0 BETWEEN 0 AND 0 AND id = ?
+      SELECT * FROM item LEFT JOIN part USING (id) WHERE id = ?
+      SELECT * FROM remark JOIN part USING (id) JOIN item USING (n) WHERE remark.id = ?
+      INSERT INTO item VALUES (?, ?, ?, 5, 1, 0) ON CONFLICT (id) DO UPDATE SET sku = excluded.sku, shelf = excluded.shelf
+      INSERT INTO item (id, sku) VALUES (?, ?) ON CONFLICT DO UPDATE SET place = ?, state = ?
+      INSERT INTO shelf (code) VALUES (?) ON CONFLICT (code) DO UPDATE SET above = ?
+      INSERT INTO shelf VALUES (?, ?, NULL) ON CONFLICT DO UPDATE SET code = excluded.code
+      SELECT * FROM shelf WHERE id = ?
       SELECT * FROM login WHERE id = ?
       INSERT INTO login VALUES (?, ?, 0) ON CONFLICT DO UPDATE SET n = n + 1
       """

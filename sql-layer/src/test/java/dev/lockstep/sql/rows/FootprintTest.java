@@ -27,7 +27,7 @@ final class FootprintTest {
           INSERT INTO journal VALUES (1) | INSERT INTO journal VALUES (1) |
           INSERT INTO tag (name) VALUES ('x') | INSERT INTO tag (name) VALUES ('y') |
           INSERT INTO ticket DEFAULT VALUES | SELECT note FROM ticket WHERE id = 8 | ticket [8]
-          INSERT INTO ticket (note) VALUES (1), (2) | DELETE FROM ticket WHERE id = 9 |
+          INSERT INTO ticket (note) VALUES (1), (2) | UPDATE ticket SET note = 1 WHERE id = 9 |
           INSERT INTO product VALUES (nextval('s'), 1) | INSERT INTO product VALUES (7, 1) | product [7]
           INSERT INTO product VALUES (nextval('s') + 1, 1) | INSERT INTO product VALUES (1, 1) | product
           UPDATE product SET stock = nextval('s') WHERE id = 1 | DELETE FROM product WHERE id = 2 |
@@ -83,6 +83,17 @@ final class FootprintTest {
           INSERT INTO size VALUES (9007199254740993) | INSERT INTO size VALUES (9007199254740992) | size
           REPLACE INTO code VALUES (NULL) | INSERT INTO code VALUES ('a') | code
           INSERT INTO line VALUES (1, 1, 1) ON CONFLICT (sale, n) DO UPDATE SET product = 5 ON CONFLICT DO UPDATE SET product = 1 | INSERT INTO product VALUES (5, 1) | product
+          REPLACE INTO loan VALUES (1, NULL, NULL) | INSERT INTO card (id) VALUES (7) | card
+          INSERT INTO extra VALUES (NULL) | INSERT INTO product VALUES (7, 1) | product
+          INSERT INTO loan VALUES (1, 1, 9007199254740993) | INSERT INTO ticket VALUES (9007199254740992, 1) | ticket
+          DELETE FROM card WHERE id = 1 | INSERT INTO card VALUES (2, '18446744073709551615', NULL) | card (number) [1.8446744073709552E19]
+          SELECT * FROM card WHERE current_date = '2020-01-01' | DELETE FROM card WHERE id = 1 | card
+          SELECT * FROM product WHERE id = '000' | DELETE FROM product WHERE id = 0 | product [0]
+          SELECT * FROM product WHERE stock BETWEEN 0 AND 9 AND 1 = id | UPDATE product SET stock = 0 WHERE id == 2 |
+          SELECT * FROM part JOIN remark USING (id) WHERE part.id = 1 | DELETE FROM remark WHERE id = 2 |
+          INSERT INTO tag (name) VALUES ('a') ON CONFLICT DO NOTHING | INSERT INTO tag (name) VALUES (2) ON CONFLICT DO NOTHING |
+          INSERT INTO tag VALUES (1, 'x') ON CONFLICT (id) DO UPDATE SET name = excluded.name | SELECT * FROM tag WHERE name = 'a' |
+          INSERT INTO tag VALUES (2, 'x') ON CONFLICT (id) DO UPDATE SET name = excluded.name | SELECT * FROM tag WHERE name = 'a' | tag (name) [a]
           SELECT last_insert_rowid() | SELECT count(*) FROM sale | the database
           """)
   void statementsMeetOnlyWhereTheyMust(String one, String other, String where) throws Exception {
