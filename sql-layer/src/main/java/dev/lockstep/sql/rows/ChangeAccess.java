@@ -79,7 +79,7 @@ final class ChangeAccess {
   /** The ways to the rows that are claimed so far. If one is not known, claims tables instead. */
   private List<Path> rootsOf(Visit visit) {
     List<Path> roots = new ArrayList<>();
-    if (visit.paths.isEmpty() && !visit.hasOtherKeys()) {
+    if (!visit.reachesFurther()) {
       return roots;
     }
     boolean known = table.uniqueKeys().noneMatch(visit::computes);

@@ -58,6 +58,7 @@ final class QueryAccess {
       goesOn = beginAnywhere(true) || joinAny() || beginAnywhere(false);
     }
     open.forEach(table -> touches.add(Touch.ofTable(table.keys().name(), Use.READ)));
+    roots.removeIf(root -> !root.visit.reachesFurther());
     return new RowAccess(touches, roots, null, Map.of(), true);
   }
 

@@ -74,6 +74,11 @@ final class Visit {
     more.filter(column -> !columns.contains(column)).forEach(columns::add);
   }
 
+  /** Whether its rows may have to be looked up. */
+  boolean reachesFurther() {
+    return !paths.isEmpty() || hasOtherKeys();
+  }
+
   /** Whether a change of a row touches more than the key by which it is found. */
   boolean hasOtherKeys() {
     return table.keys().size() > 1
