@@ -11,7 +11,7 @@ public record CommitDelay(int siblings, long nanos) {
   public static final CommitDelay NONE = new CommitDelay(0, 0);
 
   private static final int TIMES_QUEUED = 8;
-  private static final long NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
+  private static final long NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
   private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(4);
 
   /** A round of consensus costs little for each of so many. */

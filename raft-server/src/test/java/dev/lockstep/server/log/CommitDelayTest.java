@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 class CommitDelayTest {
   @Test
   void noneWhereRequestsHaveHardlyQueued() {
-    assertThat(CommitDelay.after(200_000, 30)).isEqualTo(CommitDelay.NONE);
+    assertThat(CommitDelay.after(100_000, 30)).isEqualTo(CommitDelay.NONE);
   }
 
   @Test
