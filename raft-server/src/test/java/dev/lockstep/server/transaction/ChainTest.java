@@ -301,11 +301,12 @@ final class ChainTest {
   void deferredConstraintThatIsBrokenAtTheCommitRollsBackEverywhere() throws Exception {
     cluster.execute(
         alice, "CREATE TABLE child(parent REFERENCES account(id) DEFERRABLE INITIALLY DEFERRED)");
-    TestTransaction first = cluster.begin(alice);
+    // In the default mode nobody would stand on such a commit.
+    TestTransaction first = cluster.begin(alice, TransactionMode.OPTIMISTIC);
     first.step("INSERT INTO child VALUES (99)");
     first.commit();
     TestTransaction second = transfer(bob, 1, 2);
-    TestTransaction third = cluster.begin(carol);
+    TestTransaction third = cluster.begin(carol, TransactionMode.OPTIMISTIC);
     third.step("INSERT INTO child VALUES (98)");
     third.step("INSERT INTO account VALUES (98, 1)");
     third.commit();
