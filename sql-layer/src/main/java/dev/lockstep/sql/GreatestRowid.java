@@ -22,7 +22,7 @@ public final class GreatestRowid {
   public static final long VALUE = Long.MAX_VALUE;
 
   /** As many rows are not inserted by one statement. */
-  private static final long FAR_FROM_IT = VALUE >> 1;
+  public static final long FAR_FROM_IT = VALUE >> 1;
 
   private static final int KNOWN_TEXTS_MAX = 512;
   private static final String WATCH = "lockstep_greatest_rowid_";

@@ -22,10 +22,17 @@ public final class InsertedRowids {
   /** OPFLAG_LASTROWID of Insert. */
   private static final int SETS_ROWID = 0x20;
 
+  /** OPFLAG_APPEND of Insert: the rowid comes from NewRowid. */
+  private static final int PICKED = 0x08;
+
+  /** OPFLAG_PREFORMAT of Insert: a row as it is in another table, maybe with its rowid. */
+  private static final int COPIES = 0x80;
+
   private enum Known {
     /** To compile a text a second time costs more than it saves in one run. */
     SEEN_ONCE,
     FOLLOWS_CHANGES,
+    APPENDS,
     OTHER
   }
 
@@ -55,31 +62,37 @@ public final class InsertedRowids {
   public boolean followsChanges(String sql) throws SQLException {
     Known now = known.putIfAbsent(sql, Known.SEEN_ONCE);
     if (now == Known.SEEN_ONCE) {
-      now = explain(sql) ? Known.FOLLOWS_CHANGES : Known.OTHER;
+      now = explain(sql);
       known.put(sql, now);
     }
-    return now == Known.FOLLOWS_CHANGES;
+    return now == Known.FOLLOWS_CHANGES || now == Known.APPENDS;
   }
 
-  private boolean explain(String sql) throws SQLException {
+  /** Whether it is known to be such a statement, and to leave all its rowids to SQLite. */
+  public boolean appends(String sql) {
+    return known.get(sql) == Known.APPENDS;
+  }
+
+  private Known explain(String sql) throws SQLException {
     try (PreparedStatement statement = writer.connection().prepareStatement(Program.EXPLAIN + sql);
         ResultSet rows = statement.executeQuery()) {
-      boolean inserts = false;
+      Known found = Known.OTHER;
       // The programs of triggers follow, each from address 0. SQLite puts the rowid back after
       // them.
       for (int address = 0; rows.next() && rows.getInt(1) == address; address++) {
         String opcode = rows.getString(2);
         int flags = rows.getInt(7);
         if (opcode.equals("Insert") && (flags & (COUNTS | SETS_ROWID)) == (COUNTS | SETS_ROWID)) {
-          inserts = true;
+          boolean picked = found != Known.FOLLOWS_CHANGES && (flags & (PICKED | COPIES)) == PICKED;
+          found = picked ? Known.APPENDS : Known.FOLLOWS_CHANGES;
         } else if (countsOrSets(opcode, rows.getInt(4), flags)) {
-          return false;
+          return Known.OTHER;
         }
       }
-      return inserts;
+      return found;
     } catch (SQLException failure) {
       if (SqlErrors.classify(failure).isStatementError()) {
-        return false;
+        return Known.OTHER;
       }
       throw failure;
     }

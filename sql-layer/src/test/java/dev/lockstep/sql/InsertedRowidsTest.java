@@ -10,6 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is read from a statement's program is what SQLite does when it runs. */
@@ -83,6 +84,29 @@ final class InsertedRowidsTest {
     inserted.followsChanges(sql);
 
     assertThat(inserted.followsChanges(sql)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "INSERT INTO t(u) VALUES (?) | true",
+        "INSERT OR REPLACE INTO t VALUES (NULL, ?) | true",
+        "INSERT INTO counted(u) VALUES (?) | true",
+        "INSERT INTO audited VALUES (?) | true",
+        "INSERT INTO t VALUES (?, ?) | false",
+        "INSERT INTO t VALUES (NULL, 1), (7, 2) | false",
+        "INSERT INTO t SELECT * FROM counted | false",
+        "INSERT INTO counted SELECT * FROM t | false",
+        "INSERT INTO audited(rowid, u) VALUES (?, ?) | false",
+        "INSERT INTO t(u) VALUES (?) ON CONFLICT DO UPDATE SET id = 2 | false"
+      })
+  void appendsOnlyIfSqlitePicksAllRowids(String sql, boolean appends) throws SQLException {
+    inserted.followsChanges(sql);
+    assertThat(inserted.appends(sql)).as("when first seen").isFalse();
+    inserted.followsChanges(sql);
+
+    assertThat(inserted.appends(sql)).isEqualTo(appends);
   }
 
   @Test

@@ -32,8 +32,15 @@ final class RowidWatch {
   private RowidRisk risk;
   private boolean watching;
   private boolean followsChanges;
+  private boolean appends;
   private long totalBefore;
   private long lastInsertRowid;
+
+  /** Whether the next execution appends to a table whose rowids are all far from the greatest. */
+  private boolean farFromIt;
+
+  /** Whether rows were appended since {@link #lastInsertRowid} was read, which takes a query. */
+  private boolean behind;
 
   RowidWatch(
       GreatestRowid rowids,
@@ -62,18 +69,27 @@ final class RowidWatch {
    *
    * @param rowid the session's {@code last_insert_rowid()}
    * @param followsChanges whether the connection's counts only after a row was changed
+   * @param appends whether SQLite picks all rowids, each the one after the table's greatest
    */
-  void count(long rowid, boolean followsChanges) throws SQLException {
+  void count(long rowid, boolean followsChanges, boolean appends) throws SQLException {
     this.lastInsertRowid = rowid;
     this.followsChanges = followsChanges;
+    this.appends = appends;
     totalBefore = connection.totalChanges();
   }
 
   /** An execution has succeeded, and has changed so many rows by itself. */
   void executed(long changes) throws SQLException, StatementRefused {
     long total = connection.totalChanges();
-    if (mayInsert && (changes > 0 || !followsChanges)) {
+    // A trigger could have given a row any rowid.
+    boolean plain = appends && changes <= 1 && total - totalBefore == changes;
+    farFromIt &= plain;
+    if (farFromIt) {
+      behind = true;
+    } else if (mayInsert && (changes > 0 || !followsChanges)) {
       lastInsertRowid = connection.lastInsertRowid();
+      behind = false;
+      farFromIt = plain && lastInsertRowid < GreatestRowid.FAR_FROM_IT;
     }
     if (!isHarmless(changes, total - totalBefore)) {
       look();
@@ -89,8 +105,8 @@ final class RowidWatch {
   }
 
   /** What {@code last_insert_rowid()} is for the session after the last execution. */
-  long lastInsertRowid() {
-    return lastInsertRowid;
+  long lastInsertRowid() throws SQLException {
+    return behind ? connection.lastInsertRowid() : lastInsertRowid;
   }
 
   private void look() throws SQLException, StatementRefused {

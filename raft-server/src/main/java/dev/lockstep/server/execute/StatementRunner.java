@@ -207,15 +207,16 @@ public final class StatementRunner {
 
   private StatementResult runChange(StatementCommand command, Run run)
       throws SQLException, StatementRefused, RowidDoubt {
-    fullText.readBefore(command.call().sql());
-    boolean mayInsert = mayInsert(command.call().sql());
+    String sql = command.call().sql();
+    fullText.readBefore(sql);
+    boolean mayInsert = mayInsert(sql);
     RowidWatch watch = new RowidWatch(rowids, connection, command, mayInsert, run.careful);
     try {
       // What it compiles moves SQLite's counters on.
       watch.begin();
-      boolean followsChanges = mayInsert && inserted.followsChanges(command.call().sql());
+      boolean followsChanges = mayInsert && inserted.followsChanges(sql);
       giveSession(command, mayInsert && !followsChanges, run);
-      watch.count(run.script.values().lastInsertRowid(), followsChanges);
+      watch.count(run.script.values().lastInsertRowid(), followsChanges, inserted.appends(sql));
       StatementResult result = runRows(command, watch, run);
       SessionValues values = run.script.values();
       long total = connection.totalChanges();

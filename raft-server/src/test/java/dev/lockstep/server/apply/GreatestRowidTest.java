@@ -303,6 +303,55 @@ final class GreatestRowidTest {
     assertThat(one.query("SELECT count(*) FROM p")).containsExactly("0");
   }
 
+  /** A text is analysed when it comes again: the result must not depend on that. */
+  private void assertRefusedEachTime(String table, StatementCommand batch, int row) {
+    for (int i = 0; i < 3; i++) {
+      assertThat(assertRefused(table, apply(batch)).row()).isEqualTo(row);
+    }
+  }
+
+  @Test
+  void batchThatAppendsIsStoppedAtTheRowThatReachesIt() {
+    run("INSERT INTO p VALUES (" + GREATEST + " - 3, 0)");
+
+    assertRefusedEachTime(
+        "p", batch("INSERT INTO p(v) VALUES (?)", row(1L), row(2L), row(3L), row(4L)), 2);
+  }
+
+  @Test
+  void batchThatAppendsIsStoppedAfterATriggerHasComeNearIt() {
+    run(
+        "CREATE TRIGGER jump AFTER INSERT ON p WHEN new.v = 2"
+            + " BEGIN INSERT INTO p VALUES ("
+            + LAST_BUT_ONE
+            + ", 0); END");
+
+    assertRefusedEachTime(
+        "p", batch("INSERT INTO p(v) VALUES (?)", row(1L), row(2L), row(3L), row(4L)), 2);
+  }
+
+  @Test
+  void batchThatGivesItsRowidsIsLookedAtAfterEachRow() {
+    assertRefusedEachTime(
+        "p", batch("INSERT INTO p VALUES (?, 0)", row(1L), row(Long.MAX_VALUE), row(2L)), 1);
+  }
+
+  @Test
+  void batchThatAppendsLeavesTheRowidOfItsLastNewRow() throws SQLException {
+    for (long first = 1; first < 10; first += 3) {
+      apply(
+          batch(
+              "INSERT OR IGNORE INTO t(k) VALUES (?)",
+              row(first),
+              row(first + 1),
+              row(first + 2),
+              row(first)),
+          statement("INSERT INTO p(v) VALUES (last_insert_rowid())"));
+    }
+
+    assertThat(one.query("SELECT v FROM p ORDER BY id")).containsExactly("3", "6", "9");
+  }
+
   @Test
   void columnsThatTakeTheNamesOfTheRowidDoNotHideIt() {
     run("CREATE TABLE r(rowid, oid, v)");
