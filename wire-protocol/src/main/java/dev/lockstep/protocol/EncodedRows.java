@@ -15,6 +15,9 @@ final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
   /** Of so many rows one is found at once, and the others by passing over those before them. */
   private static final int ROWS_APART = 8;
 
+  /** A writer wants room for the longest number before it writes any. */
+  private static final int SPARE_BYTES = 10;
+
   private final byte[] buffer;
   private final int columns;
   private final int rowCount;
@@ -48,11 +51,22 @@ final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
 
   /** Encodes rows that have the same number of values, at least 1. */
   static EncodedRows of(List<Object[]> rows) {
-    WireWriter out = new WireWriter();
+    WireWriter out = new WireWriter(expectedBytes(rows), Limits.FRAME_BYTES_MAX);
     for (Object[] row : rows) {
       Values.writeRow(out, row);
     }
     return read(new WireReader(out.buffer(), 0, out.size()), rows.get(0).length, rows.size());
+  }
+
+  /** Enough if their texts are ASCII, so that the buffer is not copied while it grows. */
+  private static int expectedBytes(List<Object[]> rows) {
+    long bytes = SPARE_BYTES;
+    for (Object[] row : rows) {
+      for (Object value : row) {
+        bytes += Values.expectedBytes(value);
+      }
+    }
+    return (int) Math.min(bytes, Limits.FRAME_BYTES_MAX);
   }
 
   private static void skipRow(WireReader in, int columns) {

@@ -54,6 +54,22 @@ public final class Values {
     out.writeBytes(value);
   }
 
+  /** What {@link #write} takes, unless it is a text that is not ASCII. */
+  static long expectedBytes(Object value) {
+    if (value instanceof Long integer) {
+      return 1 + bytesOfNumber((integer << 1) ^ (integer >> 63));
+    } else if (value instanceof String text) {
+      return 1 + bytesOfNumber(text.length()) + text.length();
+    } else if (value instanceof byte[] blob) {
+      return 1 + bytesOfNumber(blob.length) + blob.length;
+    }
+    return value == null ? 1 : 1 + Double.BYTES;
+  }
+
+  private static long bytesOfNumber(long unsigned) {
+    return 1 + (Long.SIZE - 1 - Long.numberOfLeadingZeros(unsigned | 1)) / 7;
+  }
+
   public static Object read(WireReader in) {
     int tag = in.readByte();
     return switch (tag) {

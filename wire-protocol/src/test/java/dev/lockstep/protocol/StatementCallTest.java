@@ -56,6 +56,25 @@ final class StatementCallTest {
         .isInstanceOf(ProtocolException.class);
   }
 
+  @Test
+  void batchIsEncodedInOneBufferOfItsSize() {
+    List<Object[]> rows = new ArrayList<>();
+    for (int i = 0; i < 1_000; i++) {
+      rows.add(new Object[] {1L << i, -1L << i, "x".repeat(i), new byte[i], 0.5, null});
+    }
+    StatementCall batch = new StatementCall("INSERT INTO t VALUES (?, ?, ?, ?, ?, ?)", rows);
+    int bytes = WireWriter.sizeOf(batch.encoded()::encode, Limits.FRAME_BYTES_MAX);
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
+
+    StatementCall encoded = batch.encoded();
+
+    // Texts from 128 characters on pass through an array of their own: half of all bytes.
+    assertThat(threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - before)
+        .isLessThan(2L * bytes);
+    assertThat(encoded).isEqualTo(batch);
+  }
+
   private static StatementCall numbers(int count) {
     List<Object[]> rows = new ArrayList<>();
     for (long i = 0; i < count; i++) {
