@@ -24,10 +24,13 @@ enum TransactionControl {
     for (int next = 0; next < sql.length(); start = next) {
       next = SqlToken.afterBlank(sql, start);
       if (next == start) {
-        return begins(sql, start, "BEGIN")
-            || begins(sql, start, "COMMIT")
-            || begins(sql, start, "END")
-            || begins(sql, start, "ROLLBACK");
+        return switch (sql.charAt(start)) {
+          case 'B', 'b' -> begins(sql, start, "BEGIN");
+          case 'C', 'c' -> begins(sql, start, "COMMIT");
+          case 'E', 'e' -> begins(sql, start, "END");
+          case 'R', 'r' -> begins(sql, start, "ROLLBACK");
+          default -> false;
+        };
       }
     }
     return false;

@@ -97,7 +97,15 @@ public record Request(
 
   /** Whether it certainly writes nothing, as far as the texts alone tell. */
   boolean onlyReads() {
-    return readOnly || !namesLocks() && calls.stream().allMatch(call -> isSelect(call.sql()));
+    if (readOnly) {
+      return true;
+    }
+    for (StatementCall call : calls) {
+      if (!isSelect(call.sql())) {
+        return false;
+      }
+    }
+    return !namesLocks();
   }
 
   /** Another statement may follow any semicolon but the last. */

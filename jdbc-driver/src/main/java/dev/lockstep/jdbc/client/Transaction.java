@@ -228,7 +228,7 @@ final class Transaction {
     Receipt receipt = step.receipt();
     clockMillis = receipt.clockMillis();
     seed = receipt.seed();
-    onlyRead &= request.onlyReads();
+    onlyRead = onlyRead && request.onlyReads();
     mayStream = mayStream && request.isPlainQuery() && isComparable(step);
     if (!readOnly) {
       cursors.forEach(cursor -> cursor.isCoveredBy(receipt.seen()));
