@@ -79,6 +79,19 @@ final class SideBySideTest {
   }
 
   @Test
+  void isUrgentOnlyBetweenAFirstQueryAndTheNextStep() throws Exception {
+    TestTransaction reader = begin(0);
+    assertThat(reader.provisional.hasReadOnce()).isFalse();
+    ask(reader, read(1)).run(read(1));
+    assertThat(reader.provisional.hasReadOnce()).isTrue();
+    ask(reader, read(2)).run(read(2));
+    assertThat(reader.provisional.hasReadOnce()).isFalse();
+    reader.provisional.rollback();
+
+    assertThat(begin(1, add(3)).provisional.hasReadOnce()).isFalse();
+  }
+
+  @Test
   void onlyWhoWantsTheSameRowWaits() throws Exception {
     TestTransaction first = begin(0, add(1));
     TestTransaction same = ask(begin(1), add(1));
