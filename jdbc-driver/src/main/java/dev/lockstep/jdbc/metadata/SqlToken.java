@@ -39,7 +39,8 @@ public record SqlToken(String text, Kind kind, int start, int end) {
 
   /** The index after the white space or the comment that begins here; here if none does. */
   public static int afterBlank(String sql, int start) {
-    if (Character.isWhitespace(sql.charAt(start))) {
+    // SQLite takes a byte order mark for white space.
+    if (Character.isWhitespace(sql.charAt(start)) || sql.charAt(start) == '\ufeff') {
       return start + 1;
     }
     if (sql.startsWith("--", start)) {

@@ -260,8 +260,8 @@ public record Plan(
     if (statement.kind() == StatementKind.TRANSACTION_CONTROL) {
       throw refused(
           "2D000",
-          "transactions are begun and ended with Connection.setAutoCommit, commit and rollback,"
-              + " not with SQL",
+          "BEGIN, COMMIT and ROLLBACK must each be sent alone; or use Connection.setAutoCommit,"
+              + " commit and rollback",
           index);
     }
     if (statement.kind() == StatementKind.SAVEPOINT_CONTROL && purpose == Purpose.AUTOCOMMIT) {

@@ -78,6 +78,7 @@ final class TypedTransactionIT {
       strings = {
         "BEGIN",
         "begin;",
+        "\ufeffBEGIN",
         " /* a script */ BEGIN IMMEDIATE TRANSACTION",
         "BEGIN DEFERRED",
         "Begin Transaction \"my one\" ;"
