@@ -25,7 +25,7 @@ public sealed interface Command
    * The newest format that this code reads. The cluster agrees on it when all members read it
    * ({@link RaiseFormat}); until then nothing that needs it enters the log.
    */
-  int FORMAT_VERSION = 2;
+  int FORMAT_VERSION = 3;
 
   /** Bytes of an encoded command: whatever fits a frame of the client protocol fits an entry. */
   int BYTES_MAX = Limits.FRAME_BYTES_MAX + (1 << 20);

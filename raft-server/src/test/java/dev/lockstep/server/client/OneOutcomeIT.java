@@ -58,7 +58,7 @@ final class OneOutcomeIT {
     node = LockstepNode.start(TestNodes.single(data));
     await().atMost(PATIENCE).until(() -> node.status().leads());
     // Before that, writes without an end are not ended.
-    await().atMost(PATIENCE).until(() -> "2".equals(node.status().values().get("format.agreed")));
+    await().atMost(PATIENCE).until(() -> "3".equals(node.status().values().get("format.agreed")));
   }
 
   @AfterAll
@@ -332,7 +332,7 @@ final class OneOutcomeIT {
 
   @Test
   void aNamedLockIsNotToBeHadWithMoreThanEveryWriteMayTake() throws Exception {
-    await().atMost(PATIENCE).until(() -> "2".equals(node.status().values().get("format.agreed")));
+    await().atMost(PATIENCE).until(() -> "3".equals(node.status().values().get("format.agreed")));
     try (ProtocolClient client = connect();
         ProtocolClient other = connect()) {
       failed(client.execute("SELECT lockstep_lock('job', 0), (" + SLOW + ")"), "54001");

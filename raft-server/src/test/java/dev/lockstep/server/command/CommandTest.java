@@ -214,11 +214,11 @@ final class CommandTest {
   @Test
   void newerVersionIsRefusedInWordsForAPerson() {
     byte[] entry = OPEN.encode();
-    entry[0] = 3;
+    entry[0] = 4;
     assertThatThrownBy(() -> Command.decode(entry))
         .isInstanceOf(ProtocolException.class)
         .hasMessage(
-            "command of format version 3; this node reads up to version 2: it needs a newer"
+            "command of format version 4; this node reads up to version 3: it needs a newer"
                 + " Lockstep");
   }
 

@@ -32,7 +32,7 @@ final class OlderVersionIT {
     try (LockstepNode leader = LockstepNode.start(first)) {
       await()
           .atMost(PATIENCE)
-          .until(() -> leader.status().values().get("format.agreed").equals("2"));
+          .until(() -> leader.status().values().get("format.agreed").equals("3"));
       Origin joining = new Origin(founder.clusterId(), true, false, false, List.of());
       try (LockstepNode refused = LockstepNode.start(older.withOrigin(joining))) {
         await()

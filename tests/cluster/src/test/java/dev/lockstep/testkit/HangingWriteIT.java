@@ -40,7 +40,7 @@ final class HangingWriteIT {
               () ->
                   cluster.running().stream()
                       .allMatch(
-                          id -> "2".equals(cluster.status(id).values().get("format.agreed"))));
+                          id -> "3".equals(cluster.status(id).values().get("format.agreed"))));
       statement.execute("CREATE TABLE pair(a BLOB, b BLOB, place INTEGER)");
       statement.execute(
           "INSERT INTO pair VALUES (zeroblob(1500000), CAST(zeroblob(750000) || 'x' AS BLOB), -1)");

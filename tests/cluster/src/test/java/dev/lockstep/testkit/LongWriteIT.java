@@ -166,7 +166,7 @@ final class LongWriteIT {
         .until(
             () ->
                 cluster.running().stream()
-                    .allMatch(id -> "2".equals(cluster.status(id).values().get("format.agreed"))));
+                    .allMatch(id -> "3".equals(cluster.status(id).values().get("format.agreed"))));
     return cluster;
   }
 

@@ -50,7 +50,7 @@ final class LargeResultsIT {
     cluster = LocalCluster.start(directory, 3);
     await()
         .atMost(PATIENCE)
-        .until(() -> "2".equals(statusOf(cluster.awaitLeader(PATIENCE), "format.agreed")));
+        .until(() -> "3".equals(statusOf(cluster.awaitLeader(PATIENCE), "format.agreed")));
   }
 
   @AfterAll

@@ -205,7 +205,7 @@ final class StreamingIT {
 
   @Test
   void aResultWithoutEndIsStreamedAndItsTransactionWritesWhenItIsClosed() throws SQLException {
-    await().atMost(PATIENCE).until(() -> ofLeader("format.agreed") == 2);
+    await().atMost(PATIENCE).until(() -> ofLeader("format.agreed") == 3);
     connection.setAutoCommit(false);
     for (int id = 1; id <= 2; id++) {
       try (Statement statement = connection.createStatement()) {

@@ -116,7 +116,7 @@ final class HibernateStreamsIT extends HibernateOnNodes {
         .untilAsserted(
             () ->
                 assertThat(nodes.status(nodes.awaitLeader(PATIENCE)).values())
-                    .containsEntry("format.agreed", "2"));
+                    .containsEntry("format.agreed", "3"));
     sessions.inTransaction(
         session -> {
           int read = 0;
