@@ -4,7 +4,6 @@ import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.Set;
 import org.sqlite.SQLiteConnection;
 
 /** A read-only connection that analyses texts. For one thread at a time. */
@@ -134,7 +133,7 @@ final class AnalysisConnection implements AutoCloseable {
         rowAccesses = new RowAccesses(connection);
       }
       Program program = Program.explain(connection, statement.sql());
-      TableUse trees = program.tableUseBesideSequences(Set.of());
+      TableUse trees = program.tableUse();
       return trees == null || !program.virtualTables().isEmpty()
           ? RowAccess.UNKNOWN
           : rowAccesses.of(statement.sql(), trees, statement.returnsRows());

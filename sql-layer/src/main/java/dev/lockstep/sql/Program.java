@@ -38,10 +38,6 @@ final class Program {
   /** OE_Rollback. */
   private static final int ROLLBACK = 1;
 
-  /** Functions whose answers depend on more than tables, arguments, clock and seed. */
-  private static final Set<String> OF_THE_SESSION =
-      Set.of("last_insert_rowid", "changes", "total_changes", "lockstep_lock", "lockstep_unlock");
-
   /** OPFLAG_P2ISREG: the root page is in a register, a table that the program itself creates. */
   private static final int ROOT_IN_REGISTER = 0x10;
 
@@ -179,26 +175,12 @@ final class Program {
   }
 
   /**
-   * The b-trees that it uses.
+   * The b-trees that it uses, without those that {@code nextval()} may write.
    *
-   * @param own root pages of Lockstep's own tables, which change with every command
    * @return null if it cannot be told
    */
-  TableUse tableUse(Set<Integer> own) {
-    return calls(NextValueFunction.NAME) ? null : tableUseBesideSequences(own);
-  }
-
-  /** The same without the tables that {@code nextval()} may write. */
-  TableUse tableUseBesideSequences(Set<Integer> own) {
-    if (writesVirtualTable || usesTemp) {
-      return null;
-    }
-    boolean repeatable =
-        !writes
-            && virtualTables.isEmpty()
-            && !touches(own)
-            && java.util.Collections.disjoint(functions, OF_THE_SESSION);
-    return new TableUse(roots, writtenRoots, repeatable);
+  TableUse tableUse() {
+    return writesVirtualTable || usesTemp ? null : new TableUse(roots, writtenRoots);
   }
 
   boolean writes() {

@@ -77,7 +77,7 @@ final class BatchApplier {
     this.applying = applying;
     this.state = connection.readApplied();
     this.lastChangeIndex = state.index();
-    this.applier = new CommandApplier(connection, runner, sessions, counters, state.index());
+    this.applier = new CommandApplier(connection, runner, sessions, counters);
     this.deferringTables = connection.schema().deferringTables();
     this.fullTextWrites = new FullTextWrites(connection);
     this.schemaVersion = connection.writer().schemaVersion();
@@ -230,7 +230,6 @@ final class BatchApplier {
       format = connection.readFormat();
       deferringTables = connection.schema().deferringTables();
       fullTextWrites.schemaChanged();
-      applier.schemaChanged();
     }
     return true;
   }

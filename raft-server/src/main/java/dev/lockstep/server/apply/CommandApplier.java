@@ -24,11 +24,8 @@ import dev.lockstep.server.execute.Dissolved;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.NotInPlace;
 import dev.lockstep.server.execute.OperationBudget;
-import dev.lockstep.server.execute.RecentChanges;
 import dev.lockstep.server.execute.Script;
 import dev.lockstep.server.execute.ScriptRunner;
-import dev.lockstep.server.execute.TableUses;
-import dev.lockstep.server.execute.UnchangedReads;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.LockCalls;
 import dev.lockstep.server.state.MemberList;
@@ -63,8 +60,6 @@ final class CommandApplier {
   private final SessionTable sessions;
   private final TransactionCounters counters;
   private final LockCalls lockCalls;
-  private final TableUses uses;
-  private final RecentChanges changes;
   private WireWriter encoded = newBuffer();
 
   /** The replica's clock before the entry that is being applied. */
@@ -74,11 +69,8 @@ final class CommandApplier {
       StateConnection connection,
       ScriptRunner runner,
       SessionTable sessions,
-      TransactionCounters counters,
-      long appliedIndex) {
+      TransactionCounters counters) {
     this.counters = counters;
-    this.uses = new TableUses(connection);
-    this.changes = new RecentChanges(uses, appliedIndex);
     this.connection = connection;
     this.runner = runner;
     this.sessions = sessions;
@@ -110,7 +102,6 @@ final class CommandApplier {
     clockBefore = before.clockMillis();
     long index = pending.index();
     CommandResult result = dispatch(pending, clock);
-    changes.add(index, command);
     if (encoded.size() == 0) {
       result.encode(encoded);
     }
@@ -191,11 +182,6 @@ final class CommandApplier {
       sessions.remove(session);
     }
     return Done.INSTANCE;
-  }
-
-  /** To be called after the commit of definitions. */
-  void schemaChanged() {
-    uses.schemaChanged();
   }
 
   /** Whether the statements of a write will run; false for repetitions and unknown sessions. */
@@ -311,7 +297,7 @@ final class CommandApplier {
       CommandResult result =
           command instanceof ExecuteCommand execute
               ? execute(execute, script, session, clock)
-              : certify(pending, (TransactionCommand) command, script);
+              : certify((TransactionCommand) command, script);
       if (!writer.isOverLimit()) {
         return result;
       }
@@ -355,13 +341,10 @@ final class CommandApplier {
   }
 
   /** Runs a script, and lets it take effect only if it shows the client what it saw before. */
-  private CommandResult certify(PendingCommand pending, TransactionCommand command, Script script)
+  private CommandResult certify(TransactionCommand command, Script script)
       throws SQLException, Dissolved, Interrupted {
     connection.savepoint();
-    // What a replica passes over depends on what it remembers, and must not change the count.
-    UnchangedReads unchanged =
-        pending.isCounted() ? null : UnchangedReads.of(command, changes, counters::skipped);
-    int different = runner.firstDifference(command.steps(), script, unchanged);
+    int different = runner.firstDifference(command.steps(), script);
     counters.certified(different < 0);
     if (different < 0) {
       connection.releaseSavepoint();

@@ -14,8 +14,8 @@ import java.util.List;
  * @param sequence the session's number of this write, more than 0
  * @param clockMillis the clock of all steps, fixed when the transaction began
  * @param seed the seed of all steps, used together with the statement's number in the script
- * @param seenIndex the steps have shown what they did in the committed state after this entry of
- *     the log, or in later ones; 0 if that is not so
+ * @param seenIndex ignored, and 0 in new entries. Nodes that read at most format 2 skip queries of
+ *     tables that were not written after this index; 0 makes them run every step
  * @param operationsMax operations of SQLite that it may take, because its steps took many before
  *     the commit; 0 for what every transaction may take
  * @param foreignKeys whether foreign keys are enforced

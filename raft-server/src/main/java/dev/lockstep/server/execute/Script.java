@@ -45,19 +45,6 @@ public final class Script {
     return statementsRun++;
   }
 
-  /**
-   * Whether it is known how many executions a step counts when it is run, whatever comes of it: one
-   * that has several ends at the first that fails.
-   */
-  static boolean countsAlways(List<StatementCommand> step) {
-    return step.size() == 1 && step.get(0).call().parameterRows().size() == 1;
-  }
-
-  /** A step that {@link #countsAlways} and is known to change nothing and show the same. */
-  void passOver() {
-    statementsRun++;
-  }
-
   public int statementsRun() {
     return statementsRun;
   }

@@ -139,22 +139,16 @@ public final class ScriptRunner {
   /**
    * Runs the steps of a script until one shows something else than it has shown before.
    *
-   * @param unchanged which steps need not be run; null if all do
    * @return its number, or -1 if there is none
    * @throws Dissolved with {@link #changed} if a step undoes the SQLite transaction around it,
    *     which no step of a script that is to be committed did before
    */
-  public int firstDifference(List<Step> steps, Script script, UnchangedReads unchanged)
-      throws Dissolved, Interrupted {
+  public int firstDifference(List<Step> steps, Script script) throws Dissolved, Interrupted {
     for (int i = 0; i < steps.size(); i++) {
       if (connection.writer().isStopRequested()) {
         throw new Interrupted();
       }
       Step step = steps.get(i);
-      if (unchanged != null && covers(unchanged, step)) {
-        script.passOver();
-        continue;
-      }
       try {
         if (!digestOf(runStep(step.statements(), script)).equals(step.seen())) {
           return i;
@@ -164,14 +158,6 @@ public final class ScriptRunner {
       }
     }
     return -1;
-  }
-
-  private static boolean covers(UnchangedReads unchanged, Step step) {
-    try {
-      return unchanged.covers(step);
-    } catch (SQLException e) {
-      throw ReplicaFault.of(e);
-    }
   }
 
   /** The result of a script of which a step shows something else than before. */

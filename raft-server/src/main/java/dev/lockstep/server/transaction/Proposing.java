@@ -2,7 +2,6 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.command.TransactionCommand;
-import dev.lockstep.server.execute.UnchangedReads;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.transaction.ProvisionalTransaction.Proposer;
 import java.sql.SQLException;
@@ -41,7 +40,7 @@ final class Proposing {
             sequence,
             start.clockMillis(),
             start.seed(),
-            UnchangedReads.areCountedAlike(steps.list()) ? writer.seenIndex() : 0,
+            /* seenIndex= */ 0,
             writer.operationsMax(),
             start.foreignKeys(),
             steps.list());

@@ -511,6 +511,7 @@ public final class ProvisionalTransaction {
   public CommandResult ask(List<StatementCommand> query) throws TransactionLostException {
     registry.checkActive(this);
     cancelled = false;
+    leaveSnapshot();
     try {
       return writer.run((runner, script) -> runner.runStep(query, script.aside()), again);
     } catch (WriterRun.GivenUp e) {

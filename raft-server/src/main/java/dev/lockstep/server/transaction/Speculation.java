@@ -81,7 +81,10 @@ public final class Speculation {
     this.ended = ended;
   }
 
-  /** Whether the transaction's steps are in place, on everything that is proposed at present. */
+  /**
+   * Whether the transaction is on top of everything that is proposed at present. Its steps are in
+   * place only if the writer has also run all of them, which {@link WriterRun} knows.
+   */
   boolean isOn(ProvisionalTransaction transaction) throws SQLException {
     takeEnded();
     return open && top == transaction && built == proposed.size();
@@ -289,7 +292,7 @@ public final class Speculation {
       writer.limitOperations(OperationBudget.unchecked(command));
     }
     try {
-      if (runner.firstDifference(command.steps(), script, null) < 0) {
+      if (runner.firstDifference(command.steps(), script) < 0) {
         connection.releaseSavepoint();
         transaction.ran(script);
         return true;
@@ -350,7 +353,7 @@ public final class Speculation {
    * A transaction is about to be given to the log. If its steps are in place they stay, and the
    * next one's come on top of them.
    *
-   * @param script as the steps have left it; null if they are not in place
+   * @param script as the steps have left it; null unless the writer has run all of them
    * @param trail null unless its steps may run again one by one
    */
   void propose(
@@ -359,7 +362,7 @@ public final class Speculation {
       Script script,
       StepTrail trail)
       throws SQLException {
-    boolean inPlace = isOn(transaction);
+    boolean onTop = isOn(transaction);
     if (proposal.isEnded()) {
       // Ended before it was given away. Whoever uses the writer next undoes its steps.
       return;
@@ -367,7 +370,9 @@ public final class Speculation {
     if (withoutForeignKeys) {
       // It is applied as on any replica: others cannot stand on it.
       rollback();
-    } else if (inPlace) {
+    } else if (onTop && script == null) {
+      undoTop();
+    } else if (onTop) {
       // The application's own savepoints end here.
       connection.releaseSavepoint();
       proposal.ran(script);

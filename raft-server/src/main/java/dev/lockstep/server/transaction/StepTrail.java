@@ -58,7 +58,7 @@ final class StepTrail {
     boolean showsSame(ScriptRunner runner) throws Dissolved, Interrupted {
       Script script = new Script(start.clockMillis(), start.seed(), valuesBefore);
       script.setStatementsRun(statementsBefore);
-      return runner.firstDifference(List.of(step), script, null) < 0;
+      return runner.firstDifference(List.of(step), script) < 0;
     }
   }
 

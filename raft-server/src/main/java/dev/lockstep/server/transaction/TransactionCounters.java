@@ -15,7 +15,6 @@ public final class TransactionCounters {
   private final AtomicLong inPlace = new AtomicLong();
   private final AtomicLong certified = new AtomicLong();
   private final AtomicLong refused = new AtomicLong();
-  private final AtomicLong skipped = new AtomicLong();
 
   void begun() {
     begun.incrementAndGet();
@@ -53,10 +52,6 @@ public final class TransactionCounters {
     (same ? certified : refused).incrementAndGet();
   }
 
-  public void skipped() {
-    skipped.incrementAndGet();
-  }
-
   /** All of them, by the name under which a node's status shows them. */
   void describe(Map<String, String> values) {
     put(values, "transactions.begun", begun);
@@ -69,7 +64,8 @@ public final class TransactionCounters {
     put(values, "transactions.committedInPlace", inPlace);
     put(values, "transactions.certified", certified);
     put(values, "transactions.lostAtCommit", refused);
-    put(values, "transactions.readsSkipped", skipped);
+    // Replicas run every read. The key stays for programs that ask for it.
+    values.put("transactions.readsSkipped", "0");
   }
 
   private static void put(Map<String, String> values, String name, AtomicLong counter) {

@@ -46,8 +46,11 @@ final class WriterRun implements WriterLock.Interruptible {
   /** The surroundings of the steps, as they have left them; null if they are not in place. */
   private Script script;
 
-  /** The committed state that the steps were last run on; 0 if it was none, or they never were. */
-  private long seenIndex;
+  /** How many steps the writer has run for {@link #script}. Steps on a snapshot do not count. */
+  private int stepsRun;
+
+  /** Whether the steps last ran on the committed state, with no proposed transaction under them. */
+  private boolean onCommittedState;
 
   /** Its latest, or null. */
   private volatile Reservation reservation;
@@ -173,10 +176,14 @@ final class WriterRun implements WriterLock.Interruptible {
 
   private boolean isInPlace() throws TransactionLostException {
     try {
-      return access.speculation().isOn(transaction);
+      return hasRunAllSteps() && access.speculation().isOn(transaction);
     } catch (SQLException e) {
       throw failed(ReplicaFault.of(e));
     }
+  }
+
+  private boolean hasRunAllSteps() {
+    return stepsRun == transaction.stepCount();
   }
 
   /** If it ends in an exception, nothing is left in the SQLite transaction. */
@@ -250,7 +257,7 @@ final class WriterRun implements WriterLock.Interruptible {
    */
   private boolean replay() throws SQLException, Interrupted, TransactionLostException {
     Speculation speculation = access.speculation();
-    boolean inPlace = speculation.isOn(transaction);
+    boolean inPlace = speculation.isOn(transaction) && hasRunAllSteps();
     Object era = speculation.era();
     boolean ran = !inPlace && putInPlace(speculation);
     trail.verified(era, transaction.claims);
@@ -271,7 +278,8 @@ final class WriterRun implements WriterLock.Interruptible {
       script = speculation.scriptOf(transaction.start());
       trail.passOver(script);
       stepsTook(operations);
-      seenIndex = 0;
+      stepsRun = 0;
+      onCommittedState = false;
       return false;
     }
     if (partial) {
@@ -281,9 +289,9 @@ final class WriterRun implements WriterLock.Interruptible {
     } else {
       script = speculation.enter(transaction, transaction.start());
     }
-    long index = !partial && speculation.isOnCommittedState() ? access.appliedIndex() : 0;
     stepsTook(steps.isEmpty() ? 0 : runAll(steps));
-    seenIndex = index;
+    stepsRun = steps.size();
+    onCommittedState = !partial && speculation.isOnCommittedState();
     return !steps.isEmpty();
   }
 
@@ -305,7 +313,7 @@ final class WriterRun implements WriterLock.Interruptible {
     }
     long before = access.connection().writer().operations();
     try {
-      if (access.runner().firstDifference(steps, script, null) < 0) {
+      if (access.runner().firstDifference(steps, script) < 0) {
         return access.connection().writer().operations() - before;
       }
     } catch (Dissolved e) {
@@ -333,6 +341,7 @@ final class WriterRun implements WriterLock.Interruptible {
 
   /** There is another step, which ran on the others and took so many operations. */
   void stepTook(Step step, long stepOperations) {
+    stepsRun++;
     stepsTook(operations + stepOperations);
     if (partial) {
       access.speculation().overlay().add(trail.add(step, transaction.claims.wanted, script));
@@ -366,14 +375,12 @@ final class WriterRun implements WriterLock.Interruptible {
     return operationsMax;
   }
 
-  /** See {@link TransactionCommand#seenIndex}. */
-  long seenIndex() {
-    return seenIndex;
-  }
-
-  /** The script's surroundings if its steps are in place; with the writer's lock held. */
+  /**
+   * The script's surroundings if the writer has run all its steps, else null. With the writer's
+   * lock held.
+   */
   Script scriptInPlace() {
-    return script;
+    return hasRunAllSteps() ? script : null;
   }
 
   /** With the writer's lock held. */
@@ -395,7 +402,7 @@ final class WriterRun implements WriterLock.Interruptible {
    * stand on some of it.
    */
   boolean propose(BooleanSupplier proposal) {
-    return seenIndex == 0 ? proposal.getAsBoolean() : log.pass(proposal);
+    return onCommittedState ? log.pass(proposal) : proposal.getAsBoolean();
   }
 
   /** Whether what others write is kept back for the transaction. For any thread; never blocks. */

@@ -3,6 +3,7 @@ package dev.lockstep.server.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.apply.TestReplica.Waiter;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
@@ -280,6 +281,28 @@ public final class LeaderAndFollower implements AutoCloseable {
     public CommandResult step(String sql, Object... parameters) throws TransactionLostException {
       request();
       return run(sql, parameters);
+    }
+
+    /** A read that moves a transaction which has only read to a snapshot. */
+    public void moveToSnapshot() throws TransactionLostException {
+      provisional.setRoom(new CountedRoom());
+      assertThat(step(CountedRoom.LARGE_READ)).isInstanceOf(CommandResult.Executed.class);
+    }
+
+    /** A query whose answer may differ between nodes, and which is no step of the script. */
+    public CommandResult ask(String sql) throws TransactionLostException {
+      request();
+      try {
+        return provisional.ask(
+            List.of(
+                new StatementCommand(
+                    new StatementCall(sql),
+                    StatementCommand.Kind.QUERY,
+                    StatementCommand.Rows.RESULT,
+                    0)));
+      } finally {
+        provisional.requestEnded();
+      }
     }
 
     /** A request whose text has several statements, and need not wait for its turn. */

@@ -82,7 +82,7 @@ public final class TestReplica implements AutoCloseable {
     return new StateOptions(directory, CLUSTER, DATABASE);
   }
 
-  void reopen() {
+  public void reopen() {
     replica.close();
     replica = open(directory, new Disk());
   }

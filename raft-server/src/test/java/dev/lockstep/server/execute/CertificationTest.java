@@ -11,9 +11,7 @@ import dev.lockstep.server.command.CommandResult.Cause;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Failed;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Certification passes over reads that must show the same, and over no others. */
-final class UnchangedReadsTest {
+/** Every replica notices a read that has changed, whichever texts it has seen before. */
+final class CertificationTest {
   private static final String READ = "SELECT sum(a) FROM setting";
 
   @TempDir Path directory;
@@ -74,42 +72,16 @@ final class UnchangedReadsTest {
     return transaction.committed();
   }
 
-  /** Texts are looked at when they come for the second time. */
+  /** Fills whatever the replicas remember about these texts. */
   private void makeKnown(String read, String... meanwhile) throws Exception {
     for (int i = 0; i < 2; i++) {
       readAndWrite(read, meanwhile);
     }
   }
 
-  private long passedOver() {
-    Map<String, String> values = new LinkedHashMap<>();
-    cluster.follower.replica.transactions().describe(values);
-    return Long.parseLong(values.get("transactions.readsSkipped"));
-  }
-
   private static void assertLost(CommandResult result) {
     assertThat(result).isInstanceOf(Failed.class);
     assertThat(((Failed) result).cause()).isEqualTo(Cause.TRANSACTION_LOST);
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        READ,
-        "SELECT a FROM seen",
-        "SELECT s.a, p.id FROM (SELECT a FROM setting) s, parent p",
-        "SELECT random(), CURRENT_TIMESTAMP",
-        "SELECT count(*) FROM sqlite_schema",
-        "SELECT abs(-9223372036854775807 - 1) FROM setting"
-      })
-  void readsOfTablesThatNobodyWroteAreNotRunAgain(String read) throws Exception {
-    String elsewhere = "UPDATE child SET a = a + 1";
-    makeKnown(read, elsewhere);
-    long before = passedOver();
-
-    assertThat(readAndWrite(read, elsewhere)).isEqualTo(Done.INSTANCE);
-
-    assertThat(passedOver()).isEqualTo(before + 1);
   }
 
   @ParameterizedTest
@@ -145,21 +117,51 @@ final class UnchangedReadsTest {
     assertLost(readAndWrite(read, meanwhile));
   }
 
+  /** The bound value chooses the partial index, which the plan without values does not use. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void changeOfAPartialIndexIsNoticedWithAndWithoutARestart(boolean restart) throws Exception {
+    cluster.execute(
+        alice,
+        "CREATE TABLE job(id INTEGER PRIMARY KEY, state TEXT, rank INTEGER, body TEXT)",
+        "CREATE INDEX by_state ON job(state)",
+        "CREATE INDEX open_by_rank ON job(state, rank) WHERE state = 'open'",
+        "INSERT INTO job VALUES (1, 'open', 1, ''), (2, 'open', 2, '')");
+    for (int i = 0; i < 3; i++) {
+      assertThat(takeFirstJobWhileItGetsRank(1)).isEqualTo(Done.INSTANCE);
+    }
+    if (restart) {
+      cluster.follower.reopen();
+    }
+
+    assertLost(takeFirstJobWhileItGetsRank(9));
+  }
+
+  private CommandResult takeFirstJobWhileItGetsRank(int rank) throws Exception {
+    TestTransaction transaction = cluster.begin(alice);
+    transaction.step("SELECT id FROM job WHERE state = ? LIMIT 1", "open");
+    transaction.step("INSERT INTO target VALUES (1)");
+    cluster.propose(
+        TestReplica.execute(
+            bob,
+            cluster.nextSequence(bob),
+            List.of(TestReplica.statement("UPDATE job SET rank = ? WHERE id = 1", (long) rank))));
+    transaction.commit();
+    cluster.deliverAll();
+    return transaction.committed();
+  }
+
   @Test
   void valueThatIsNotReadMayChange() throws Exception {
     String read = "SELECT a FROM setting INDEXED BY setting_a";
     String meanwhile = "UPDATE setting SET b = b || 'x'";
     makeKnown(read, meanwhile);
-    long before = passedOver();
 
     assertThat(readAndWrite(read, meanwhile)).isEqualTo(Done.INSTANCE);
-
-    assertThat(passedOver()).isEqualTo(before + 1);
   }
 
   @Test
   void whatTheScriptItselfHasWrittenIsRead() throws Exception {
-    long before = passedOver();
     for (int i = 0; i < 3; i++) {
       TestTransaction transaction = cluster.begin(alice);
       // Counts the same whatever the source holds; what follows tells the difference.
@@ -171,17 +173,6 @@ final class UnchangedReadsTest {
       cluster.deliverAll();
       assertLost(transaction.committed());
     }
-    assertThat(passedOver()).isEqualTo(before);
-  }
-
-  @Test
-  void answersOfTheSessionAreRunAgain() throws Exception {
-    for (String read :
-        List.of("SELECT changes()", "SELECT last_insert_rowid()", "SELECT total_changes()")) {
-      makeKnown(read, "UPDATE child SET a = a + 1");
-    }
-
-    assertThat(passedOver()).isZero();
   }
 
   @Test
@@ -205,7 +196,6 @@ final class UnchangedReadsTest {
   @Test
   void numbersOfStatementsStayTheSame() throws Exception {
     makeKnown(READ, "UPDATE child SET a = a + 1");
-    long before = passedOver();
     TestTransaction transaction = cluster.begin(alice);
     transaction.step(READ);
     transaction.step("INSERT INTO target VALUES (random())");
@@ -216,7 +206,6 @@ final class UnchangedReadsTest {
     cluster.deliverAll();
 
     assertThat(transaction.committed()).isEqualTo(Done.INSTANCE);
-    assertThat(passedOver()).isEqualTo(before + 1);
   }
 
   /** The second statement of the text fails when it runs: the third one is never executed. */
@@ -238,34 +227,6 @@ final class UnchangedReadsTest {
       assertThat(transaction.committed()).isEqualTo(Done.INSTANCE);
       cluster.assertEqual();
     }
-  }
-
-  @Test
-  void definitionsMayHaveChangedEverything() throws Exception {
-    makeKnown(READ, "UPDATE child SET a = a + 1");
-    long before = passedOver();
-
-    readAndWrite(READ, "CREATE TABLE another(a)");
-
-    assertThat(passedOver()).isEqualTo(before);
-  }
-
-  @Test
-  void nothingIsPassedOverThatIsNotRemembered() throws Exception {
-    makeKnown(READ, "UPDATE child SET a = a + 1");
-    long before = passedOver();
-    TestTransaction transaction = cluster.begin(alice);
-    transaction.step(READ);
-    transaction.step("INSERT INTO target VALUES (1)");
-    for (int i = 0; i < 600; i++) {
-      cluster.propose(
-          TestReplica.execute(bob, cluster.nextSequence(bob), "UPDATE child SET a = a + 1"));
-    }
-    transaction.commit();
-    cluster.deliverAll();
-
-    assertThat(transaction.committed()).isEqualTo(Done.INSTANCE);
-    assertThat(passedOver()).isEqualTo(before);
   }
 
   /** Without foreign keys a text changes fewer tables; that must not be remembered of it. */
