@@ -46,4 +46,43 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- Older libraries, which tests put on the class path of single nodes. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>other-versions</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/other-versions</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.xerial</groupId>
+                  <artifactId>sqlite-jdbc</artifactId>
+                  <version>3.53.4.0</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.alipay.sofa</groupId>
+                  <artifactId>jraft-core</artifactId>
+                  <version>1.3.14</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.alipay.sofa</groupId>
+                  <artifactId>jraft-core</artifactId>
+                  <version>1.4.0</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

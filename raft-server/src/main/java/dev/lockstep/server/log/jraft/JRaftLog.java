@@ -194,6 +194,7 @@ public final class JRaftLog implements ReplicatedLog {
   /** As {@link #open(LogOptions, StateMachine)}, with a say in how it talks to the others. */
   public static JRaftLog open(LogOptions options, StateMachine machine, PeerAccess access)
       throws IOException {
+    EngineVersion.check();
     EngineSettings.apply();
     Files.createDirectories(options.directory());
     new LogFormats(options.directory()).upgrade();
