@@ -1,5 +1,6 @@
 package dev.lockstep.embedded;
 
+import dev.lockstep.server.disk.Fsync;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeSecurity;
@@ -200,16 +201,9 @@ final class Home {
       properties.store(writer, "The embedded node of this directory.");
     }
     // Without it the log could not be used any more.
-    force(unfinished);
+    Fsync.force(unfinished);
     Files.move(unfinished, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
-    force(directory);
-  }
-
-  /** Forces a file, or the names in a directory, to the disk. */
-  private static void force(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    Fsync.force(directory);
   }
 
   static int freePort() throws IOException {

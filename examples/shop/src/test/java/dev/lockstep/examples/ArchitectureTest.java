@@ -117,6 +117,7 @@ final class ArchitectureTest {
   @Test
   void packagesOfTheServerUseOnlyLowerOnes() {
     String[] floors = {
+      "disk",
       "tls",
       "log",
       "access",

@@ -1,10 +1,9 @@
 package dev.lockstep.server.backup;
 
+import dev.lockstep.server.disk.Fsync;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -25,9 +24,7 @@ final class GapMarkers {
     Path marker = directory.resolve(String.format(Locale.ROOT, "%019d%s", index, SUFFIX));
     if (!Files.exists(marker)) {
       Files.createFile(marker);
-      try (FileChannel parent = FileChannel.open(directory, StandardOpenOption.READ)) {
-        parent.force(true);
-      }
+      Fsync.force(directory);
     }
   }
 

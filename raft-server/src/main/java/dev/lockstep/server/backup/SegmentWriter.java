@@ -1,5 +1,6 @@
 package dev.lockstep.server.backup;
 
+import dev.lockstep.server.disk.Fsync;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -56,10 +57,7 @@ final class SegmentWriter implements AutoCloseable {
     try {
       SegmentWriter writer = new SegmentWriter(file, channel, 0, 0);
       writer.write(ByteBuffer.wrap(Segment.head(cluster, database)));
-      try (FileChannel parent =
-          FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
-        parent.force(true);
-      }
+      Fsync.force(file.toAbsolutePath().getParent());
       return writer;
     } catch (IOException | RuntimeException e) {
       channel.close();

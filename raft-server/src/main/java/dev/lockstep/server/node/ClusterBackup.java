@@ -12,6 +12,7 @@ import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.backup.BackupException;
 import dev.lockstep.server.backup.BackupManifest;
 import dev.lockstep.server.backup.BackupManifest.Form;
+import dev.lockstep.server.disk.Fsync;
 import dev.lockstep.server.log.TransferPace;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.DiskRoom;
@@ -19,13 +20,11 @@ import dev.lockstep.sql.PlainFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,8 +109,8 @@ public final class ClusterBackup {
     try {
       BackupManifest made = receive(unfinished);
       made.write(unfinishedManifest);
-      force(unfinished);
-      force(unfinishedManifest);
+      Fsync.force(unfinished);
+      Fsync.force(unfinishedManifest);
       putInPlace(unfinished, target);
       return made;
     } catch (SQLException e) {
@@ -136,7 +135,7 @@ public final class ClusterBackup {
     }
     boolean complete = false;
     try {
-      force(manifest);
+      Fsync.force(manifest);
       Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
       complete = true;
     } finally {
@@ -144,7 +143,7 @@ public final class ClusterBackup {
         Files.deleteIfExists(manifest);
       }
     }
-    force(target.getParent());
+    Fsync.force(target.getParent());
   }
 
   /** What killed backups of this name have left, and nobody writes any more. */
@@ -181,14 +180,6 @@ public final class ClusterBackup {
 
   private static BackupException exists(Path file) {
     return new BackupException(file + " already exists; a backup never overwrites files");
-  }
-
-  private static void force(Path path) throws IOException {
-    StandardOpenOption access =
-        Files.isDirectory(path) ? StandardOpenOption.READ : StandardOpenOption.WRITE;
-    try (FileChannel channel = FileChannel.open(path, access)) {
-      channel.force(true);
-    }
   }
 
   private BackupManifest receive(Path target) throws IOException, SQLException {

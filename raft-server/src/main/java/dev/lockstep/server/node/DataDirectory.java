@@ -1,5 +1,6 @@
 package dev.lockstep.server.node;
 
+import dev.lockstep.server.disk.Fsync;
 import dev.lockstep.server.node.NodeStartException.Reason;
 import dev.lockstep.server.state.PrivateFiles;
 import java.io.IOException;
@@ -389,8 +390,6 @@ final class DataDirectory implements AutoCloseable {
       channel.force(true);
     }
     Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
-    try (FileChannel directory = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
-      directory.force(true);
-    }
+    Fsync.force(file.getParent());
   }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.server.node;
 
+import dev.lockstep.server.disk.Fsync;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -48,7 +49,7 @@ final class RebuildMark {
       channel.force(true);
     }
     Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
-    forceDirectory();
+    Fsync.force(file.getParent());
   }
 
   private Path unfinished() {
@@ -63,12 +64,6 @@ final class RebuildMark {
   /** Removes the mark, on the disk too when it returns. */
   void remove() throws IOException {
     Files.deleteIfExists(file);
-    forceDirectory();
-  }
-
-  private void forceDirectory() throws IOException {
-    try (FileChannel directory = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
-      directory.force(true);
-    }
+    Fsync.force(file.getParent());
   }
 }

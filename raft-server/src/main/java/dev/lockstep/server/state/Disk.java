@@ -1,5 +1,6 @@
 package dev.lockstep.server.state;
 
+import dev.lockstep.server.disk.Fsync;
 import dev.lockstep.server.log.TransferPace;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -61,11 +62,7 @@ public class Disk {
 
   /** Forces a file's or a directory's content to the disk. */
   public void force(Path path) throws IOException {
-    StandardOpenOption access =
-        Files.isDirectory(path) ? StandardOpenOption.READ : StandardOpenOption.WRITE;
-    try (FileChannel channel = FileChannel.open(path, access)) {
-      channel.force(true);
-    }
+    Fsync.force(path);
   }
 
   void rename(Path from, Path to) throws IOException {

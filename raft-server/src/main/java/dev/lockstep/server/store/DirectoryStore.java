@@ -1,11 +1,10 @@
 package dev.lockstep.server.store;
 
+import dev.lockstep.server.disk.Fsync;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -31,15 +30,9 @@ public final class DirectoryStore implements ObjectStore {
 
   @Override
   public void put(String name, Path file) throws IOException {
-    force(file, StandardOpenOption.WRITE);
+    Fsync.force(file);
     Files.move(file, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-    force(directory, StandardOpenOption.READ);
-  }
-
-  private static void force(Path path, StandardOpenOption access) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, access)) {
-      channel.force(true);
-    }
+    Fsync.force(directory);
   }
 
   @Override

@@ -1,13 +1,12 @@
 package dev.lockstep.server.log.entries;
 
+import dev.lockstep.server.disk.Fsync;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -36,7 +35,7 @@ public final class FileDisk implements Disk {
     if (!Files.isDirectory(directory)) {
       Files.createDirectory(directory);
     }
-    sync(directory.toAbsolutePath().getParent());
+    Fsync.force(directory.toAbsolutePath().getParent());
     return new FileDisk(directory);
   }
 
@@ -69,13 +68,7 @@ public final class FileDisk implements Disk {
 
   @Override
   public void syncDirectory() throws IOException {
-    sync(directory);
-  }
-
-  private static void sync(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    Fsync.force(directory);
   }
 
   @Override

@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.conf.ConfigurationManager;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
+import dev.lockstep.server.disk.Fsync;
 import dev.lockstep.server.log.LogMembers;
 import dev.lockstep.server.log.entries.DamagedLogException;
 import dev.lockstep.server.log.entries.Entry;
@@ -342,7 +343,7 @@ final class EntryStorage implements LogStorage {
     return changed(
         "the beginning could not be cut off",
         () -> {
-          SnapshotFiles.forceOne(snapshots);
+          Fsync.force(snapshots);
           newest.removeBefore(firstIndexKept);
           log.truncatePrefix(firstIndexKept);
           largeTerms.removeBefore(firstIndexKept);
@@ -355,7 +356,7 @@ final class EntryStorage implements LogStorage {
     return changed(
         "entries could not be replaced by a snapshot",
         () -> {
-          SnapshotFiles.forceOne(snapshots);
+          Fsync.force(snapshots);
           newest.clear();
           log.reset(nextLogIndex);
           largeTerms.clear();

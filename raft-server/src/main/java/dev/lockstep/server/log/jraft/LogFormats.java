@@ -1,5 +1,6 @@
 package dev.lockstep.server.log.jraft;
 
+import dev.lockstep.server.disk.Fsync;
 import dev.lockstep.server.log.entries.EntryLog;
 import dev.lockstep.server.log.entries.FileDisk;
 import java.io.IOException;
@@ -62,10 +63,10 @@ public final class LogFormats {
     if (FileDisk.hasLog(segments)) {
       // Format 1 must be gone for good before the segments get an entry.
       if (Files.exists(rocksDb)) {
-        SnapshotFiles.forceOne(rocksDb);
+        Fsync.force(rocksDb);
       }
       if (Files.deleteIfExists(resetting)) {
-        SnapshotFiles.forceOne(directory);
+        Fsync.force(directory);
       }
       deleteLeftovers("{log,librocksdbjni*}");
     }
@@ -79,7 +80,7 @@ public final class LogFormats {
       convert(LogConverter.Direction.DOWNGRADE, segments, rocksDb);
     }
     if (isFormat1()) {
-      SnapshotFiles.forceOne(directory);
+      Fsync.force(directory);
       deleteTree(segments);
     }
   }
@@ -91,7 +92,7 @@ public final class LogFormats {
       ConverterProcess.convert(direction, source, copy);
       SnapshotFiles.force(copy);
       Files.move(copy, target, StandardCopyOption.ATOMIC_MOVE);
-      SnapshotFiles.forceOne(directory);
+      Fsync.force(directory);
     } catch (IOException e) {
       throw new IOException("the log in " + source + " cannot be converted: " + e.getMessage(), e);
     } finally {

@@ -1,10 +1,9 @@
 package dev.lockstep.server.log.jraft;
 
+import dev.lockstep.server.disk.Fsync;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -29,7 +28,7 @@ final class SnapshotFiles {
   static void force(Path directory) throws IOException {
     try (Stream<Path> walk = Files.walk(directory)) {
       for (Path path : walk.toList()) {
-        forceOne(path);
+        Fsync.force(path);
       }
     }
   }
@@ -45,13 +44,6 @@ final class SnapshotFiles {
           .mapToLong(name -> Long.parseLong(name.substring(NAME.length())))
           .max()
           .orElse(0);
-    }
-  }
-
-  /** Forces one file, or the names in one directory, to the disk. */
-  static void forceOne(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
     }
   }
 }
