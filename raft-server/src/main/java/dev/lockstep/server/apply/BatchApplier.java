@@ -8,6 +8,7 @@ import dev.lockstep.server.command.CommandResult.Cause;
 import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.SetMembers;
+import dev.lockstep.server.compare.ResultHistory;
 import dev.lockstep.server.execute.BudgetExceeded;
 import dev.lockstep.server.execute.Dissolved;
 import dev.lockstep.server.execute.NotInPlace;
@@ -22,6 +23,7 @@ import dev.lockstep.sql.SqlError;
 import dev.lockstep.sql.SqlErrors;
 import dev.lockstep.sql.SqlFailure;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -45,6 +47,7 @@ final class BatchApplier {
   private final CommandApplier applier;
   private final BiConsumer<Command, AppliedState> contents;
   private final LongConsumer applying;
+  private final ResultHistory history;
   private AppliedState state;
   private final FullTextWrites fullTextWrites;
   private Set<String> deferringTables;
@@ -67,7 +70,8 @@ final class BatchApplier {
       SessionTable sessions,
       TransactionCounters counters,
       BiConsumer<Command, AppliedState> contents,
-      LongConsumer applying)
+      LongConsumer applying,
+      ResultHistory history)
       throws SQLException {
     this.counters = counters;
     this.connection = connection;
@@ -76,6 +80,8 @@ final class BatchApplier {
     this.contents = contents;
     this.applying = applying;
     this.state = connection.readApplied();
+    this.history = history;
+    history.continueAt(state);
     this.lastChangeIndex = state.index();
     this.applier = new CommandApplier(connection, runner, sessions, counters);
     this.deferringTables = connection.schema().deferringTables();
@@ -242,6 +248,7 @@ final class BatchApplier {
    */
   private AppliedState attempt(List<PendingCommand> commands) throws SQLException, BudgetExceeded {
     AppliedState now = state;
+    List<AppliedState> states = new ArrayList<>(commands.size());
     long bytes = 0;
     for (PendingCommand pending : commands) {
       if (bytes >= RESULT_BYTES_TOGETHER) {
@@ -251,6 +258,7 @@ final class BatchApplier {
       applying.accept(pending.index());
       try {
         now = applier.apply(pending, now);
+        states.add(now);
         bytes += applier.resultBytes();
       } catch (Dissolved e) {
         pending.setOutcome(e.result());
@@ -286,6 +294,7 @@ final class BatchApplier {
       rollback(commands);
       return null;
     }
+    states.forEach(history::add);
     resultBytes += bytes;
     return now;
   }

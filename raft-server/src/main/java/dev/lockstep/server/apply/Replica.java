@@ -7,6 +7,7 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.compare.ContentSnapshots;
+import dev.lockstep.server.compare.ResultHistory;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogStatus;
@@ -206,6 +207,11 @@ public final class Replica implements StateMachine, AutoCloseable {
   /** The content as it was at some entries of the log. */
   public ContentSnapshots contents() {
     return writer.contents();
+  }
+
+  /** The digests of results after the latest commands. */
+  public ResultHistory history() {
+    return writer.history();
   }
 
   /** Index of the last entry that may have changed something: all but the checkpoints. */

@@ -4,6 +4,7 @@ import dev.lockstep.server.access.Users;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.compare.ContentSnapshots;
+import dev.lockstep.server.compare.ResultHistory;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.ApplyingMark;
@@ -43,6 +44,7 @@ final class StateWriter {
   private final ReplicaListeners listeners;
   private final WalCheckpoints checkpoints;
   private final ContentSnapshots contents;
+  private final ResultHistory history = new ResultHistory();
 
   /** Guarded by the writer's lock, like the connection it works on. */
   private BatchApplier applier;
@@ -120,13 +122,23 @@ final class StateWriter {
     return contents;
   }
 
+  ResultHistory history() {
+    return history;
+  }
+
   private void use(Path file) throws SQLException {
     StateConnection connection = StateConnection.open(file, options);
     try {
       access.use(connection);
       applier =
           new BatchApplier(
-              connection, access.runner(), sessions, counters, this::fixContent, applying::set);
+              connection,
+              access.runner(),
+              sessions,
+              counters,
+              this::fixContent,
+              applying::set,
+              history);
       seeApplied();
       currentFile = file;
     } catch (SQLException | RuntimeException | Error e) {

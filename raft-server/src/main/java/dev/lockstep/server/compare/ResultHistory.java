@@ -1,0 +1,105 @@
+package dev.lockstep.server.compare;
+
+import dev.lockstep.server.command.Digest;
+import dev.lockstep.server.state.AppliedState;
+import java.util.Arrays;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The running digest of results after each of the latest commands, in a ring buffer. The archive
+ * stores these digests, and a diverged node finds with them the first result that differs. No
+ * result depends on this history. Safe for use by several threads.
+ */
+public final class ResultHistory {
+  /** Reaches back over three checkpoints at the default interval, and takes 1 MiB. */
+  static final int COMMANDS_MAX = 1 << 15;
+
+  // A command takes four numbers in the ring.
+  private static final int INDEX = 0;
+  private static final int TERM = 1;
+  private static final int DIGEST_HIGH = 2;
+  private static final int DIGEST_LOW = 3;
+  private static final int WIDTH = 4;
+
+  /** Doubles until it holds {@link #COMMANDS_MAX}. */
+  private long[] ring = new long[64 * WIDTH];
+
+  /** Commands added since the history began, including those that were overwritten. */
+  private long count;
+
+  /** Begins anew with a state that was read from a file, unless the history ends with it. */
+  public synchronized void continueAt(AppliedState state) {
+    if (count == 0 || get(count - 1, INDEX) != state.index()) {
+      count = 0;
+      add(state);
+    }
+  }
+
+  /** Adds the state after the next command, which is committed. */
+  public synchronized void add(AppliedState state) {
+    if (count < COMMANDS_MAX && count * WIDTH == ring.length) {
+      ring = Arrays.copyOf(ring, 2 * ring.length);
+    }
+    int offset = offsetOf(count++);
+    ring[offset + INDEX] = state.index();
+    ring[offset + TERM] = state.term();
+    ring[offset + DIGEST_HIGH] = state.digest().high();
+    ring[offset + DIGEST_LOW] = state.digest().low();
+  }
+
+  /** The digest after the command with this index; empty if the history does not have it. */
+  public synchronized Optional<Digest> digestAt(long index) {
+    long position = firstFrom(index);
+    return position < count && get(position, INDEX) == index
+        ? Optional.of(digestOf(position))
+        : Optional.empty();
+  }
+
+  /** The term of the first command at or after this index; 0 if it is outside of the history. */
+  public synchronized long termFrom(long index) {
+    long position = firstFrom(index);
+    return position < count && get(oldest(), INDEX) <= index ? get(position, TERM) : 0;
+  }
+
+  /** All digests, by index. */
+  public synchronized NavigableMap<Long, Digest> digests() {
+    NavigableMap<Long, Digest> digests = new TreeMap<>();
+    for (long position = oldest(); position < count; position++) {
+      digests.put(get(position, INDEX), digestOf(position));
+    }
+    return digests;
+  }
+
+  /** The position of the first command with at least this index, or {@link #count}. */
+  private long firstFrom(long index) {
+    long low = oldest();
+    long high = count;
+    while (low < high) {
+      long middle = (low + high) >>> 1;
+      if (get(middle, INDEX) < index) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
+  private long oldest() {
+    return Math.max(0, count - COMMANDS_MAX);
+  }
+
+  private Digest digestOf(long position) {
+    return new Digest(get(position, DIGEST_HIGH), get(position, DIGEST_LOW));
+  }
+
+  private long get(long position, int field) {
+    return ring[offsetOf(position) + field];
+  }
+
+  private static int offsetOf(long position) {
+    return (int) (position % COMMANDS_MAX) * WIDTH;
+  }
+}
