@@ -17,8 +17,7 @@ import java.util.stream.Collectors;
  * @param usesChanges whether it calls {@code changes()} or {@code total_changes()}, also in a
  *     trigger
  * @param dates whether it may depend on the time zone of its client
- * @param ofTheNode whether what it reads may differ from node to node although their content is the
- *     same, such as page numbers; never true together with {@code writes}
+ * @param nodeValues the node-local values that it reads; none if it {@code writes}
  * @param columns its result columns; empty if it returns no rows, and for PRAGMAs
  * @param returnsGeneratedKeys whether the rows are keys asked for by {@link #withGeneratedKeys}
  * @param insertTarget for an INSERT or REPLACE without RETURNING its table, else null
@@ -37,7 +36,7 @@ public record AnalyzedStatement(
     boolean usesLastInsertRowid,
     boolean usesChanges,
     DateUse dates,
-    boolean ofTheNode,
+    NodeValues nodeValues,
     List<ColumnInfo> columns,
     boolean returnsGeneratedKeys,
     InsertTarget insertTarget,
@@ -47,7 +46,7 @@ public record AnalyzedStatement(
     RowLock lock,
     PairwiseCalls pairwiseCalls) {
   public AnalyzedStatement {
-    if (writes && ofTheNode) {
+    if (writes && nodeValues != NodeValues.NONE) {
       throw new IllegalArgumentException("would be replicated with a node's own answer: " + sql);
     }
     columns = List.copyOf(columns);
@@ -63,7 +62,7 @@ public record AnalyzedStatement(
       boolean usesLastInsertRowid,
       boolean usesChanges,
       DateUse dates,
-      boolean ofTheNode,
+      NodeValues nodeValues,
       List<ColumnInfo> columns,
       boolean returnsGeneratedKeys,
       InsertTarget insertTarget) {
@@ -76,7 +75,7 @@ public record AnalyzedStatement(
         usesLastInsertRowid,
         usesChanges,
         dates,
-        ofTheNode,
+        nodeValues,
         columns,
         returnsGeneratedKeys,
         insertTarget,
@@ -98,7 +97,7 @@ public record AnalyzedStatement(
         usesLastInsertRowid,
         usesChanges,
         dates,
-        ofTheNode,
+        nodeValues,
         columns,
         returnsGeneratedKeys,
         insertTarget,
@@ -120,7 +119,7 @@ public record AnalyzedStatement(
         usesLastInsertRowid,
         usesChanges,
         dates,
-        ofTheNode,
+        nodeValues,
         columns,
         returnsGeneratedKeys,
         insertTarget,
@@ -142,7 +141,7 @@ public record AnalyzedStatement(
         usesLastInsertRowid,
         usesChanges,
         dates,
-        true,
+        read.content().isEmpty() ? NodeValues.ALONE : NodeValues.WITH_ROWS,
         columns,
         returnsGeneratedKeys,
         insertTarget,
@@ -168,7 +167,7 @@ public record AnalyzedStatement(
         false,
         false,
         DateUse.NONE,
-        true,
+        NodeValues.ALONE,
         List.of(new ColumnInfo("item", "", "TEXT"), new ColumnInfo("value", "", "TEXT")),
         false,
         null,
@@ -190,7 +189,7 @@ public record AnalyzedStatement(
         false,
         false,
         DateUse.POSSIBLE,
-        false,
+        NodeValues.NONE,
         List.of(),
         false,
         null);
@@ -207,7 +206,7 @@ public record AnalyzedStatement(
         false,
         false,
         DateUse.NONE,
-        false,
+        NodeValues.NONE,
         List.of(),
         false,
         null,
@@ -216,6 +215,11 @@ public record AnalyzedStatement(
         change,
         null,
         null);
+  }
+
+  /** Whether its answer may differ between nodes with the same content. */
+  public boolean ofTheNode() {
+    return nodeValues != NodeValues.NONE;
   }
 
   /** Whether it takes or releases named locks: the only queries that write. */
@@ -248,7 +252,7 @@ public record AnalyzedStatement(
             usesLastInsertRowid,
             usesChanges,
             dates,
-            ofTheNode,
+            nodeValues,
             keys,
             true,
             null)

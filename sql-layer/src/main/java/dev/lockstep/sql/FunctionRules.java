@@ -7,26 +7,29 @@ import java.sql.SQLException;
  * of a node. All other functions of SQLite and sqlite-jdbc depend on their arguments alone.
  */
 final class FunctionRules {
+  private static final int SCHEMA_ROOT_PAGE = 1;
+
   private FunctionRules() {}
 
   /**
-   * Whether what a statement reads may differ from node to node although their content is the same.
+   * The node-local values that a statement reads.
    *
    * @param stores whether what it reads may be written: a change, or CREATE TABLE … AS
    * @throws StatementException if it calls what must not be called, or would write what it reads
    */
-  static boolean check(Program program, VirtualTables tables, boolean stores)
+  static NodeValues check(Program program, VirtualTables tables, boolean stores)
       throws StatementException, SQLException {
-    boolean ofTheNode = false;
+    boolean callsNodeFunction = false;
     for (RefusedFunction function : RefusedFunction.values()) {
       if (program.calls(function.sqlName())) {
         if (function.scope().everywhere() || stores) {
           throw function.refusal();
         }
-        ofTheNode |= function.scope() == RefusedFunction.Scope.OF_THE_NODE;
+        callsNodeFunction = true;
       }
     }
-    if (stores && tables.readsRank(program)) {
+    boolean readsRank = tables.readsRank(program);
+    if (stores && readsRank) {
       throw Refusal.unsupported(
           "the rank of a full-text search may differ in its last digit from node to node;"
               + " read it first, then write the value");
@@ -44,6 +47,18 @@ final class FunctionRules {
               + " differs between nodes, so a write cannot use it; read it first, then write the"
               + " value");
     }
-    return ofTheNode || table != null;
+    if (!callsNodeFunction && !readsRank && table == null) {
+      return NodeValues.NONE;
+    }
+    if (readsUserTables(program, tables)) {
+      return NodeValues.WITH_ROWS;
+    }
+    return table == null && program.roots().isEmpty() ? NodeValues.FUNCTION : NodeValues.ALONE;
+  }
+
+  private static boolean readsUserTables(Program program, VirtualTables tables)
+      throws SQLException {
+    return program.roots().stream().anyMatch(root -> root != SCHEMA_ROOT_PAGE)
+        || !tables.named(program.virtualTables()).isEmpty();
   }
 }

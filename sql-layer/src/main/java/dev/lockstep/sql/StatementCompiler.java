@@ -132,6 +132,11 @@ final class StatementCompiler {
 
   private AnalyzedStatement lock(LockingQuery locking) throws StatementException, SQLException {
     AnalyzedStatement query = analyze(locking.query()).get(0);
+    if (!locking.shared() && query.nodeValues() == NodeValues.WITH_ROWS) {
+      throw Refusal.unsupported(
+          "FOR UPDATE cannot be used in a query that reads values which differ between nodes, such"
+              + " as system tables or a full-text rank; lock the rows by their keys");
+    }
     return !locking.shared() && query.systemRead() == null && !query.writes()
         ? query.withLock(locking.lock(StatementShape.of(query.sql()), connection))
         : query;
@@ -243,9 +248,10 @@ final class StatementCompiler {
     return switch (shape.kind()) {
       case PRAGMA_READ, PRAGMA_WRITE -> pragma(shape);
       case QUERY, DML, DDL -> program(shape);
-      case MAINTENANCE -> facts(shape, true, false, null, null);
-      case SAVEPOINT_CONTROL, TRANSACTION_CONTROL -> facts(shape, false, false, null, null);
-      case EXPLAIN -> facts(shape, false, true, null, null);
+      case MAINTENANCE -> facts(shape, true, NodeValues.NONE, null, null);
+      case SAVEPOINT_CONTROL, TRANSACTION_CONTROL ->
+          facts(shape, false, NodeValues.NONE, null, null);
+      case EXPLAIN -> facts(shape, false, NodeValues.ALONE, null, null);
       case ACCESS -> throw new IllegalStateException("not for SQLite");
     };
   }
@@ -255,7 +261,12 @@ final class StatementCompiler {
     if (decision.compilable()) {
       StatementShape executed =
           new StatementShape(decision.sql(), shape.tokens(), decision.kind(), 0);
-      return facts(executed, false, !decision.ofTheContent(), null, null);
+      return facts(
+          executed,
+          false,
+          decision.ofTheContent() ? NodeValues.NONE : NodeValues.ALONE,
+          null,
+          null);
     }
     return new AnalyzedStatement(
         decision.sql(),
@@ -266,7 +277,7 @@ final class StatementCompiler {
         false,
         false,
         DateUse.NONE,
-        false,
+        NodeValues.NONE,
         List.of(),
         false,
         null);
@@ -303,10 +314,9 @@ final class StatementCompiler {
     }
     // IF NOT EXISTS compiles to nothing today and to something after the next command.
     boolean writes = program.writes() || locks || shape.kind() == StatementKind.DDL;
-    boolean readsOfTheNode =
-        FunctionRules.check(program, virtualTables, locks || stores(shape, program));
+    NodeValues read = FunctionRules.check(program, virtualTables, locks || stores(shape, program));
     // SQLite itself reads such things for ALTER and DROP.
-    boolean ofTheNode = readsOfTheNode && !writes;
+    NodeValues nodeValues = writes ? NodeValues.NONE : read;
     boolean insert =
         shape.kind() == StatementKind.DML
             && (shape.word(shape.verb()).equals("INSERT")
@@ -315,7 +325,7 @@ final class StatementCompiler {
       PresentInRows.check(connection, shape);
     }
     InsertTarget target = insert ? InsertTarget.read(connection, shape) : null;
-    return facts(shape, writes, ofTheNode, program, target);
+    return facts(shape, writes, nodeValues, program, target);
   }
 
   /** Other definitions only read what SQLite itself reads for them. */
@@ -326,7 +336,11 @@ final class StatementCompiler {
   }
 
   private AnalyzedStatement facts(
-      StatementShape shape, boolean writes, boolean ofTheNode, Program program, InsertTarget target)
+      StatementShape shape,
+      boolean writes,
+      NodeValues nodeValues,
+      Program program,
+      InsertTarget target)
       throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(shape.sql())) {
       // Some ALTER TABLE have columns for SQLite, whose own checks they are, and no rows.
@@ -341,7 +355,7 @@ final class StatementCompiler {
               program != null && program.calls("last_insert_rowid"),
               program != null && (program.calls("changes") || program.calls("total_changes")),
               program == null ? DateUse.NONE : program.dates(),
-              ofTheNode,
+              nodeValues,
               columns,
               false,
               columns.isEmpty() ? target : null)

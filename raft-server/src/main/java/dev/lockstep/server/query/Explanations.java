@@ -5,6 +5,7 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.sql.AnalyzedStatement;
 import dev.lockstep.sql.ColumnInfo;
 import dev.lockstep.sql.Explanation;
+import dev.lockstep.sql.NodeValues;
 import dev.lockstep.sql.SystemTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +84,11 @@ final class Explanations {
               ? ", beside the transaction, on the last committed state"
               : "");
     }
-    if (statement.ofTheNode()) {
+    if (statement.nodeValues() == NodeValues.WITH_ROWS && !snapshot) {
+      return "the node that answers: it reads values that differ between nodes"
+          + (transaction ? ", so the transaction cannot write" : "");
+    }
+    if (statement.ofTheNode() && statement.nodeValues() != NodeValues.WITH_ROWS) {
       return "the node that answers: it tells of that node's file or settings"
           + (transaction ? ", and is no step of the transaction" : "");
     }

@@ -14,6 +14,7 @@ import dev.lockstep.sql.Analysis;
 import dev.lockstep.sql.AnalyzedStatement;
 import dev.lockstep.sql.DateUse;
 import dev.lockstep.sql.Explanation;
+import dev.lockstep.sql.NodeValues;
 import dev.lockstep.sql.PairwiseCalls;
 import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.StatementException;
@@ -159,9 +160,19 @@ public record Plan(
     return false;
   }
 
-  /** Whether it is a query whose answer may differ from node to node. */
+  /** The node-local values that it reads. In a transaction such a query stands alone. */
+  public NodeValues nodeValues() {
+    return statements.size() == 1 ? statements.get(0).analyzed().nodeValues() : NodeValues.NONE;
+  }
+
+  /** Whether it is a query of node-local values alone, which is no step of a transaction. */
   public boolean isOfTheNode() {
-    return statements.size() == 1 && statements.get(0).analyzed().ofTheNode();
+    return nodeValues() == NodeValues.ALONE || nodeValues() == NodeValues.FUNCTION;
+  }
+
+  /** Whether it reads system tables together with user tables. */
+  public boolean joinsSystemTables() {
+    return systemRead() != null && nodeValues() == NodeValues.WITH_ROWS;
   }
 
   /**

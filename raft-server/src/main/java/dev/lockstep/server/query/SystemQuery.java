@@ -26,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A query of system tables from inside a transaction that may write: beside it, on a reader of its
- * own and the last committed state. {@link #interrupt} may be called by any thread.
+ * A query of system tables, or of other node-local values, from inside a transaction that may
+ * write: beside it, on a reader of its own and the last committed state. {@link #interrupt} may be
+ * called by any thread.
  */
 public final class SystemQuery {
   private static final Logger LOG = LoggerFactory.getLogger(SystemQuery.class);
@@ -47,28 +48,20 @@ public final class SystemQuery {
   /**
    * Runs it and takes all rows. Blocks.
    *
-   * @throws RefusedException if the query would have to see what the transaction has changed, or
-   *     fails
+   * @throws RefusedException if the query fails
    */
   public ServerMessage.Executed run(
       Plan.Statement statement, long maxRows, int bytesMax, ProvisionalTransaction transaction)
       throws RefusedException, SQLException {
     SystemRead read = statement.analyzed().systemRead();
-    if (!read.content().isEmpty() && transaction.hasWritten()) {
-      throw new RefusedException(
-          Failures.statement(
-              "0AL01",
-              "a query that joins system tables with "
-                  + String.join(", ", read.content())
-                  + " does not see what the transaction has changed: commit first, or read them one"
-                  + " after the other"));
-    }
     try (SqliteReader reader = SqliteReader.open(database.replica().currentFile())) {
       start(reader);
       try {
         PinnedState state = PinnedState.of(database, reader, 0);
         zone.use(reader);
-        reader.showSystem(read.tables(), system);
+        if (read != null) {
+          reader.showSystem(read.tables(), system);
+        }
         StatementResult result =
             reader.within(
                 transaction.room(),

@@ -273,6 +273,11 @@ public final class ReadOnlyTransactions {
       throws SQLException, RefusedException {
     try (results) {
       Plan plan = statements.analyze(execute, Plan.Purpose.TRANSACTION, Patience.ENDLESS);
+      if (plan.joinsSystemTables()) {
+        // The join is not run again: see NodeValueRule.PLACEHOLDER.
+        snapshot.setStatementsRun(snapshot.statementsRun() + 1);
+        return true;
+      }
       ServerMessage answer = step(execute, plan, snapshot, lease, results, indexMin);
       if (!(answer instanceof ServerMessage.Stepped stepped)
           || !(stepped.receipt().seen().equals(step.seen())

@@ -37,6 +37,7 @@ import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.write.Writes;
 import dev.lockstep.sql.Analysis;
 import dev.lockstep.sql.NextValueFunction;
+import dev.lockstep.sql.NodeValues;
 import dev.lockstep.sql.QueryRoom;
 import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.StatementAnalyzer;
@@ -353,12 +354,8 @@ public final class Steps {
     if (plan.statements().isEmpty()) {
       return new ServerMessage.Executed(index, false, List.of(StatementResult.ofCounts(0)));
     }
-    if (plan.systemRead() != null) {
-      return query.run(
-          plan.statements().get(0),
-          execute.maxRows(),
-          transaction.provisional().resultBytesMax(),
-          transaction.provisional());
+    if (runsBeside(plan, transaction.provisional())) {
+      return runBeside(execute, plan, transaction, query);
     }
     writes.check(plan, zone);
     List<StatementCommand> commands =
@@ -390,6 +387,35 @@ public final class Steps {
             receipt, null, Failures.failure((CommandResult.Failed) result.result()));
   }
 
+  /** Whether it is a query of node-local values that the writing connection cannot answer. */
+  private static boolean runsBeside(Plan plan, ProvisionalTransaction provisional) {
+    return plan.systemRead() != null
+        || (plan.nodeValues() == NodeValues.FUNCTION && !plan.usesSession())
+        || (plan.isOfTheNode() && provisional.isConfinedToSnapshot());
+  }
+
+  private ServerMessage runBeside(
+      Execute execute, Plan plan, OpenTransaction transaction, SystemQuery query)
+      throws TransactionLostException, RefusedException, SQLException {
+    ProvisionalTransaction provisional = transaction.provisional();
+    if (plan.joinsSystemTables()) {
+      NodeValueRule.admit(plan, NodeValueRule.PLACEHOLDER, provisional);
+    }
+    ServerMessage.Executed executed =
+        query.run(
+            plan.statements().get(0), execute.maxRows(), provisional.resultBytesMax(), provisional);
+    if (!plan.joinsSystemTables()) {
+      return executed;
+    }
+    StepResult placeholder = provisional.step(NodeValueRule.PLACEHOLDER);
+    if (placeholder.result() == ProvisionalTransaction.NO_ROOM) {
+      throw new RefusedException(Failures.TOO_MANY_STEPS);
+    }
+    return placeholder.seen() == null
+        ? answer(executed.appliedIndex(), placeholder.result())
+        : new ServerMessage.Stepped(transaction.receipt(placeholder.seen(), 0), executed, null);
+  }
+
   /**
    * A refusal that tells what the schema is like is seen by the client like rows, and is a step
    * like a read.
@@ -414,6 +440,7 @@ public final class Steps {
       KeyedStep keyed,
       ProvisionalTransaction provisional)
       throws TransactionLostException, RefusedException, SQLException {
+    NodeValueRule.admit(plan, commands, provisional);
     if (plan.mayHang()) {
       provisional.noteMayHang();
     }
@@ -456,6 +483,7 @@ public final class Steps {
     ProvisionalTransaction provisional = transaction.provisional();
     StepResult result;
     long firstKey = 0;
+    boolean isPlaceholder = false;
     try {
       long given = OpenTransaction.firstKeyOf(step.seen());
       Plan plan = plan(execute, provisional);
@@ -463,11 +491,14 @@ public final class Steps {
         return false;
       }
       List<StatementCommand> commands =
-          StatementCommand.withNumbers(
-              plan.commands(step.maxRows(), zone.offsets()), step.numbers());
+          plan.joinsSystemTables()
+              ? NodeValueRule.PLACEHOLDER
+              : StatementCommand.withNumbers(
+                  plan.commands(step.maxRows(), zone.offsets()), step.numbers());
       if (!step.numbers().isEmpty() && database.replica().format() < NextValueFunction.FORMAT) {
         return false;
       }
+      isPlaceholder = plan.joinsSystemTables();
       KeyedStep keyed = given == 0 ? null : keyed(plan, commands, given);
       firstKey = keyed == null ? 0 : given;
       result = run(plan, commands, keyed, provisional);
@@ -482,7 +513,8 @@ public final class Steps {
     }
     return result != null
         && result.seen() != null
-        && transaction.receipt(result.seen(), firstKey).seen().equals(step.seen());
+        && (isPlaceholder
+            || transaction.receipt(result.seen(), firstKey).seen().equals(step.seen()));
   }
 
   private Plan plan(Execute execute, ProvisionalTransaction provisional)

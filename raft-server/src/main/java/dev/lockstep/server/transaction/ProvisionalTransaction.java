@@ -99,6 +99,7 @@ public final class ProvisionalTransaction {
   private final Set<Integer> textHashes = new HashSet<>();
 
   private volatile boolean cancelled;
+  private volatile boolean confinedToSnapshot;
 
   /** Whether it may ask again for a row that another one has; of the thread that works. */
   private boolean waitsForRow;
@@ -453,7 +454,7 @@ public final class ProvisionalTransaction {
       reads.begin();
     }
     LargeResult large = new LargeResult(sinks);
-    if (!reads.areOnSnapshot()) {
+    if (!reads.areOnSnapshot() && !confinedToSnapshot) {
       try {
         return writer.run(
             (runner, script) ->
@@ -481,7 +482,20 @@ public final class ProvisionalTransaction {
     return new StepResult(cancelledStatement(), null);
   }
 
-  private boolean mayGoToSnapshot(List<StatementCommand> statements) {
+  /**
+   * Runs all further steps on a snapshot, so that the script never enters the log. The caller lets
+   * only steps follow that {@link #mayGoToSnapshot}.
+   */
+  public void confineToSnapshot() {
+    confinedToSnapshot = true;
+  }
+
+  public boolean isConfinedToSnapshot() {
+    return confinedToSnapshot;
+  }
+
+  /** Whether these statements and all steps before them are plain queries. */
+  public boolean mayGoToSnapshot(List<StatementCommand> statements) {
     return steps.onlyPlainReads() && PinnedSnapshot.canRun(statements);
   }
 

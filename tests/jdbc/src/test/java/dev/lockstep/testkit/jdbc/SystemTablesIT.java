@@ -373,6 +373,7 @@ final class SystemTablesIT {
       assertThat(
               query(connection, "SELECT count(*) FROM lockstep.nodes JOIN machine USING (node_id)"))
           .containsExactly("2");
+      connection.commit();
       statement.execute("INSERT INTO machine VALUES ('n3', 'D')");
       assertThat(query(connection, "SELECT count(*) FROM lockstep.nodes")).containsExactly("3");
       assertThatThrownBy(
