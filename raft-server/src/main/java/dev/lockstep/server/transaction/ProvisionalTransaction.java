@@ -573,9 +573,6 @@ public final class ProvisionalTransaction {
       return new StepResult(result, null);
     }
     Step step = new Step(statements, runner.digestOf(result));
-    if (Script.containsDefinition(statements)) {
-      registry.access().speculation().noteDefinition();
-    }
     claims.changed.took(steps().size(), result);
     steps.add(step, bytes);
     writer.stepTook(step, runner.stepOperations());

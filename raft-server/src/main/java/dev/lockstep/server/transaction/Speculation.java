@@ -61,8 +61,6 @@ public final class Speculation {
   /** Replaced whenever rows may have changed that an open transaction has. */
   private Object era = new Object();
 
-  private boolean definitions;
-
   /** Whether the SQLite transaction is open without foreign keys. */
   private boolean withoutForeignKeys;
 
@@ -273,7 +271,6 @@ public final class Speculation {
       transaction.leaveOut();
       return true;
     }
-    definitions |= Script.containsDefinition(command);
     if (transaction.isDissolving()) {
       return true;
     }
@@ -339,7 +336,7 @@ public final class Speculation {
   }
 
   private void keep(int position) throws SQLException {
-    if (definitions) {
+    if (connection.isBeingDefined()) {
       runner.schemaMayHaveChanged();
     }
     connection.rollbackToSavepoint(position);
@@ -376,7 +373,6 @@ public final class Speculation {
       // The application's own savepoints end here.
       connection.releaseSavepoint();
       proposal.ran(script);
-      definitions |= proposal.command() == null || Script.containsDefinition(proposal.command());
       built++;
       top = null;
     }
@@ -450,7 +446,7 @@ public final class Speculation {
     int common = built > 0 && isWriteInPlace(proposed.get(0), entries.get(0)) ? 1 : 0;
     // What definitions leave loaded when they are undone is not what other nodes have loaded.
     while (open
-        && !definitions
+        && !connection.isBeingDefined()
         && common < Math.min(built, entries.size())
         && canStay(proposed.get(common), entries.get(common))) {
       common++;
@@ -501,7 +497,6 @@ public final class Speculation {
     savepoints = 0;
     top = null;
     overlay.clear();
-    definitions = false;
     withoutForeignKeys = false;
   }
 
@@ -524,16 +519,11 @@ public final class Speculation {
   /** Undoes everything. */
   void rollback() throws SQLException {
     if (open) {
-      if (definitions) {
+      if (connection.isBeingDefined()) {
         runner.schemaMayHaveChanged();
       }
       connection.rollback();
       closed();
     }
-  }
-
-  /** A step on top may have changed the schema. */
-  void noteDefinition() {
-    definitions = true;
   }
 }

@@ -308,9 +308,6 @@ final class WriterRun implements WriterLock.Interruptible {
   /** Returns the operations that they took. */
   private long runAll(List<Step> steps) throws SQLException, Interrupted, TransactionLostException {
     registry.counters().replayed();
-    if (transaction.definesSchema()) {
-      access.speculation().noteDefinition();
-    }
     long before = access.connection().writer().operations();
     try {
       if (access.runner().firstDifference(steps, script) < 0) {

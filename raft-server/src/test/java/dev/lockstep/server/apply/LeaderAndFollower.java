@@ -162,7 +162,7 @@ public final class LeaderAndFollower implements AutoCloseable {
             List.of()));
   }
 
-  private TestTransaction begin(TransactionStart start) {
+  public TestTransaction begin(TransactionStart start) {
     return new TestTransaction(start, registry().begin(start));
   }
 
