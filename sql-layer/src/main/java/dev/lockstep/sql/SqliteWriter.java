@@ -201,7 +201,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     foreignKeys = enforced;
   }
 
-  boolean enforcesForeignKeys() {
+  public boolean enforcesForeignKeys() {
     return foreignKeys;
   }
 

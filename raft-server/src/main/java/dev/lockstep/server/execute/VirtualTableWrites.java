@@ -31,6 +31,10 @@ public final class VirtualTableWrites {
 
   /** Whether a statement may write one, itself or by triggers. Runs nothing. */
   public boolean mayBe(String sql) throws SQLException {
+    if (!writer.enforcesForeignKeys()) {
+      // The program would lack the cascades, and the triggers that they fire.
+      return true;
+    }
     Boolean writes = known.get(sql);
     if (writes == null) {
       writes = writer.mayWriteVirtualTable(sql);

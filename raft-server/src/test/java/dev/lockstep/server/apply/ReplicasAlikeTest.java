@@ -11,6 +11,7 @@ import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Executed;
+import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.transaction.ProvisionalTransaction;
 import java.nio.file.Path;
@@ -60,6 +61,37 @@ final class ReplicasAlikeTest {
     assertThat(FileContent.of(one.replica.currentFile()))
         .isEqualTo(FileContent.of(other.replica.currentFile()));
     assertThat(one.replica.applied()).isEqualTo(other.replica.applied());
+  }
+
+  /** Without foreign keys the DELETE reaches no trigger, which must not be remembered of it. */
+  @Test
+  void cascadeIntoAFullTextTableStandsAloneAlsoAfterAWriteWithoutForeignKeys() throws SQLException {
+    both("CREATE VIRTUAL TABLE words USING fts5(a)");
+    both("CREATE TABLE parent(id INTEGER PRIMARY KEY)");
+    both("CREATE TABLE child(parent REFERENCES parent ON DELETE CASCADE)");
+    both("CREATE TRIGGER gone AFTER DELETE ON child BEGIN INSERT INTO words VALUES ('gone'); END");
+    both("INSERT INTO parent VALUES (1), (2)");
+    both("INSERT INTO child VALUES (1), (2)");
+    both(
+        new ExecuteCommand(
+            TestReplica.DATABASE,
+            SESSION,
+            ++sequence,
+            2_000,
+            0,
+            false,
+            false,
+            0,
+            /* foreignKeys= */ false,
+            List.of(statement("INSERT INTO parent VALUES (3)"))));
+    Command first = next("DELETE FROM parent WHERE id = 1");
+    Command second = next("DELETE FROM parent WHERE id = 2");
+
+    one.apply(first, second);
+    other.apply(first);
+    other.apply(second);
+
+    assertAlike();
   }
 
   /** SQLite answers "database table is locked"; taken for a fault, it ended every replica. */
