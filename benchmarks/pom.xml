@@ -62,6 +62,11 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-test</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -82,7 +82,7 @@ final class BenchmarkTables {
     }
   }
 
-  private static long count(Connection connection, String sql) throws SQLException {
+  static long count(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery(sql)) {
       row.next();

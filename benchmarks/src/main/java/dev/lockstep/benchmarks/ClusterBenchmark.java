@@ -69,6 +69,12 @@ public final class ClusterBenchmark implements Callable<Integer> {
   private int rows;
 
   @Option(
+      names = "--warehouses",
+      paramLabel = "N",
+      description = "Warehouses of the workload tpcc. Default: ${DEFAULT-VALUE}.")
+  private int warehouses = Scale.DEFAULT_WAREHOUSES;
+
+  @Option(
       names = "--data",
       paramLabel = "DIR",
       description = "Directory for the nodes. Default: a new one in benchmarks/target.")
@@ -132,7 +138,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
                       () -> DriverManager.getConnection(cluster.url(), urlProperties),
                       workload,
                       clients,
-                      rows,
+                      Scale.of(rows, warehouses),
                       cluster.cpu())
                   .run(warmUpSeconds, seconds);
           failed |= result.errors() > 0;

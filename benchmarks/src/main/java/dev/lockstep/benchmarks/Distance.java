@@ -8,7 +8,9 @@ import java.sql.PreparedStatement;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Makes a connection seem far away: each execution and each commit takes a round trip longer. */
+/**
+ * Makes a connection seem far away: each execution, commit and rollback takes a round trip longer.
+ */
 final class Distance {
   private Distance() {}
 
@@ -19,7 +21,8 @@ final class Distance {
   private static <T> T far(Class<T> type, T near, long micros) {
     InvocationHandler handler =
         (proxy, method, arguments) -> {
-          if (method.getName().startsWith("execute") || method.getName().equals("commit")) {
+          String name = method.getName();
+          if (name.startsWith("execute") || name.equals("commit") || name.equals("rollback")) {
             LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(micros));
           }
           try {

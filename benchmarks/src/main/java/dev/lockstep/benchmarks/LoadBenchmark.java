@@ -38,8 +38,8 @@ public final class LoadBenchmark implements Callable<Integer> {
       paramLabel = "NAME",
       defaultValue = "insert",
       description =
-          "insert, update, batch100, read, mixed (95 reads, 5 updates), transfer, order"
-              + " or scan. Default: ${DEFAULT-VALUE}.")
+          "insert, update, batch100, read, mixed (95 reads, 5 updates), transfer, order,"
+              + " scan, tpcc or ycsb. Default: ${DEFAULT-VALUE}.")
   private Workload workload;
 
   @Option(
@@ -69,6 +69,12 @@ public final class LoadBenchmark implements Callable<Integer> {
       defaultValue = "10000",
       description = "Rows of the account table. Default: ${DEFAULT-VALUE}.")
   private int rows;
+
+  @Option(
+      names = "--warehouses",
+      paramLabel = "N",
+      description = "Warehouses of the workload tpcc. Default: ${DEFAULT-VALUE}.")
+  private int warehouses = Scale.DEFAULT_WAREHOUSES;
 
   @Option(
       names = "--fdatasync-dir",
@@ -110,7 +116,7 @@ public final class LoadBenchmark implements Callable<Integer> {
                 () -> DriverManager.getConnection(url, properties),
                 workload,
                 threads,
-                rows,
+                Scale.of(rows, warehouses),
                 CpuClock.ofThisAnd(List.of()))
             .run(warmUpSeconds, seconds);
     System.out.print(result.describe());

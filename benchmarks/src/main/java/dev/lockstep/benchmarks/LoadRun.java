@@ -18,12 +18,12 @@ final class LoadRun {
   private final ConnectionSource connections;
   private final Workload workload;
   private final int threads;
-  private final int rows;
+  private final Scale scale;
   private final CpuClock cpu;
   private final Lock lock;
 
-  LoadRun(ConnectionSource connections, Workload workload, int threads, int rows, CpuClock cpu) {
-    this(connections, workload, threads, rows, cpu, null);
+  LoadRun(ConnectionSource connections, Workload workload, int threads, Scale scale, CpuClock cpu) {
+    this(connections, workload, threads, scale, cpu, null);
   }
 
   /**
@@ -33,14 +33,14 @@ final class LoadRun {
       ConnectionSource connections,
       Workload workload,
       int threads,
-      int rows,
+      Scale scale,
       CpuClock cpu,
       Lock lock) {
     this.lock = lock;
     this.connections = connections;
     this.workload = workload;
     this.threads = threads;
-    this.rows = rows;
+    this.scale = scale;
     this.cpu = cpu;
   }
 
@@ -57,11 +57,18 @@ final class LoadRun {
    */
   LoadResult run(double warmUpSeconds, double seconds) throws SQLException, InterruptedException {
     try (Connection connection = connections.open()) {
-      BenchmarkTables.create(connection, rows);
-      if (workload == Workload.ORDER) {
-        BenchmarkTables.createOrders(connection);
-      }
+      workload.createTables(connection, scale);
     }
+    LoadResult result = measure(warmUpSeconds, seconds);
+    try (Connection connection = connections.open()) {
+      workload.checkAndDropTables(connection);
+    }
+    return result;
+  }
+
+  /** Warms up and measures, on tables that the caller has made and will drop. */
+  LoadResult measure(double warmUpSeconds, double seconds)
+      throws SQLException, InterruptedException {
     AtomicInteger nextId = new AtomicInteger();
     LoadPhase phase = new LoadPhase();
     List<LoadThread> workers = new ArrayList<>();
@@ -95,7 +102,7 @@ final class LoadRun {
   }
 
   private Operation prepare(Connection connection, AtomicInteger nextId) throws SQLException {
-    Operation operation = workload.prepare(connection, rows, nextId);
+    Operation operation = workload.prepare(connection, scale, nextId);
     return lock == null ? operation : new SerialOperation(operation, lock);
   }
 
@@ -115,7 +122,7 @@ final class LoadRun {
         threads,
         seconds,
         micros.getTotalCount(),
-        workload.rowsEach(rows),
+        workload.rowsEach(scale.rows()),
         micros,
         cpuMicros,
         errors,
@@ -128,11 +135,12 @@ final class LoadRun {
     boolean failed = workers.stream().anyMatch(worker -> worker.errors() > 0);
     long succeeded = workers.stream().mapToLong(LoadThread::succeeded).sum();
     try (Connection connection = connections.open()) {
-      if (workload == Workload.TRANSFER && !BenchmarkTables.moneyIsAllThere(connection, rows)) {
+      if (workload == Workload.TRANSFER
+          && !BenchmarkTables.moneyIsAllThere(connection, scale.rows())) {
         throw new IllegalStateException("transfers have made or lost money");
       }
       if ((workload == Workload.INSERT || workload == Workload.BATCH100) && !failed) {
-        long expected = succeeded * workload.rowsEach(rows);
+        long expected = succeeded * workload.rowsEach(scale.rows());
         long found = BenchmarkTables.entries(connection);
         if (found != expected) {
           throw new IllegalStateException(expected + " rows inserted, " + found + " found");
@@ -143,7 +151,6 @@ final class LoadRun {
           && BenchmarkTables.lines(connection) != succeeded * OrderOperation.LINES) {
         throw new IllegalStateException("the lines are not those of " + succeeded + " orders");
       }
-      BenchmarkTables.drop(connection);
     }
   }
 }

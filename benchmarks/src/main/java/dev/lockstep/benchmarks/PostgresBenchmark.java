@@ -1,7 +1,9 @@
 package dev.lockstep.benchmarks;
 
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -18,7 +20,17 @@ import picocli.CommandLine.Parameters;
     description = "Compares three nodes with PostgreSQL, which commits on one of two standbys.")
 public final class PostgresBenchmark implements Callable<Integer> {
   private static final int ROWS = 1_000;
-  private static final int PORT = 7501;
+
+  /** How long the clients of a cell run before they are measured. */
+  private static final int SETTLE_SECONDS = 4;
+
+  /** The last three columns have Lockstep's figure, and then PostgreSQL's. */
+  private static final String HEADER =
+      """
+      | workload | clients | round trip µs | Lockstep/s | PostgreSQL/s | ratio | p50 ms | p99 ms \
+      | 40001 |
+      |---|--:|--:|--:|--:|--:|--:|--:|--:|
+      """;
 
   @Parameters(paramLabel = "WORKLOAD:CLIENTS[:ROUND_TRIP_MICROS]", description = "What to run.")
   private List<String> cells =
@@ -42,6 +54,12 @@ public final class PostgresBenchmark implements Callable<Integer> {
       paramLabel = "N",
       description = "How long the nodes run each workload before any is measured.")
   private double warmUpSeconds = 20;
+
+  @Option(names = "--warehouses", paramLabel = "N", description = "Warehouses of tpcc.")
+  private int warehouses = Scale.DEFAULT_WAREHOUSES;
+
+  @Option(names = "--port", paramLabel = "PORT", description = "Client port of the first node.")
+  private int port = 7501;
 
   @Option(names = "--postgres-url", hidden = true, required = true)
   private String postgresUrl;
@@ -76,51 +94,89 @@ public final class PostgresBenchmark implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     List<Cell> wanted = cells.stream().map(Cell::parse).toList();
+    List<Workload> workloads = wanted.stream().map(Cell::workload).distinct().toList();
+    List<Workload> reusing = workloads.stream().filter(Workload::reusesTables).toList();
+    Scale scale = Scale.of(ROWS, warehouses);
 
-    try (LocalCluster cluster = new LocalCluster(data, PORT, List.of("-Xmx1g"))) {
+    try (LocalCluster cluster = new LocalCluster(data, port, List.of("-Xmx1g"))) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-nodes"));
       cluster.start();
-      warmUp(wanted, cluster.url());
+      List<String> urls = List.of(cluster.url(), postgresUrl);
+      for (Workload workload : reusing) {
+        System.out.println("Loading: " + workload.label());
+        onAll(urls, connection -> workload.createTables(connection, scale));
+      }
+      for (Workload workload : workloads) {
+        System.out.println("Warming up: " + workload.label());
+        // With few clients: many would leave the compilers of the JVMs no processor.
+        run(new Cell(workload, 4, 0), scale, cluster.url(), warmUpSeconds);
+      }
       System.out.printf(
           Locale.ROOT, "%,.0f fdatasync a second%n%n", DiskRate.measure(data).perSecond());
-      System.out.println(
-          "| workload | clients | round trip µs | Lockstep/s | PostgreSQL/s | ratio | 40001 |");
-      System.out.println("|---|--:|--:|--:|--:|--:|--:|");
+      System.out.print(HEADER);
       for (Cell cell : wanted) {
-        LoadResult ours = run(cell, cluster.url(), 4);
-        LoadResult theirs = run(cell, postgresUrl, 4);
-        System.out.printf(
-            Locale.ROOT,
-            "| %s | %d | %,d | %,.0f | %,.0f | %.2f | %d |%n",
-            cell.workload().label(),
-            cell.clients(),
-            cell.roundTripMicros(),
-            ours.perSecond(),
-            theirs.perSecond(),
-            ours.perSecond() / theirs.perSecond(),
-            ours.rolledBack());
+        LoadResult ours = run(cell, scale, cluster.url(), SETTLE_SECONDS);
+        LoadResult theirs = run(cell, scale, postgresUrl, SETTLE_SECONDS);
+        System.out.print(line(cell, ours, theirs));
+      }
+      for (Workload workload : reusing) {
+        onAll(urls, workload::checkAndDropTables);
       }
     }
     return 0;
   }
 
-  /** With few clients: many would leave the compilers of the JVMs no processor. */
-  private void warmUp(List<Cell> wanted, String url) throws Exception {
-    for (Workload workload : wanted.stream().map(Cell::workload).distinct().toList()) {
-      System.out.println("Warming up: " + workload.label());
-      run(new Cell(workload, 4, 0), url, warmUpSeconds);
-    }
+  private static String line(Cell cell, LoadResult ours, LoadResult theirs) {
+    return String.format(
+        Locale.ROOT,
+        "| %s | %d | %,d | %,.0f | %,.0f | %.2f | %s | %s | %d / %d |%n",
+        cell.workload().label(),
+        cell.clients(),
+        cell.roundTripMicros(),
+        ours.perSecond(),
+        theirs.perSecond(),
+        ours.perSecond() / theirs.perSecond(),
+        millis(ours, theirs, 50),
+        millis(ours, theirs, 99),
+        ours.rolledBack(),
+        theirs.rolledBack());
   }
 
-  private LoadResult run(Cell cell, String url, double warmUp) throws Exception {
-    LoadResult result =
+  private static String millis(LoadResult ours, LoadResult theirs, double percentile) {
+    return String.format(
+        Locale.ROOT,
+        "%.1f / %.1f",
+        ours.micros().getValueAtPercentile(percentile) / 1e3,
+        theirs.micros().getValueAtPercentile(percentile) / 1e3);
+  }
+
+  private interface TableWork {
+    void run(Connection connection) throws SQLException;
+  }
+
+  /** Does work that is not measured on all databases at the same time. */
+  private static void onAll(List<String> urls, TableWork work) {
+    urls.parallelStream()
+        .forEach(
+            url -> {
+              try (Connection connection = DriverManager.getConnection(url)) {
+                work.run(connection);
+              } catch (SQLException | IllegalStateException e) {
+                throw new IllegalStateException(url + ": " + e.getMessage(), e);
+              }
+            });
+  }
+
+  private LoadResult run(Cell cell, Scale scale, String url, double warmUp) throws Exception {
+    LoadRun run =
         new LoadRun(
-                () -> Distance.add(DriverManager.getConnection(url), cell.roundTripMicros()),
-                cell.workload(),
-                cell.clients(),
-                ROWS,
-                CpuClock.ofThisAnd(List.of()))
-            .run(warmUp, seconds);
+            () -> Distance.add(DriverManager.getConnection(url), cell.roundTripMicros()),
+            cell.workload(),
+            cell.clients(),
+            scale,
+            CpuClock.ofThisAnd(List.of()));
+    LoadResult result =
+        cell.workload().reusesTables() ? run.measure(warmUp, seconds) : run.run(warmUp, seconds);
     if (result.errors() > 0) {
       throw new IllegalStateException(url + ": " + result.firstError());
     }

@@ -121,7 +121,7 @@ public final class TransactionBenchmark implements Callable<Integer> {
     void run(double warmUp, double measured, boolean counts) throws Exception {
       try (Connection idle = besideIdle ? beginIdle() : null) {
         LoadResult result =
-            new LoadRun(connections, workload, clients, accounts, cluster.cpu(), lock)
+            new LoadRun(connections, workload, clients, Scale.of(accounts), cluster.cpu(), lock)
                 .run(warmUp, measured);
         errors += result.errors();
         if (counts) {

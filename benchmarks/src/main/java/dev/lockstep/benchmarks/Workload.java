@@ -10,57 +10,108 @@ enum Workload {
   /** One row into a table of three columns, about 120 bytes; autocommit. */
   INSERT(1) {
     @Override
-    Operation prepare(Connection connection, int rows, AtomicInteger nextId) throws SQLException {
+    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+        throws SQLException {
       return new InsertOperation(connection, nextId, 1);
     }
   },
   /** One row of the account table, chosen at random; autocommit. */
   UPDATE(1) {
     @Override
-    Operation prepare(Connection connection, int rows, AtomicInteger nextId) throws SQLException {
-      return new AccountOperation(connection, rows, 1.0);
+    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+        throws SQLException {
+      return new AccountOperation(connection, scale.rows(), 1.0);
     }
   },
   /** A JDBC batch of 100 such inserts; autocommit. */
   BATCH100(100) {
     @Override
-    Operation prepare(Connection connection, int rows, AtomicInteger nextId) throws SQLException {
+    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+        throws SQLException {
       return new InsertOperation(connection, nextId, 100);
     }
   },
   /** One account by its key, chosen at random; autocommit. */
   READ(1) {
     @Override
-    Operation prepare(Connection connection, int rows, AtomicInteger nextId) throws SQLException {
-      return new AccountOperation(connection, rows, 0.0);
+    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+        throws SQLException {
+      return new AccountOperation(connection, scale.rows(), 0.0);
     }
   },
   /** 95 of 100 as READ, 5 of 100 as UPDATE. */
   MIXED(1) {
     @Override
-    Operation prepare(Connection connection, int rows, AtomicInteger nextId) throws SQLException {
-      return new AccountOperation(connection, rows, 0.05);
+    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+        throws SQLException {
+      return new AccountOperation(connection, scale.rows(), 0.05);
     }
   },
   /** A transaction: reads a balance, moves money from that account to another one, commits. */
   TRANSFER(1) {
     @Override
-    Operation prepare(Connection connection, int rows, AtomicInteger nextId) throws SQLException {
-      return new TransferOperation(connection, rows);
+    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+        throws SQLException {
+      return new TransferOperation(connection, scale.rows());
     }
   },
   /** A transaction: an order with a generated key, three lines, three accounts charged. */
   ORDER(1) {
     @Override
-    Operation prepare(Connection connection, int rows, AtomicInteger nextId) throws SQLException {
-      return new OrderOperation(connection, rows);
+    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+        throws SQLException {
+      return new OrderOperation(connection, scale.rows());
+    }
+
+    @Override
+    void createTables(Connection connection, Scale scale) throws SQLException {
+      super.createTables(connection, scale);
+      BenchmarkTables.createOrders(connection);
     }
   },
   /** All rows of the account table. */
   SCAN(0) {
     @Override
-    Operation prepare(Connection connection, int rows, AtomicInteger nextId) throws SQLException {
-      return new ScanOperation(connection, rows);
+    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+        throws SQLException {
+      return new ScanOperation(connection, scale.rows());
+    }
+  },
+  /** The five transactions of TPC-C. */
+  TPCC(1) {
+    @Override
+    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+        throws SQLException {
+      return new TpccOperation(connection, scale, nextId.getAndIncrement());
+    }
+
+    @Override
+    void createTables(Connection connection, Scale scale) throws SQLException {
+      TpccTables.create(connection, scale);
+    }
+
+    @Override
+    void checkAndDropTables(Connection connection) throws SQLException {
+      TpccConsistency.check(connection);
+      TpccTables.drop(connection);
+    }
+  },
+  /** Short transactions like YCSB's, with scans. */
+  YCSB(1) {
+    @Override
+    Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
+        throws SQLException {
+      return new YcsbOperation(connection, scale.records(), nextId);
+    }
+
+    @Override
+    void createTables(Connection connection, Scale scale) throws SQLException {
+      YcsbTable.create(connection, scale.records());
+    }
+
+    @Override
+    void checkAndDropTables(Connection connection) throws SQLException {
+      YcsbTable.drop(connection);
     }
   };
 
@@ -71,8 +122,27 @@ enum Workload {
   }
 
   /** Prepares the statements of one thread. */
-  abstract Operation prepare(Connection connection, int rows, AtomicInteger nextId)
+  abstract Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
       throws SQLException;
+
+  /** Makes the workload's tables anew and fills them. */
+  void createTables(Connection connection, Scale scale) throws SQLException {
+    BenchmarkTables.create(connection, scale.rows());
+  }
+
+  /**
+   * Drops the workload's tables, after checking what must hold after any number of runs.
+   *
+   * @throws IllegalStateException if their content is wrong
+   */
+  void checkAndDropTables(Connection connection) throws SQLException {
+    BenchmarkTables.drop(connection);
+  }
+
+  /** Whether several runs may share the tables, which are slow to fill. */
+  boolean reusesTables() {
+    return this == TPCC || this == YCSB;
+  }
 
   /** How many rows one operation reads or writes. */
   int rowsEach(int tableRows) {

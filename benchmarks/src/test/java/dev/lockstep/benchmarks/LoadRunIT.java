@@ -17,7 +17,7 @@ import org.sqlite.SQLiteConfig;
 
 /** The load program itself, on a plain SQLite file. */
 final class LoadRunIT {
-  private static final int ROWS = 500;
+  private static final Scale SMALL = new Scale(500, 500, 2, 200, 30);
   private static final CpuClock CPU = CpuClock.ofThisAnd(List.of());
 
   @TempDir Path directory;
@@ -25,7 +25,7 @@ final class LoadRunIT {
   @ParameterizedTest
   @EnumSource(Workload.class)
   void workloadRunsWithoutErrorsAndCountsWhatItDid(Workload workload) throws Exception {
-    LoadResult result = new LoadRun(this::open, workload, 2, ROWS, CPU).run(0.1, 0.3);
+    LoadResult result = new LoadRun(this::open, workload, 2, SMALL, CPU).run(0.1, 0.3);
 
     assertThat(result.firstError()).isEmpty();
     assertThat(result.errors()).isZero();
@@ -48,7 +48,7 @@ final class LoadRunIT {
             },
             Workload.READ,
             1,
-            ROWS,
+            SMALL,
             CPU);
 
     assertThatThrownBy(() -> run.run(0, 0.1)).hasMessage("the server has gone");
@@ -56,7 +56,7 @@ final class LoadRunIT {
 
   @Test
   void lostRowsAreNoticed() {
-    LoadRun run = new LoadRun(this::openThatLosesRows, Workload.INSERT, 1, ROWS, CPU);
+    LoadRun run = new LoadRun(this::openThatLosesRows, Workload.INSERT, 1, SMALL, CPU);
 
     assertThatThrownBy(() -> run.run(0, 0.3))
         .isInstanceOf(IllegalStateException.class)
