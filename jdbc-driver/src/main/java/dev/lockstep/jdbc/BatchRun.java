@@ -8,6 +8,7 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,6 +35,9 @@ final class BatchRun {
   private final List<Execution> executions = new ArrayList<>();
   private long[] counts;
 
+  /** Whether the batch is a part of the application's transaction. */
+  private final boolean inTransaction;
+
   /** Whether one request is enough. */
   private boolean whole = true;
 
@@ -43,6 +47,7 @@ final class BatchRun {
   BatchRun(LockstepConnection connection, Sender sender) {
     this.connection = connection;
     this.sender = sender;
+    this.inTransaction = connection.isTransactional();
   }
 
   /** What was executed; also after a failure. */
@@ -91,6 +96,9 @@ final class BatchRun {
           ? "it is not known whether the batch is stored"
           : stored + ", and perhaps more";
     }
+    if (inTransaction && failure instanceof SQLTransactionRollbackException) {
+      return "the whole transaction was rolled back";
+    }
     if (counted == 0) {
       return "the batch was rolled back" + place(calls, failure);
     }
@@ -117,8 +125,8 @@ final class BatchRun {
   private void run(BatchParts parts) throws SQLException {
     whole = parts.all().size() == 1;
     if (whole) {
-      run(parts.all().get(0), connection.isTransactional());
-    } else if (connection.isTransactional()) {
+      run(parts.all().get(0), inTransaction);
+    } else if (inTransaction) {
       runInSavepoint(parts);
     } else if (!parts.wouldFitOneMessage() || !runInTransaction(parts)) {
       for (List<StatementCall> part : parts.all()) {

@@ -299,7 +299,10 @@ class LockstepStatement implements Statement, Self {
       StatementResult.RowSet rows, Execution execution, int rowsAtOnce, int number) {
     RowStream stream =
         new RowStream(
-            rows, execution == null ? null : execution.cursorOf(rows), connection.client());
+            rows,
+            execution == null ? null : execution.cursorOf(rows),
+            connection.client(),
+            () -> cancelled && !rows.generatedKeys());
     boolean edits = updatable && executed != null && !rows.generatedKeys();
     RowEditor editor = edits ? new RowEditor(connection, executed, rows.columns()) : null;
     String described = rows.generatedKeys() ? null : executed;

@@ -11,6 +11,7 @@ import dev.lockstep.protocol.ServerMessage.Rows;
 import dev.lockstep.protocol.StatementResult.RowSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * The rows of one result, fetched batch by batch; holds one batch, or two while it looks ahead.
@@ -22,21 +23,29 @@ final class RowStream {
   private RowBatch batch;
   private int batchNumber;
   private final ClusterClient client;
+  private final BooleanSupplier cancelled;
   private RowReader current;
   private RowBatch ahead;
   private Cursor cursor;
 
+  /** A stream that {@code cancel()} does not end. */
+  RowStream(RowSet rows, Cursor cursor, ClusterClient client) {
+    this(rows, cursor, client, () -> false);
+  }
+
   /**
    * @param cursor where the rest is, or null if the set has all rows
    * @param client fetches the rest; null if there is none
+   * @param cancelled whether its statement was cancelled; asked before each fetch
    */
-  RowStream(RowSet rows, Cursor cursor, ClusterClient client) {
+  RowStream(RowSet rows, Cursor cursor, ClusterClient client, BooleanSupplier cancelled) {
     this.columns = rows.columns();
     this.first = rows.batch();
     this.batch = first;
     this.current = new RowReader(rows.batch(), columns.size());
     this.cursor = cursor;
     this.client = client;
+    this.cancelled = cancelled;
   }
 
   List<Column> columns() {
@@ -71,6 +80,11 @@ final class RowStream {
     while (current.rowsLeft() == 0 && (ahead == null || ahead.rowCount() == 0)) {
       if (cursor == null) {
         return false;
+      }
+      if (cancelled.getAsBoolean()) {
+        // The field stays set: a further call fails too, and does not look like the result's end.
+        client.closeCursor(cursor);
+        throw SqlState.CANCELED.exception("the statement was cancelled");
       }
       Rows rows = client.fetch(cursor, fetchSize);
       ahead = rows.batch();

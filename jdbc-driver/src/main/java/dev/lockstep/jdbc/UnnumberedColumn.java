@@ -1,12 +1,14 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.metadata.SqlToken;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
 /**
  * A column that another database would number, and SQLite does not: it takes {@code IDENTITY} and
- * the like for a part of the type's name, so that the ids are NULL.
+ * the like for a part of the type's name, so that the ids are NULL. Or it has an {@link
+ * IgnoredSequence}.
  */
 final class UnnumberedColumn {
   private static final Set<String> WORDS =
@@ -22,7 +24,8 @@ final class UnnumberedColumn {
     SqlToken before = null;
     SqlToken column = null;
     int depth = 0;
-    for (SqlToken token : SqlToken.of(sql)) {
+    List<SqlToken> tokens = SqlToken.of(sql);
+    for (SqlToken token : tokens) {
       boolean begins = before != null && (before.is("(") || before.is(",")) && depth == 1;
       if (begins) {
         column = token;
@@ -37,7 +40,7 @@ final class UnnumberedColumn {
       depth += token.is("(") ? 1 : token.is(")") ? -1 : 0;
       before = token;
     }
-    return null;
+    return IgnoredSequence.warning(tokens);
   }
 
   /** Cheap, for it is asked of every statement. */

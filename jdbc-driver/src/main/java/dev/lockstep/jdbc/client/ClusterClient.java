@@ -89,8 +89,13 @@ public final class ClusterClient implements AutoCloseable {
     try {
       checkOpen();
       Exchange.Answer answer =
-          exchange(
-              new AutocommitExecute(state, request, options), request.timeoutMillis(), follower);
+          ConditionalDefinitions.run(
+              request,
+              () ->
+                  exchange(
+                      new AutocommitExecute(state, request, options),
+                      request.timeoutMillis(),
+                      follower));
       if (request.namesLocks() && !state.session.isNone()) {
         lockSession = state.session;
         LockLeases.shared().hold(this);

@@ -9,12 +9,12 @@ import java.util.List;
  * @param parts what the commas divide
  * @param end index of the token behind the closing parenthesis
  */
-record DeclarationParts(List<List<SqlToken>> parts, int end) {
+public record DeclarationParts(List<List<SqlToken>> parts, int end) {
   /**
    * The parts between the first parenthesis at or after {@code from} and its counterpart, which
    * commas divide.
    */
-  static DeclarationParts of(List<SqlToken> tokens, int from) {
+  public static DeclarationParts of(List<SqlToken> tokens, int from) {
     List<List<SqlToken>> parts = new ArrayList<>();
     List<SqlToken> part = new ArrayList<>();
     int depth = 0;

@@ -1,0 +1,80 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.metadata.DeclarationParts;
+import dev.lockstep.jdbc.metadata.SqlToken;
+import java.util.List;
+
+/**
+ * An {@code INTEGER PRIMARY KEY} with a sequence as its default. Such a column is the rowid, whose
+ * default SQLite ignores.
+ */
+final class IgnoredSequence {
+  private IgnoredSequence() {}
+
+  /** What to tell whoever defines such a column; null if the text defines none. */
+  static String warning(List<SqlToken> text) {
+    for (int i = 0; i < text.size(); i++) {
+      String column = areAt(text, i, "CREATE", "TABLE") ? columnOf(text, i) : null;
+      if (column != null) {
+        return "column "
+            + column
+            + " gets no numbers from its sequence: SQLite ignores the default of an INTEGER PRIMARY"
+            + " KEY. Declare it BIGINT NOT NULL PRIMARY KEY";
+      }
+    }
+    return null;
+  }
+
+  private static String columnOf(List<SqlToken> text, int create) {
+    DeclarationParts table = DeclarationParts.of(text, create);
+    for (int i = table.end(); i < text.size() && !text.get(i).is(";"); i++) {
+      if (areAt(text, i, "WITHOUT", "ROWID")) {
+        return null;
+      }
+    }
+    for (List<SqlToken> column : table.parts()) {
+      if (areAt(column, 1, "INTEGER") && hasSequenceDefault(column) && isKey(column, table)) {
+        return column.get(0).text();
+      }
+    }
+    return null;
+  }
+
+  private static boolean hasSequenceDefault(List<SqlToken> column) {
+    return find(column, "DEFAULT") >= 0
+        && (find(column, "NEXTVAL", "(") >= 0 || find(column, "NEXT", "VALUE", "FOR") >= 0);
+  }
+
+  /** Whether the column alone is the primary key, by its own constraint or by the table's. */
+  private static boolean isKey(List<SqlToken> column, DeclarationParts table) {
+    for (List<SqlToken> part : table.parts()) {
+      int key = find(part, "PRIMARY", "KEY", "(");
+      if (key >= 0) {
+        List<List<SqlToken>> names = DeclarationParts.of(part, key).parts();
+        return names.size() == 1
+            && !names.get(0).isEmpty()
+            && names.get(0).get(0).text().equalsIgnoreCase(column.get(0).text());
+      }
+    }
+    return find(column, "PRIMARY", "KEY") >= 0;
+  }
+
+  /** The index at which these words follow each other, or -1. */
+  private static int find(List<SqlToken> tokens, String... words) {
+    for (int i = 0; i < tokens.size(); i++) {
+      if (areAt(tokens, i, words)) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  private static boolean areAt(List<SqlToken> tokens, int index, String... words) {
+    for (int i = 0; i < words.length; i++) {
+      if (index + i >= tokens.size() || !tokens.get(index + i).is(words[i])) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

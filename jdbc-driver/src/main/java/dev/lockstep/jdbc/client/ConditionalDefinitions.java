@@ -1,0 +1,52 @@
+package dev.lockstep.jdbc.client;
+
+import dev.lockstep.protocol.StatementCall;
+import java.sql.SQLException;
+import java.util.regex.Pattern;
+
+/**
+ * Repeats an autocommit definition whose {@code IF [NOT] EXISTS} was decided by an outdated schema.
+ * Where SQLite lacks the condition, as in {@code ADD COLUMN IF NOT EXISTS}, the leader decides it
+ * before the log, and another client's definition may come in between. The failed request has had
+ * no effect, and the next attempt is decided by the new schema.
+ *
+ * <p>The driver does this because a repetition needs a new sequence number of the session.
+ */
+final class ConditionalDefinitions {
+  private static final Pattern CONDITION =
+      Pattern.compile("\\bIF\\s+(NOT\\s+)?EXISTS\\b", Pattern.CASE_INSENSITIVE);
+
+  /** The SQLSTATE class of errors such as "duplicate column name" and "no such table". */
+  private static final String NAME_ERRORS = "42";
+
+  private static final int ATTEMPTS_MAX = 10;
+
+  /** One attempt to execute the request. */
+  interface Attempt<T> {
+    T run() throws SQLException;
+  }
+
+  private ConditionalDefinitions() {}
+
+  /** Runs the request until it succeeds, or fails twice in a row with the same error. */
+  static <T> T run(Request request, Attempt<T> attempt) throws SQLException {
+    String lastError = "";
+    for (int attempts = 1; ; attempts++) {
+      try {
+        return attempt.run();
+      } catch (SQLException e) {
+        if (!mayBeOutdated(request, e)
+            || lastError.equals(e.getMessage())
+            || attempts == ATTEMPTS_MAX) {
+          throw e;
+        }
+        lastError = String.valueOf(e.getMessage());
+      }
+    }
+  }
+
+  private static boolean mayBeOutdated(Request request, SQLException failure) {
+    return String.valueOf(failure.getSQLState()).startsWith(NAME_ERRORS)
+        && request.calls().stream().map(StatementCall::sql).anyMatch(CONDITION.asPredicate());
+  }
+}
