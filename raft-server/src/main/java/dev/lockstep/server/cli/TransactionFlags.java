@@ -14,8 +14,9 @@ final class TransactionFlags {
       defaultValue = "50",
       paramLabel = "MS",
       description =
-          "When a transaction pauses for this time, the next one may work. 0: between any two"
-              + " requests. Default: ${DEFAULT-VALUE}.")
+          "Minimum idle time before others may take a transaction's rows. It grows with the pauses"
+              + " of clients, up to the time of a turn. 0: between any two requests. Default:"
+              + " ${DEFAULT-VALUE}.")
   private long lendAfterMillis;
 
   @Option(
