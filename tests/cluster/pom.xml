@@ -69,6 +69,11 @@
                   <version>3.53.4.0</version>
                 </artifactItem>
                 <artifactItem>
+                  <groupId>org.xerial</groupId>
+                  <artifactId>sqlite-jdbc</artifactId>
+                  <version>3.50.3.0</version>
+                </artifactItem>
+                <artifactItem>
                   <groupId>com.alipay.sofa</groupId>
                   <artifactId>jraft-core</artifactId>
                   <version>1.3.14</version>

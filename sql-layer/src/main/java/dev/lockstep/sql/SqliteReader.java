@@ -52,8 +52,8 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   /** Of the state that is pinned. */
   private int schemaVersion;
 
-  /** The schema under which the file's key was looked for; at first none. */
-  private long keySchemaVersion = Long.MIN_VALUE;
+  /** The schema of the kept statements and of the file's key; at first none. */
+  private long loadedSchemaVersion = Long.MIN_VALUE;
 
   /** Null until a query has read it. */
   private SystemSchema system;
@@ -121,9 +121,11 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
 
   private void pinned(int version) throws SQLException {
     schemaVersion = version;
-    if (version != keySchemaVersion) {
+    if (version != loadedSchemaVersion) {
+      statements.clear();
+      // This query also makes SQLite load the new schema, before any statement is prepared with it.
       context.setRandomKey(RandomKey.read(connection));
-      keySchemaVersion = version;
+      loadedSchemaVersion = version;
     }
     pinned = true;
   }

@@ -182,6 +182,23 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
+   * Commits. ANALYZE leaves the schema version as it is, so other connections would go on planning
+   * with their old statistics. This raises the version after it, which makes them load the new
+   * ones.
+   */
+  public void commit() throws SQLException {
+    if (statements.hasAnalyzed()) {
+      operations.setPaused(true);
+      try {
+        execute("PRAGMA schema_version = " + (schemaVersion() + 1));
+      } finally {
+        operations.setPaused(false);
+      }
+    }
+    control("COMMIT");
+  }
+
+  /**
    * Switches foreign keys. Not inside a transaction: SQLite would ignore it without a word.
    *
    * @throws SQLException if they are not as they should be then
@@ -335,8 +352,8 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Makes the connection read schema and statistics from the file again before its next statement,
-   * as one that has just been opened. Not inside a transaction.
+   * Makes the connection read schema and statistics from the file again, and compile all statements
+   * anew, as one that has just been opened. Not inside a transaction.
    *
    * <p>After definitions the two could differ, and with them the plans: DROP INDEX deletes the
    * statistics of an index, but the connection keeps the size of the table that it learnt from
@@ -344,6 +361,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
    * the order of a hash table, which depends on the tables that were there before.
    */
   public void forgetSchema() throws SQLException {
+    statements.clear();
     try (Statement statement = connection.createStatement()) {
       statement.execute("PRAGMA writable_schema = RESET");
     }
@@ -418,7 +436,6 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
    * a new one has the same count on all nodes.
    */
   public void forgetStatements() throws SQLException {
-    statements.close();
     forgetSchema();
   }
 

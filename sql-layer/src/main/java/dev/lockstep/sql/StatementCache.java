@@ -11,9 +11,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Open statements of one connection by their text, the least recently used closed first.
  *
- * <p>SQLite prepares a statement again by itself when the schema has changed, and sqlite-jdbc reads
- * the columns anew with each execution: only {@code PreparedStatement.getMetaData()} before it may
- * be of the past.
+ * <p>No statement is kept across a change of the schema or the statistics. SQLite would prepare it
+ * again by itself, but before 3.54 it then misses parameters that decide the plan, and gives wrong
+ * rows from a partial index. The cache sees its own connection's definitions and their rollbacks.
+ * After those of another connection, the owner calls {@link #clear}.
  */
 final class StatementCache implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StatementCache.class);
@@ -37,11 +38,19 @@ final class StatementCache implements AutoCloseable {
           "END",
           "ROLLBACK");
 
+  /** Statements that may change the schema or the statistics. */
+  private static final Set<String> DEFINING = Set.of("CREATE", "DROP", "ALTER", "ANALYZE");
+
   private final Connection connection;
   private final int countMax;
   private final LinkedHashMap<String, PreparedStatement> kept =
       new LinkedHashMap<>(64, 0.75f, true);
   private PreparedStatement passing;
+
+  /** Whether a definition was prepared since the last {@link #clear}: a rollback may undo it. */
+  private boolean defined;
+
+  private boolean analyzed;
 
   StatementCache(Connection connection, int countMax) {
     this.connection = connection;
@@ -50,6 +59,9 @@ final class StatementCache implements AutoCloseable {
 
   PreparedStatement prepare(String sql) throws SQLException {
     closePassing();
+    if (defined && firstWord(sql).equals("ROLLBACK")) {
+      closeKept();
+    }
     PreparedStatement statement = kept.get(sql);
     if (statement == null || OwnStatement.isFinalized(statement)) {
       return prepareNew(sql);
@@ -59,10 +71,14 @@ final class StatementCache implements AutoCloseable {
   }
 
   private PreparedStatement prepareNew(String sql) throws SQLException {
-    SqlToken first = new SqlTokens(sql).next();
-    String word = first == null ? "" : sql.substring(first.start(), first.end());
+    String word = firstWord(sql);
+    if (DEFINING.contains(word)) {
+      closeKept();
+      defined = true;
+      analyzed |= word.equals("ANALYZE");
+    }
     PreparedStatement statement = connection.prepareStatement(sql);
-    if (!KEPT.contains(SqlNames.upper(word))) {
+    if (!KEPT.contains(word)) {
       passing = statement;
       return statement;
     }
@@ -71,6 +87,17 @@ final class StatementCache implements AutoCloseable {
       closeEldest();
     }
     return statement;
+  }
+
+  private static String firstWord(String sql) {
+    SqlToken first = new SqlTokens(sql).next();
+    return first == null ? "" : SqlNames.upper(sql.substring(first.start(), first.end()));
+  }
+
+  private void closeKept() {
+    while (!kept.isEmpty()) {
+      closeEldest();
+    }
   }
 
   private void closeEldest() {
@@ -101,11 +128,21 @@ final class StatementCache implements AutoCloseable {
     return kept.size();
   }
 
+  /** Whether ANALYZE was prepared since the last {@link #clear}. */
+  boolean hasAnalyzed() {
+    return analyzed;
+  }
+
+  /** Closes all statements. To be called when no definition of this connection is uncommitted. */
+  void clear() {
+    closePassing();
+    closeKept();
+    defined = false;
+    analyzed = false;
+  }
+
   @Override
   public void close() {
-    closePassing();
-    while (!kept.isEmpty()) {
-      closeEldest();
-    }
+    clear();
   }
 }

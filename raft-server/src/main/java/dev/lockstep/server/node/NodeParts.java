@@ -15,7 +15,7 @@ import dev.lockstep.server.state.NewerFormatException;
 import dev.lockstep.server.state.StateCopy;
 import dev.lockstep.server.state.StateDamagedException;
 import dev.lockstep.server.state.StateException;
-import dev.lockstep.sql.SqliteReader;
+import dev.lockstep.sql.SqliteVersion;
 import dev.lockstep.sql.StatementAnalyzer;
 import java.io.IOException;
 import java.net.BindException;
@@ -134,11 +134,11 @@ final class NodeParts implements AutoCloseable {
   private void openParts(
       DataDirectory directory, LogFactory logs, String condemned, ReplicaListener listener)
       throws IOException, SQLException {
+    sqliteVersion = SqliteVersion.requireSafe();
     StateCopy.remove(directory.copiesOf(config.database()));
     StateCopy.remove(directory.receivedOf(config.database()));
     replica = took(Replica.open(PartOptions.state(config, directory), config.transactions()));
     replica.room().watch(directory.logOf(config.database()));
-    sqliteVersion = sqliteVersion(replica.currentFile());
     StatementAnalyzer analyzer = took(StatementAnalyzer.open(replica.currentFile()));
     ScheduledThreadPoolExecutor timer = newTimer();
     took(() -> stop(timer));
@@ -279,12 +279,6 @@ final class NodeParts implements AutoCloseable {
     timer.shutdown();
     if (!timer.awaitTermination(DRAIN_MILLIS, TimeUnit.MILLISECONDS)) {
       timer.shutdownNow();
-    }
-  }
-
-  private static String sqliteVersion(Path file) throws SQLException {
-    try (SqliteReader reader = SqliteReader.open(file)) {
-      return reader.connection().getMetaData().getDatabaseProductVersion();
     }
   }
 

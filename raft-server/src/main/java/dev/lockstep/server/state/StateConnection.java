@@ -51,7 +51,6 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
           AccessStatements.CREATE_TABLE);
 
   private static final String BEGIN = "BEGIN IMMEDIATE";
-  private static final String COMMIT = "COMMIT";
   private static final String ROLLBACK = "ROLLBACK";
   private static final String SAVEPOINT = "SAVEPOINT sqlite_lockstep_command";
   private static final String ROLLBACK_TO_SAVEPOINT = "ROLLBACK TO sqlite_lockstep_command";
@@ -199,7 +198,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   }
 
   public void commit() throws SQLException {
-    writer.control(COMMIT);
+    writer.commit();
     formatCommitted();
     forgetSchema();
   }
