@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * @param explanation what it tells, if it is EXPLAIN LOCKSTEP; else null
  * @param access what it changes of users and rights; null for other statements
  * @param lock the rows that it locks, if it is a query with FOR UPDATE; else null
- * @param pairwiseCalls its calls in which nobody can interrupt it; null if there are none
+ * @param cost what it may take
  */
 public record AnalyzedStatement(
     String sql,
@@ -44,12 +44,13 @@ public record AnalyzedStatement(
     Explanation explanation,
     AccessChange access,
     RowLock lock,
-    PairwiseCalls pairwiseCalls) {
+    StatementCost cost) {
   public AnalyzedStatement {
     if (writes && nodeValues != NodeValues.NONE) {
       throw new IllegalArgumentException("would be replicated with a node's own answer: " + sql);
     }
     columns = List.copyOf(columns);
+    cost = cost == null ? StatementCost.UNKNOWN : cost;
   }
 
   /** A statement that is about the database. */
@@ -86,8 +87,8 @@ public record AnalyzedStatement(
         null);
   }
 
-  /** The same with these calls, or null for none. */
-  AnalyzedStatement withPairwiseCalls(PairwiseCalls calls) {
+  /** The same with this cost. */
+  AnalyzedStatement withCost(StatementCost newCost) {
     return new AnalyzedStatement(
         sql,
         kind,
@@ -105,7 +106,7 @@ public record AnalyzedStatement(
         explanation,
         access,
         lock,
-        calls);
+        newCost);
   }
 
   /** The same as a query that locks its rows. */
@@ -127,7 +128,7 @@ public record AnalyzedStatement(
         explanation,
         access,
         rows,
-        pairwiseCalls);
+        cost);
   }
 
   /** The same as a query that reads system tables. */
@@ -149,7 +150,7 @@ public record AnalyzedStatement(
         null,
         null,
         null,
-        pairwiseCalls);
+        cost);
   }
 
   /**
@@ -256,7 +257,7 @@ public record AnalyzedStatement(
             keys,
             true,
             null)
-        .withPairwiseCalls(pairwiseCalls);
+        .withCost(cost);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.lockstep.sql;
 
+import java.util.function.BooleanSupplier;
 import org.sqlite.ProgressHandler;
 
 /**
@@ -20,6 +21,9 @@ final class OperationCount extends ProgressHandler {
   private long operations;
   private long operationsMax = Long.MAX_VALUE;
 
+  /** Asked at each look whether to end the statement; null if nobody is asked. */
+  private BooleanSupplier timeIsOver;
+
   /** Begins at 0 again, with another limit. */
   void begin(long newOperationsMax) {
     operations = 0;
@@ -37,6 +41,10 @@ final class OperationCount extends ProgressHandler {
    */
   void setPaused(boolean newPaused) {
     paused = newPaused;
+  }
+
+  void setTimeLimit(BooleanSupplier isOver) {
+    timeIsOver = isOver;
   }
 
   long operations() {
@@ -71,6 +79,6 @@ final class OperationCount extends ProgressHandler {
         return 1;
       }
     }
-    return stopRequested ? 1 : 0;
+    return stopRequested || (timeIsOver != null && timeIsOver.getAsBoolean()) ? 1 : 0;
   }
 }

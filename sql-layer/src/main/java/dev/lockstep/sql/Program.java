@@ -54,6 +54,7 @@ final class Program {
   private final Set<Integer> attachedRoots = new HashSet<>();
   private final Set<String> writtenVirtualTables = new HashSet<>();
   private final ValueFlow values = new ValueFlow();
+  private final CostEstimator estimator = new CostEstimator();
   private boolean writes;
   private boolean writesAttached;
   private boolean usesTemp;
@@ -78,6 +79,7 @@ final class Program {
       while (rows.next()) {
         program.add(rows);
         program.values.add(rows);
+        program.estimator.add(rows);
       }
     }
     return program;
@@ -245,6 +247,11 @@ final class Program {
   /** Addresses of the virtual tables that are searched in the order of rank, if they are FTS5. */
   Set<String> orderedByRank() {
     return orderedByRank;
+  }
+
+  /** As {@link CostEstimator#cost}. */
+  StatementCost cost(Set<Integer> smallRoots) {
+    return estimator.cost(smallRoots, pairwiseCalls());
   }
 
   /** Null if it makes none. */

@@ -7,6 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongToIntFunction;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
@@ -291,9 +292,15 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     context.setNumbers(numbers);
   }
 
-  /** What {@code lockstep_lock()} and {@code lockstep_unlock()} do; at first they fail. */
-  public void setNamedLocks(NamedLocks locks) {
+  /**
+   * What {@code lockstep_lock()} and {@code lockstep_unlock()} do; at first they fail.
+   *
+   * @return what they have done so far
+   */
+  public NamedLocks setNamedLocks(NamedLocks locks) {
+    NamedLocks former = context.locks();
     context.setLocks(locks);
+    return former;
   }
 
   /** What {@code last_insert_rowid()} answers until the next INSERT. */
@@ -399,6 +406,15 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
    */
   public void requestStop(boolean requested) {
     operations.requestStop(requested);
+  }
+
+  /**
+   * Ends statements with SQLITE_INTERRUPT once their time is over. Never for an entry of the log.
+   *
+   * @param isOver null for no limit
+   */
+  public void limitTime(BooleanSupplier isOver) {
+    operations.setTimeLimit(isOver);
   }
 
   public boolean isStopRequested() {

@@ -23,6 +23,7 @@ final class StatementCompiler {
   private final Connection connection;
   private final Set<Integer> internalRoots = new HashSet<>();
   private final Set<Integer> statisticsRoots = new HashSet<>();
+  private final Set<Integer> sequenceRoots = new HashSet<>();
   private final VirtualTables virtualTables;
   private final Set<Integer> shadowRoots = new HashSet<>();
   private final Set<String> shadowNames = new HashSet<>();
@@ -46,6 +47,8 @@ final class StatementCompiler {
           internalRoots.add(rows.getInt(1));
         } else if (table.startsWith("sqlite_stat")) {
           statisticsRoots.add(rows.getInt(1));
+        } else if (table.equals("sqlite_sequence")) {
+          sequenceRoots.add(rows.getInt(1));
         }
       }
     }
@@ -359,7 +362,7 @@ final class StatementCompiler {
               columns,
               false,
               columns.isEmpty() ? target : null)
-          .withPairwiseCalls(program == null ? null : program.pairwiseCalls());
+          .withCost(program == null ? StatementCost.UNKNOWN : program.cost(sequenceRoots));
     }
   }
 }

@@ -12,6 +12,8 @@ import dev.lockstep.server.compare.ResultHistory;
 import dev.lockstep.server.execute.BudgetExceeded;
 import dev.lockstep.server.execute.Dissolved;
 import dev.lockstep.server.execute.NotInPlace;
+import dev.lockstep.server.execute.OperationBudget;
+import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.MemberList;
@@ -84,6 +86,7 @@ final class BatchApplier {
     history.continueAt(state);
     this.lastChangeIndex = state.index();
     this.applier = new CommandApplier(connection, runner, sessions, counters);
+    applier.readSchema();
     this.deferringTables = connection.schema().deferringTables();
     this.fullTextWrites = new FullTextWrites(connection);
     this.schemaVersion = connection.writer().schemaVersion();
@@ -121,6 +124,13 @@ final class BatchApplier {
   /** SQLite's schema cookie as of the last commit. */
   long schemaVersion() {
     return schemaVersion;
+  }
+
+  /** What the leader's commands say of the schema as of the last commit. */
+  SchemaStamp schemaStamp() {
+    return new SchemaStamp(
+        (int) schemaVersion,
+        format >= OperationBudget.UNCOUNTED_FORMAT ? applier.triggerDigest() : 0);
   }
 
   /** Users and rights as of the last commit. */
@@ -236,6 +246,7 @@ final class BatchApplier {
       format = connection.readFormat();
       deferringTables = connection.schema().deferringTables();
       fullTextWrites.schemaChanged();
+      applier.readSchema();
     }
     return true;
   }

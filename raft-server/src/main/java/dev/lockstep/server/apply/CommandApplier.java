@@ -65,6 +65,9 @@ final class CommandApplier {
   /** The replica's clock before the entry that is being applied. */
   private long clockBefore;
 
+  /** Of the committed schema. */
+  private int triggerDigest;
+
   CommandApplier(
       StateConnection connection,
       ScriptRunner runner,
@@ -184,6 +187,15 @@ final class CommandApplier {
     return Done.INSTANCE;
   }
 
+  /** To be called first, and after each commit of definitions. */
+  void readSchema() throws SQLException {
+    triggerDigest = connection.schema().triggerDigest();
+  }
+
+  int triggerDigest() {
+    return triggerDigest;
+  }
+
   /** Whether the statements of a write will run; false for repetitions and unknown sessions. */
   boolean isNew(SessionId id, long sequence) {
     Session session = sessions.get(id);
@@ -219,9 +231,7 @@ final class CommandApplier {
     }
     Script script = scriptOf(pending.command(), session);
     CommandResult result =
-        pending.outcome() != null
-            ? pending.outcome()
-            : withinBudget(pending, script, session, clock);
+        pending.outcome() != null ? pending.outcome() : run(pending, script, session, clock);
     result.encode(encoded);
     if (result instanceof LockBusy || result instanceof OverBudget) {
       // It will be tried again, with the same sequence.
@@ -249,7 +259,8 @@ final class CommandApplier {
       throws NotInPlace {
     if (session == null
         || sequence <= session.lastSequence()
-        || !session.values().equals(inPlace.before())) {
+        || !session.values().equals(inPlace.before())
+        || hasOutdatedTriggers(pending.command())) {
       throw new NotInPlace();
     }
     inPlace.result().encode(encoded);
@@ -284,12 +295,18 @@ final class CommandApplier {
     return out.toByteArray();
   }
 
-  private CommandResult withinBudget(
-      PendingCommand pending, Script script, Session session, long clock)
+  private boolean hasOutdatedTriggers(Command command) {
+    return command.triggerDigest() != 0 && command.triggerDigest() != triggerDigest;
+  }
+
+  private CommandResult run(PendingCommand pending, Script script, Session session, long clock)
       throws SQLException, Dissolved, BudgetExceeded {
     Command command = pending.command();
+    if (hasOutdatedTriggers(command)) {
+      return new OverBudget(0);
+    }
     SqliteWriter writer = connection.writer();
-    if (connection.hasAgreedOn(OperationBudget.FORMAT)) {
+    if (OperationBudget.applies(connection)) {
       writer.limitOperations(
           pending.isCounted() ? OperationBudget.of(command) : OperationBudget.unchecked(command));
     }

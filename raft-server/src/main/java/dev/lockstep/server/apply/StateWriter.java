@@ -158,6 +158,7 @@ final class StateWriter {
     }
     format = applier.format();
     lastChangeIndex = applier.lastChangeIndex();
+    access.setSchema(applier.schemaStamp());
     applied = applier.state();
   }
 

@@ -148,11 +148,14 @@ final class Calls {
 
   /** The plan of statements in autocommit mode, if it is known without blocking; else null. */
   Plan knownPlan(ClientMessage message) {
-    return message instanceof Execute execute
-            && execute.transaction() == 0
-            && execute.calls().size() <= CALLS_ON_EVENT_LOOP_MAX
-        ? statements.knownPlan(execute)
-        : null;
+    Plan known =
+        message instanceof Execute execute
+                && execute.transaction() == 0
+                && execute.calls().size() <= CALLS_ON_EVENT_LOOP_MAX
+            ? statements.knownPlan(execute)
+            : null;
+    // A write that needs a dry run goes to a worker, like one whose text is new.
+    return known != null && known.writes() && !writes.isPlain(known) ? null : known;
   }
 
   /** What ends work or settles a write needs no worker, so it gets through when all are busy. */
@@ -272,7 +275,7 @@ final class Calls {
     try {
       plan = known != null ? known : statements.plan(request, execute, Plan.Purpose.AUTOCOMMIT);
       if (plan.writes()) {
-        writes.execute(request, execute, plan, zone, foreignKeys);
+        writes.execute(request, execute, plan, zone, foreignKeys, known == null);
         return ANSWERED_ELSEWHERE;
       }
     } catch (RefusedException e) {

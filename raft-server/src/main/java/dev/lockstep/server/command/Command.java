@@ -46,6 +46,15 @@ public sealed interface Command
     return Math.max(beforeMillis, clockMillis());
   }
 
+  /**
+   * A digest of the triggers and views under which the leader has judged what the command takes; 0
+   * if the command does not say. Replicas that find others return the command undone, because it
+   * may run SQL that the leader has not seen.
+   */
+  default int triggerDigest() {
+    return 0;
+  }
+
   CommandType type();
 
   /**

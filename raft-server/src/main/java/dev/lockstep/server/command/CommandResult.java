@@ -120,11 +120,12 @@ public sealed interface CommandResult {
   }
 
   /**
-   * The command took more of SQLite's operations than it may, and whoever proposed it runs it first
-   * to find out what it takes. Nothing of it took effect, and the session's sequence was not used
-   * up.
+   * The command may take more than the leader has allowed for, so the leader runs it first to find
+   * out. In format 2 it has exceeded its budget; from format 3 on, its {@link
+   * Command#triggerDigest} is outdated. Nothing of it took effect, and the session's sequence was
+   * not used up.
    *
-   * @param operationsMax what it was allowed to take
+   * @param operationsMax what it was allowed to take; 0 if it has not run
    */
   record OverBudget(long operationsMax) implements CommandResult {
     @Override

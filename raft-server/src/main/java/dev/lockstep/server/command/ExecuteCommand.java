@@ -21,6 +21,7 @@ import java.util.List;
  * @param operationsMax operations of SQLite that it may take, because it took that many where it
  *     was tried; 0 for what every command may take
  * @param foreignKeys whether foreign keys are enforced
+ * @param triggerDigest see {@link Command#triggerDigest}
  */
 public record ExecuteCommand(
     String database,
@@ -32,15 +33,42 @@ public record ExecuteCommand(
     boolean waitsForLock,
     long operationsMax,
     boolean foreignKeys,
-    List<StatementCommand> statements)
+    List<StatementCommand> statements,
+    int triggerDigest)
     implements Command {
   private static final int PRIMES_SESSION = 1;
   private static final int WAITS_FOR_LOCK = 2;
   private static final int HAS_BUDGET = 4;
   private static final int FOREIGN_KEYS_OFF = 8;
+  private static final int HAS_TRIGGER_DIGEST = 16;
 
   public ExecuteCommand {
     statements = List.copyOf(statements);
+  }
+
+  public ExecuteCommand(
+      String database,
+      SessionId session,
+      long sequence,
+      long clockMillis,
+      long seed,
+      boolean primesSession,
+      boolean waitsForLock,
+      long operationsMax,
+      boolean foreignKeys,
+      List<StatementCommand> statements) {
+    this(
+        database,
+        session,
+        sequence,
+        clockMillis,
+        seed,
+        primesSession,
+        waitsForLock,
+        operationsMax,
+        foreignKeys,
+        statements,
+        0);
   }
 
   public ExecuteCommand(
@@ -98,7 +126,39 @@ public record ExecuteCommand(
         waitsForLock,
         newOperationsMax,
         foreignKeys,
-        statements);
+        statements,
+        triggerDigest);
+  }
+
+  public ExecuteCommand withStatements(List<StatementCommand> others) {
+    return new ExecuteCommand(
+        database,
+        session,
+        sequence,
+        clockMillis,
+        seed,
+        primesSession,
+        waitsForLock,
+        operationsMax,
+        foreignKeys,
+        others,
+        triggerDigest);
+  }
+
+  /** The same, judged by the leader under these triggers and views. */
+  public ExecuteCommand withTriggerDigest(int digest) {
+    return new ExecuteCommand(
+        database,
+        session,
+        sequence,
+        clockMillis,
+        seed,
+        primesSession,
+        waitsForLock,
+        operationsMax,
+        foreignKeys,
+        statements,
+        digest);
   }
 
   @Override
@@ -108,6 +168,9 @@ public record ExecuteCommand(
 
   @Override
   public int entryFormat() {
+    if (triggerDigest != 0) {
+      return 3;
+    }
     return operationsMax > 0 || !foreignKeys ? 2 : StatementCommand.format(statements);
   }
 
@@ -121,11 +184,15 @@ public record ExecuteCommand(
         (primesSession ? PRIMES_SESSION : 0)
             | (waitsForLock ? WAITS_FOR_LOCK : 0)
             | (operationsMax > 0 ? HAS_BUDGET : 0)
-            | (foreignKeys ? 0 : FOREIGN_KEYS_OFF));
+            | (foreignKeys ? 0 : FOREIGN_KEYS_OFF)
+            | (triggerDigest != 0 ? HAS_TRIGGER_DIGEST : 0));
     if (operationsMax > 0) {
       out.writeVarLong(operationsMax);
     }
     encodeStatements(out, statements);
+    if (triggerDigest != 0) {
+      out.writeInt(triggerDigest);
+    }
   }
 
   static ExecuteCommand decode(String database, WireReader in) {
@@ -134,7 +201,13 @@ public record ExecuteCommand(
     long clockMillis = in.readVarLong();
     long seed = in.readLong();
     int flags = in.readByte();
-    if ((flags & ~(PRIMES_SESSION | WAITS_FOR_LOCK | HAS_BUDGET | FOREIGN_KEYS_OFF)) != 0) {
+    if ((flags
+            & ~(PRIMES_SESSION
+                | WAITS_FOR_LOCK
+                | HAS_BUDGET
+                | FOREIGN_KEYS_OFF
+                | HAS_TRIGGER_DIGEST))
+        != 0) {
       throw new ProtocolException("unknown flags of a command: " + flags);
     }
     return new ExecuteCommand(
@@ -147,7 +220,8 @@ public record ExecuteCommand(
         (flags & WAITS_FOR_LOCK) != 0,
         (flags & HAS_BUDGET) != 0 ? in.readVarLong() : 0,
         (flags & FOREIGN_KEYS_OFF) == 0,
-        decodeStatements(in));
+        decodeStatements(in),
+        (flags & HAS_TRIGGER_DIGEST) != 0 ? in.readInt() : 0);
   }
 
   static void encodeStatements(WireWriter out, List<StatementCommand> statements) {

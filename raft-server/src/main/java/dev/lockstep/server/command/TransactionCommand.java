@@ -19,6 +19,7 @@ import java.util.List;
  * @param operationsMax operations of SQLite that it may take, because its steps took many before
  *     the commit; 0 for what every transaction may take
  * @param foreignKeys whether foreign keys are enforced
+ * @param triggerDigest see {@link Command#triggerDigest}
  */
 public record TransactionCommand(
     String database,
@@ -29,16 +30,41 @@ public record TransactionCommand(
     long seenIndex,
     long operationsMax,
     boolean foreignKeys,
-    List<Step> steps)
+    List<Step> steps,
+    int triggerDigest)
     implements Command {
   /** Steps of a script. */
   public static final int STEPS_MAX = 10_000;
 
   private static final int FOREIGN_KEYS_OFF = 1;
   private static final int HAS_BUDGET = 2;
+  private static final int HAS_TRIGGER_DIGEST = 4;
 
   public TransactionCommand {
     steps = List.copyOf(steps);
+  }
+
+  public TransactionCommand(
+      String database,
+      SessionId session,
+      long sequence,
+      long clockMillis,
+      long seed,
+      long seenIndex,
+      long operationsMax,
+      boolean foreignKeys,
+      List<Step> steps) {
+    this(
+        database,
+        session,
+        sequence,
+        clockMillis,
+        seed,
+        seenIndex,
+        operationsMax,
+        foreignKeys,
+        steps,
+        0);
   }
 
   public TransactionCommand(
@@ -80,6 +106,9 @@ public record TransactionCommand(
 
   @Override
   public int entryFormat() {
+    if (triggerDigest != 0) {
+      return 3;
+    }
     if (operationsMax > 0 || !foreignKeys) {
       return 2;
     }
@@ -98,7 +127,10 @@ public record TransactionCommand(
     out.writeLong(seed);
     out.writeVarLong(seenIndex);
     if (entryFormat() > 1) {
-      out.writeByte((foreignKeys ? 0 : FOREIGN_KEYS_OFF) | (operationsMax > 0 ? HAS_BUDGET : 0));
+      out.writeByte(
+          (foreignKeys ? 0 : FOREIGN_KEYS_OFF)
+              | (operationsMax > 0 ? HAS_BUDGET : 0)
+              | (triggerDigest != 0 ? HAS_TRIGGER_DIGEST : 0));
     }
     if (operationsMax > 0) {
       out.writeVarLong(operationsMax);
@@ -106,6 +138,9 @@ public record TransactionCommand(
     out.writeVarInt(steps.size());
     for (Step step : steps) {
       step.encode(out);
+    }
+    if (triggerDigest != 0) {
+      out.writeInt(triggerDigest);
     }
   }
 
@@ -116,7 +151,7 @@ public record TransactionCommand(
     long seed = in.readLong();
     long seenIndex = in.readVarLong();
     int flags = entryFormat > 1 ? in.readByte() : 0;
-    if ((flags & ~(FOREIGN_KEYS_OFF | HAS_BUDGET)) != 0) {
+    if ((flags & ~(FOREIGN_KEYS_OFF | HAS_BUDGET | HAS_TRIGGER_DIGEST)) != 0) {
       throw new ProtocolException("unknown flags of a transaction: " + flags);
     }
     long operationsMax = (flags & HAS_BUDGET) != 0 ? in.readVarLong() : 0;
@@ -137,6 +172,7 @@ public record TransactionCommand(
         seenIndex,
         operationsMax,
         (flags & FOREIGN_KEYS_OFF) == 0,
-        steps);
+        steps,
+        (flags & HAS_TRIGGER_DIGEST) != 0 ? in.readInt() : 0);
   }
 }

@@ -4,22 +4,24 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.state.StateConnection;
 
 /**
- * How many of SQLite's operations a command may take, so that every write ends, at the same
- * operation on all replicas. A part of the log's format: the numbers never change within one.
+ * How many of SQLite's operations a command of format 2 may take. The numbers are a part of that
+ * format and never change.
+ *
+ * <p>The count differs between versions of SQLite, so from format 3 on no replica counts. The
+ * leader runs a write first instead, unless its program is plainly short.
  *
  * <p>An INSERT by key takes some 30 operations, an UPDATE of a million rows 9 million; a second
- * runs 1 to 35 million. What needs more than its budget is run by the leader first, which then
- * allows it in the log what it has taken. The steps of a transaction have run there anyway: their
- * commit is allowed many times what they took, since others may have written meanwhile.
- *
- * <p>The count is exact to 1,000 operations. A replica that decides differently, with another
- * version of SQLite, is found at the next checkpoint, and rebuilds itself.
+ * runs 1 to 35 million. The count is exact to 1,000 operations.
  */
 public final class OperationBudget {
   /** The log's format from which on there are budgets. */
   public static final int FORMAT = 2;
+
+  /** The format from which on replicas apply every command to its end. */
+  public static final int UNCOUNTED_FORMAT = 3;
 
   /** Every command may take so many. */
   public static final long LEAST = 1_000_000;
@@ -37,6 +39,11 @@ public final class OperationBudget {
   private static final long SPARE = 2;
 
   private OperationBudget() {}
+
+  /** Whether replicas count operations in the format that the cluster has agreed on. */
+  public static boolean applies(StateConnection connection) {
+    return connection.hasAgreedOn(FORMAT) && !connection.hasAgreedOn(UNCOUNTED_FORMAT);
+  }
 
   /**
    * What to allow a command that took so many operations where it was tried. In its place in the
@@ -59,6 +66,11 @@ public final class OperationBudget {
   public static long afterSteps(long operations) {
     long operationsMax = SCRIPT_SPARE * operations;
     return operationsMax > SCRIPT_LEAST ? operationsMax : 0;
+  }
+
+  /** What the leader allows steps that it runs again, and that have taken so many operations. */
+  public static long forReplay(long operations) {
+    return Math.max(SCRIPT_LEAST, SCRIPT_SPARE * operations);
   }
 
   /** What a command with statements may take. */

@@ -17,6 +17,8 @@ import dev.lockstep.sql.Explanation;
 import dev.lockstep.sql.NodeValues;
 import dev.lockstep.sql.PairwiseCalls;
 import dev.lockstep.sql.RowLock;
+import dev.lockstep.sql.StatementCost;
+import dev.lockstep.sql.StatementCost.Loops;
 import dev.lockstep.sql.StatementException;
 import dev.lockstep.sql.StatementKind;
 import dev.lockstep.sql.SystemRead;
@@ -40,6 +42,9 @@ public record Plan(
     List<Statement> statements, boolean writes, boolean usesSession, int schemaVersion) {
   private static final Set<String> GROWING =
       Set.of("INSERT", "REPLACE", "UPDATE", "WITH", "CREATE", "ALTER");
+
+  /** Possibly large values that a plainly short write handles in all. */
+  private static final int SHORT_VALUES_MAX = 100;
 
   /**
    * A single statement.
@@ -152,12 +157,53 @@ public record Plan(
    */
   public boolean mayHang() {
     for (Statement statement : statements) {
-      PairwiseCalls calls = statement.analyzed().pairwiseCalls();
+      PairwiseCalls calls = statement.analyzed().cost().pairwiseCalls();
       if (calls != null && statement.call().parameterRows().stream().anyMatch(calls::mayTakeLong)) {
         return true;
       }
     }
     return false;
+  }
+
+  /** The most dangerous loops among its statements. */
+  public Loops loops() {
+    Loops worst = Loops.NONE;
+    for (Statement statement : statements) {
+      Loops loops = statement.analyzed().cost().loops();
+      worst = loops.compareTo(worst) > 0 ? loops : worst;
+    }
+    return worst;
+  }
+
+  /** The most {@linkplain StatementCost#largeValues large values} that one statement may hold. */
+  public int largeValues() {
+    int most = 0;
+    for (Statement statement : statements) {
+      most = Math.max(most, statement.analyzed().cost().largeValues());
+    }
+    return most;
+  }
+
+  /**
+   * Whether its programs show that it takes little time, whatever the tables hold. Its time may
+   * still grow with the size of the request itself.
+   */
+  public boolean isPlainlyShort() {
+    long values = 0;
+    for (Statement statement : statements) {
+      values +=
+          (long) statement.analyzed().cost().largeValues()
+              * statement.call().parameterRows().size();
+    }
+    return values <= SHORT_VALUES_MAX
+        && loops() == Loops.NONE
+        && schemaVersion != Analysis.NO_VERSION
+        && !mayHang();
+  }
+
+  /** Whether it is VACUUM, which cannot run in a transaction. */
+  public boolean isVacuum() {
+    return isVacuum(statements.get(0).analyzed());
   }
 
   /** The node-local values that it reads. In a transaction such a query stands alone. */

@@ -21,8 +21,9 @@ import java.util.function.LongSupplier;
  * Keeps queries from taking the process beyond its limit of memory. It shares the room out before
  * it is taken: SQLite gives a query no large value without one of the {@link Permits}, and a sort
  * of such values asks for the memory of its last step. For whatever else grows, it looks at what
- * the process has while queries run, and interrupts the youngest when that is too much. Writes are
- * not its concern: they must have one result on all replicas. Safe for use by several threads.
+ * the process has while queries run, and interrupts the youngest when that is too much. Of writes
+ * it watches only the trial on the leader: in the log they must have one result on all replicas.
+ * Safe for use by several threads.
  */
 public final class QueryWatch {
   static final Failure TOO_LARGE =
@@ -54,6 +55,9 @@ public final class QueryWatch {
    */
   private static final long ONE_BY_ONE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
+  /** A write may always read one row of the greatest size, and store another. */
+  private static final long WRITE_ROOM_BYTES_MIN = 2L * QueryRoom.VALUE_BYTES_MAX;
+
   private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /** Null where memory cannot be watched. */
@@ -80,6 +84,10 @@ public final class QueryWatch {
   private final AtomicLong sortedBytes = new AtomicLong();
 
   private volatile long sortedBytesMax;
+
+  /** The memory beside the heap, as of the last look. */
+  private volatile long roomBytes = Long.MAX_VALUE;
+
   private final Set<Query> running = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean looking = new AtomicBoolean();
 
@@ -260,9 +268,21 @@ public final class QueryWatch {
     }
   }
 
+  /**
+   * How large the values of a statement on the writer may be, so that all fit the room together.
+   * SQLite cannot be interrupted within one row, so watching the process would come too late.
+   *
+   * @param largeValues how many it may hold at once, beside the row that it writes
+   */
+  public int valueBytesMax(int largeValues) {
+    long room = Math.max(roomBytes, WRITE_ROOM_BYTES_MIN);
+    return (int) Math.min(QueryRoom.VALUE_BYTES_MAX, room / (largeValues + 1));
+  }
+
   /** An eighth of the room is for medium values, three for large ones, and half for sorts. */
   private void shareOut(boolean oneByOne) {
-    long eighth = gauge.roomBytes() / 8;
+    roomBytes = gauge.roomBytes();
+    long eighth = roomBytes / 8;
     long mediumCount = Math.max(MEDIUM_PERMITS_MIN, eighth / (COPIES * medium.valueBytesMax()));
     long largeCount = oneByOne ? 1 : Math.max(1, 3 * eighth / (COPIES * large.valueBytesMax()));
     boolean exhausted = gauge.level() == MemoryGauge.Level.EXHAUSTED;

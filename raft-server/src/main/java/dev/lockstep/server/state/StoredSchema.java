@@ -1,5 +1,7 @@
 package dev.lockstep.server.state;
 
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.Digest;
 import dev.lockstep.sql.SqliteWriter;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -30,6 +32,22 @@ public final class StoredSchema {
       }
       return tables;
     }
+  }
+
+  /** See {@link Command#triggerDigest}. Never 0. */
+  public int triggerDigest() throws SQLException {
+    Digest digest = Digest.ZERO;
+    try (Statement statement = writer.connection().createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT sql FROM sqlite_schema WHERE type IN ('trigger', 'view') ORDER BY type,"
+                    + " name")) {
+      while (rows.next()) {
+        byte[] sql = rows.getBytes(1);
+        digest = digest.next(0, sql, sql.length);
+      }
+    }
+    return (int) digest.low() | 1;
   }
 
   /** Whether the schema has a table of full-text search, whose writes are stored at the commit. */

@@ -18,6 +18,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.query.ClientZone;
 import dev.lockstep.server.query.Descriptions;
 import dev.lockstep.server.query.Permissions;
@@ -444,6 +445,8 @@ public final class Steps {
     if (plan.mayHang()) {
       provisional.noteMayHang();
     }
+    provisional.expect(
+        plan.loops(), new ValueLimit(database.queries().valueBytesMax(plan.largeValues())));
     RowLock lock = plan.rowLock();
     if (lock == null) {
       return keyed == null ? provisional.step(commands) : provisional.step(keyed);

@@ -8,6 +8,7 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.TransactionOptions;
+import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.RowSpool;
 import dev.lockstep.server.execute.TransactionLimits;
@@ -229,6 +230,12 @@ public final class WritingTransactions {
           public ServerMessage ended(ServerMessage answer) {
             provisional.committed();
             return answer;
+          }
+
+          /** A trigger has come just before it. The driver resumes the transaction, and commits. */
+          @Override
+          public void returned(Request returned, CommandResult why) {
+            notDone(returned, Failures.notLeader(database.topology()));
           }
         };
     boolean proposed =

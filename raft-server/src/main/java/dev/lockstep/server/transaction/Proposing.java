@@ -43,7 +43,8 @@ final class Proposing {
             /* seenIndex= */ 0,
             writer.operationsMax(),
             start.foreignKeys(),
-            steps.list());
+            steps.list(),
+            writer.triggerDigest());
     propose(new ProposedTransaction(command, encode(command, steps.bytes())));
   }
 

@@ -17,10 +17,13 @@ import dev.lockstep.server.execute.Script;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.sql.QueryRoom;
 import dev.lockstep.sql.RowLock;
+import dev.lockstep.sql.StatementCost.Loops;
 import dev.lockstep.sql.rows.Footprint;
+import java.sql.SQLException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -106,6 +109,12 @@ public final class ProvisionalTransaction {
 
   /** Operations of SQLite that its steps have taken on the writer; of the thread that works. */
   private long operations;
+
+  /** The most dangerous loops of its steps, and the limit of the next; of the thread that works. */
+  private Loops loops = Loops.NONE;
+
+  private ValueLimit valueLimit = ValueLimit.NONE;
+  private boolean limitedValues;
 
   /** For the rows of the next step; null if it has no results of any size. */
   private Supplier<RowSink> sinks;
@@ -408,6 +417,18 @@ public final class ProvisionalTransaction {
     writer.allow(millis);
   }
 
+  /** Says what the statements of the next step may take. */
+  public void expect(Loops stepLoops, ValueLimit stepLimit) {
+    loops = stepLoops.compareTo(loops) > 0 ? stepLoops : loops;
+    valueLimit = stepLimit;
+    limitedValues |= stepLimit.isLower();
+  }
+
+  /** Whether a step has run under a {@link ValueLimit}. */
+  boolean hasLimitedValues() {
+    return limitedValues;
+  }
+
   /**
    * SQLite may compute for hours on the statements that follow before it looks whether they are to
    * end. If that happens this node gives up: see {@link TransactionRegistry#expire}.
@@ -551,7 +572,12 @@ public final class ProvisionalTransaction {
           room != QueryRoom.UNCOUNTED && statements.size() == 1 && mayGoToSnapshot(statements)
               ? new SmallRead(registry.access().connection().writer(), runner, statements, script)
                   .run(limits.resultBytesMax())
-              : runner.runStep(statements, script, limits.resultBytesMax());
+              : valueLimit.run(
+                  registry.access().connection().writer(),
+                  statements,
+                  () -> runner.runStep(statements, script, limits.resultBytesMax()));
+    } catch (SQLException e) {
+      throw ReplicaFault.of(e);
     } finally {
       runner.sendRowsTo(RowSink.NOWHERE);
       operations += runner.stepOperations();
@@ -566,6 +592,7 @@ public final class ProvisionalTransaction {
       return runStep(runner, script, wanted, bytes, ifFailing, large);
     }
     if (lacked
+        || result == ValueLimit.EXCEEDED
         || limits.refuse(result)
         || large.sink().hasRefused()
         || ifFailing && result instanceof CommandResult.Executed) {
@@ -662,8 +689,24 @@ public final class ProvisionalTransaction {
           new TransactionLostException(
               "25000", "the transaction began with another session than it is committed with"));
     }
+    runAgainBeforeCommit();
     new Proposing(registry, this, writer, proposer).commit(committing, sequence, steps);
     return true;
+  }
+
+  /**
+   * Nobody can end a commit once the log has it. So steps whose time depends on the data first run
+   * on the latest state, and recursive ones on exactly the state that the log will give them.
+   */
+  private void runAgainBeforeCommit() throws TransactionLostException {
+    if (loops == Loops.RECURSIVE) {
+      writer.holdLog();
+    }
+    if (loops != Loops.NONE
+        || writer.triggerDigest() != registry.access().schema().triggerDigest()) {
+      claims.besideOthers = false;
+      onWriter((runner, script) -> true);
+    }
   }
 
   /**

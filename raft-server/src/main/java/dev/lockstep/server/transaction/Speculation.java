@@ -230,6 +230,13 @@ public final class Speculation {
     withoutForeignKeys = true;
   }
 
+  /** Undoes everything, and begins on the committed state. {@link #rollback} must follow. */
+  void beginAlone(boolean foreignKeys) throws SQLException {
+    takeEnded();
+    rollback();
+    begin(foreignKeys);
+  }
+
   /**
    * From before it begins it counts as open, and is rolled back whatever happens: SQLite may say
    * that a BEGIN was interrupted, and have carried it out.

@@ -6,6 +6,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /** What has happened to transactions on this node since it started. For any thread. */
 public final class TransactionCounters {
   private final AtomicLong begun = new AtomicLong();
+  private final AtomicLong dryRuns = new AtomicLong();
+  private final AtomicLong failedInTrial = new AtomicLong();
   private final AtomicLong lent = new AtomicLong();
   private final AtomicLong deadlocks = new AtomicLong();
   private final AtomicLong replayed = new AtomicLong();
@@ -18,6 +20,14 @@ public final class TransactionCounters {
 
   void begun() {
     begun.incrementAndGet();
+  }
+
+  void dryRun() {
+    dryRuns.incrementAndGet();
+  }
+
+  void failedInTrial() {
+    failedInTrial.incrementAndGet();
   }
 
   void lent() {
@@ -54,6 +64,8 @@ public final class TransactionCounters {
 
   /** All of them, by the name under which a node's status shows them. */
   void describe(Map<String, String> values) {
+    put(values, "writes.dryRuns", dryRuns);
+    put(values, "writes.failedInTrial", failedInTrial);
     put(values, "transactions.begun", begun);
     put(values, "transactions.turnsLent", lent);
     put(values, "transactions.deadlocks", deadlocks);

@@ -597,7 +597,26 @@ public final class TransactionRegistry implements AutoCloseable {
     return nanoTime.getAsLong();
   }
 
-  void nodeFailed(ReplicaFault fault) {
+  /**
+   * Undoes what is open on the writer after a fault, and stops the replica unless it has only
+   * lacked room. With the writer's lock held.
+   *
+   * @return what the client is told
+   */
+  TransactionLostException writerFailed(ReplicaFault fault) {
+    boolean undone = access.rollbackAfter(fault);
+    if (fault.isNoMemory() && !undone) {
+      // Half a step may be left, which must not stand there as a whole one.
+      nodeFailed(fault);
+    }
+    if (fault.isDiskFull() || fault.isNoMemory()) {
+      return TransactionLostException.of(fault);
+    }
+    nodeFailed(fault);
+    return new TransactionLostException("58030", fault.getMessage());
+  }
+
+  private void nodeFailed(ReplicaFault fault) {
     onFault.accept(fault);
   }
 

@@ -6,6 +6,8 @@ import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.OperationBudget;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.execute.ValueLimit;
+import dev.lockstep.sql.StatementCost.Loops;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -17,8 +19,6 @@ import java.util.function.LongSupplier;
  * {@link #cancel}.
  */
 public final class WriteTrial implements AutoCloseable {
-  /** The format in which a command says what it may take. */
-  public static final int FORMAT = OperationBudget.FORMAT;
 
   /** SQLSTATE of a transaction that its own statement has rolled back: not cancelled, but over. */
   private static final String ROLLED_BACK_BY_STATEMENT = "40002";
@@ -34,18 +34,24 @@ public final class WriteTrial implements AutoCloseable {
           TransactionLimits.RESULT_BYTES_MAX);
 
   private final ExecuteCommand command;
+  private final TransactionRegistry registry;
   private final ProvisionalTransaction transaction;
 
   /** What the write has come to, if it stays in place; else null. */
   private CommandResult made;
+
+  /** The SQL error of the write; null if it had none. */
+  private CommandResult.Failed failure;
 
   private boolean proposed;
 
   /**
    * @param mayHang see {@link ProvisionalTransaction#noteMayHang}
    */
-  public WriteTrial(TransactionRegistry transactions, ExecuteCommand command, boolean mayHang) {
+  public WriteTrial(
+      TransactionRegistry transactions, ExecuteCommand command, boolean mayHang, ValueLimit limit) {
     this.command = command;
+    this.registry = transactions;
     this.transaction =
         transactions.beginTrial(
             new TransactionStart(
@@ -56,6 +62,7 @@ public final class WriteTrial implements AutoCloseable {
                 command.foreignKeys(),
                 LIMITS,
                 List.of()));
+    transaction.expect(Loops.NONE, limit);
     if (mayHang) {
       transaction.noteMayHang();
     }
@@ -79,18 +86,24 @@ public final class WriteTrial implements AutoCloseable {
    * Runs the write, and undoes it unless {@link #isInPlace}.
    *
    * @param clockMillis the clock to give the command when it has run
+   * @param format the one that the cluster has agreed on
    * @return the command to propose, allowed to take what it was seen to need; null if it was
-   *     cancelled, or there is no memory for it. Whether it fails is for the log to say.
+   *     cancelled, found no memory, or has a {@link #failure}
    * @throws TransactionLostException if this node does not lead any more, or has failed
    */
-  public ExecuteCommand run(LongSupplier clockMillis) throws TransactionLostException {
+  public ExecuteCommand run(LongSupplier clockMillis, int format) throws TransactionLostException {
     long operationsMax = OperationBudget.untried(command);
     try {
       StepResult result = transaction.step(command.statements());
       if (result.seen() == null && isCancelled(result)) {
         return null;
       }
-      if (makesIndex(command) && result.result() instanceof CommandResult.Executed) {
+      if (result.result() instanceof CommandResult.Failed failed) {
+        failure = failed;
+        registry.counters().failedInTrial();
+        return null;
+      }
+      if (makesIndex(command) && !transaction.hasLimitedValues()) {
         made = result.result();
       }
     } catch (TransactionLostException e) {
@@ -103,7 +116,14 @@ public final class WriteTrial implements AutoCloseable {
         close();
       }
     }
-    return command.tried(clockMillis.getAsLong(), operationsMax);
+    return command
+        .tried(clockMillis.getAsLong(), format >= OperationBudget.FORMAT ? operationsMax : 0)
+        .withTriggerDigest(registry.access().schema().triggerDigest());
+  }
+
+  /** Why the write has failed in {@link #run}; null if it has not. It would fail in the log too. */
+  public CommandResult.Failed failure() {
+    return failure;
   }
 
   /**

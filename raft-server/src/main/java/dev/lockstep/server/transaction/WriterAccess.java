@@ -1,6 +1,7 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.state.DiskRoom;
 import dev.lockstep.server.state.SessionValues;
@@ -38,6 +39,7 @@ public final class WriterAccess {
   /** Ends of proposals that the next user of the writer takes over. */
   private final Queue<ProposedTransaction> ended = new ConcurrentLinkedQueue<>();
 
+  private volatile SchemaStamp schema;
   private StateConnection connection;
   private ScriptRunner runner;
   private Speculation speculation;
@@ -68,6 +70,15 @@ public final class WriterAccess {
 
   public WriterLock lock() {
     return lock;
+  }
+
+  /** The committed schema. For any thread. */
+  public SchemaStamp schema() {
+    return schema;
+  }
+
+  public void setSchema(SchemaStamp committed) {
+    schema = committed;
   }
 
   /** Null when the replica is closed. */
@@ -123,6 +134,17 @@ public final class WriterAccess {
   public void rollback() throws SQLException {
     if (speculation != null) {
       speculation.rollback();
+    }
+  }
+
+  /** As {@link #rollback}; false if that fails too, which is added to the fault. */
+  boolean rollbackAfter(RuntimeException fault) {
+    try {
+      rollback();
+      return true;
+    } catch (SQLException | OutOfMemoryError e) {
+      fault.addSuppressed(e);
+      return false;
     }
   }
 

@@ -153,6 +153,24 @@ public final class WriterLock {
     reservation = made;
   }
 
+  /** For a dry run. False if long work has the writer, or has reserved it. */
+  boolean tryLockBriefly() {
+    try {
+      if (!(applying.get() == 0 && lock.tryLock())
+          && !lock.tryLock(StepPatience.PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
+        return false;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+    if (reservation != null && reservation.isInForce()) {
+      lock.unlock();
+      return false;
+    }
+    return true;
+  }
+
   boolean tryLock() {
     return lock.tryLock();
   }

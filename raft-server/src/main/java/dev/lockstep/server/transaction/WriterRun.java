@@ -12,6 +12,7 @@ import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.sql.SqlErrors;
 import dev.lockstep.sql.SqlFailure;
+import dev.lockstep.sql.SqliteWriter;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -51,6 +52,9 @@ final class WriterRun implements WriterLock.Interruptible {
 
   /** Whether the steps last ran on the committed state, with no proposed transaction under them. */
   private boolean onCommittedState;
+
+  /** Of the committed schema on which the steps last ran. */
+  private int triggerDigest;
 
   /** Its latest, or null. */
   private volatile Reservation reservation;
@@ -208,7 +212,7 @@ final class WriterRun implements WriterLock.Interruptible {
     } catch (OutOfMemoryError e) {
       throw failed(new ReplicaFault("this node is short of memory", e));
     } catch (RuntimeException e) {
-      rollback(e);
+      access.rollbackAfter(e);
       throw e;
     }
   }
@@ -231,6 +235,7 @@ final class WriterRun implements WriterLock.Interruptible {
         throw new Interrupted();
       }
       long replayNanos = replay() ? System.nanoTime() - start : 0;
+      triggerDigest = access.schema().triggerDigest();
       T result = work.run(access.runner(), script);
       // A client that pauses for longer would not use it.
       if (!transaction.isShort() && replayNanos > log.pauseNanos()) {
@@ -308,13 +313,24 @@ final class WriterRun implements WriterLock.Interruptible {
   /** Returns the operations that they took. */
   private long runAll(List<Step> steps) throws SQLException, Interrupted, TransactionLostException {
     registry.counters().replayed();
-    long before = access.connection().writer().operations();
+    SqliteWriter sqlite = access.connection().writer();
+    // On what others have written since, the steps may take far longer, or never end.
+    sqlite.limitOperations(
+        transaction.hasChanged() ? OperationBudget.forReplay(operations) : Long.MAX_VALUE);
     try {
       if (access.runner().firstDifference(steps, script) < 0) {
-        return access.connection().writer().operations() - before;
+        return sqlite.operations();
       }
     } catch (Dissolved e) {
       undo();
+    } catch (Interrupted e) {
+      if (!sqlite.isOverLimit()) {
+        throw e;
+      }
+      sqlite.limitOperations(Long.MAX_VALUE);
+      undo();
+    } finally {
+      sqlite.limitOperations(Long.MAX_VALUE);
     }
     throw transaction.conflict();
   }
@@ -377,21 +393,12 @@ final class WriterRun implements WriterLock.Interruptible {
    * lock held.
    */
   Script scriptInPlace() {
-    return hasRunAllSteps() ? script : null;
+    return hasRunAllSteps() && !transaction.hasLimitedValues() ? script : null;
   }
 
   /** With the writer's lock held. */
   TransactionLostException failed(ReplicaFault fault) {
-    boolean undone = rollback(fault);
-    if (fault.isNoMemory() && !undone) {
-      // Half a step may be left, which must not stand there as a whole one.
-      registry.nodeFailed(fault);
-    }
-    if (fault.isDiskFull() || fault.isNoMemory()) {
-      return transaction.lose(TransactionLostException.of(fault));
-    }
-    registry.nodeFailed(fault);
-    return transaction.lose(new TransactionLostException("58030", fault.getMessage()));
+    return transaction.lose(registry.writerFailed(fault));
   }
 
   /**
@@ -400,6 +407,16 @@ final class WriterRun implements WriterLock.Interruptible {
    */
   boolean propose(BooleanSupplier proposal) {
     return onCommittedState ? log.pass(proposal) : proposal.getAsBoolean();
+  }
+
+  int triggerDigest() {
+    return triggerDigest;
+  }
+
+  /** Keeps back what others write, until the commit is proposed. Blocks. */
+  void holdLog() {
+    log.works();
+    Blocking.run(() -> log.hold(sql, List.of(), () -> true));
   }
 
   /** Whether what others write is kept back for the transaction. For any thread; never blocks. */
@@ -414,16 +431,6 @@ final class WriterRun implements WriterLock.Interruptible {
       present.end();
     }
     log.letGo();
-  }
-
-  private boolean rollback(RuntimeException fault) {
-    try {
-      access.rollback();
-      return true;
-    } catch (SQLException | OutOfMemoryError e) {
-      fault.addSuppressed(e);
-      return false;
-    }
   }
 
   @Override

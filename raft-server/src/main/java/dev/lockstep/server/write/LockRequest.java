@@ -21,6 +21,10 @@ import java.util.function.Function;
  * threads.
  */
 final class LockRequest implements PendingWrite.Proposer {
+  static final Failure TAKES_LONG =
+      Failures.statement(
+          "54001", "a statement that uses a named lock must not take long: ask for the lock alone");
+
   private final ServedDatabase database;
   private final Proposals proposals;
   private final LockWaits waits;
@@ -114,11 +118,7 @@ final class LockRequest implements PendingWrite.Proposer {
   @Override
   public void returned(Request tried, CommandResult why) {
     if (!(why instanceof LockBusy busy)) {
-      notDone(
-          tried,
-          Failures.statement(
-              "54001",
-              "a statement that uses a named lock must not take long: ask for the lock alone"));
+      notDone(tried, TAKES_LONG);
       return;
     }
     Failure ended = request.outcome().takeBack(this::end);

@@ -8,6 +8,7 @@ import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.transaction.LogHold;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -104,6 +105,22 @@ final class LogHolds implements LogHold.Source {
     return begun ? hold : null;
   }
 
+  boolean isHeld() {
+    return free.availablePermits() == 0;
+  }
+
+  /**
+   * Proposes an entry that changes nothing. It waits like any write, and so counts against whoever
+   * keeps writes waiting.
+   *
+   * @return completed with null when the entry is applied, or with the reason why it is not
+   */
+  CompletableFuture<LogFailure> passBarrier(SessionId session) {
+    Barrier barrier = new Barrier(renewal.apply(session), new CompletableFuture<>());
+    log.propose(log.status().term(), barrier);
+    return barrier.failure;
+  }
+
   /** A statement without its values, cut to what fits a message. */
   static String textOf(String sql) {
     String text = StatementStatistics.withoutLiterals(sql);
@@ -136,13 +153,8 @@ final class LogHolds implements LogHold.Source {
      * @return false if it is in vain
      */
     boolean awaitEarlier(SessionId session, BooleanSupplier wanted) {
-      LogStatus status = log.status();
-      if (!status.leads()) {
-        return false;
-      }
-      Barrier barrier = new Barrier(renewal.apply(session), new CompletableFuture<>());
-      log.propose(status.term(), barrier);
-      return await(barrier.passed, wanted).orElse(false);
+      return log.status().leads()
+          && await(passBarrier(session).thenApply(Objects::isNull), wanted).orElse(false);
     }
 
     /** Waits for what comes of a proposal that has passed; empty if that is in vain. */
@@ -268,16 +280,16 @@ final class LogHolds implements LogHold.Source {
   }
 
   /** Changes nothing else; when it is applied, what was proposed before is, too. */
-  private record Barrier(byte[] command, CompletableFuture<Boolean> passed)
+  private record Barrier(byte[] command, CompletableFuture<LogFailure> failure)
       implements CommandProposal {
     @Override
     public void applied(long index, CommandResult result) {
-      passed.complete(true);
+      failure.complete(null);
     }
 
     @Override
-    public void failed(LogFailure failure) {
-      passed.complete(false);
+    public void failed(LogFailure why) {
+      failure.complete(why);
     }
   }
 }

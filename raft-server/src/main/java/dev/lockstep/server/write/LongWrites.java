@@ -8,14 +8,17 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.OverBudget;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.log.RepeatedTask;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.QueryWatch;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.RequestOutcome;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.WriteTrial;
+import dev.lockstep.sql.StatementCost.Loops;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -28,11 +31,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Autocommit writes that came back from the log because they take more than every write may, and
- * those that SQLite may not be able to end. Each is run here first, one after the other on a thread
- * of its own, where its client, its limit of time and an operator can end it; then the log gets it
- * with what it has taken as its budget. What others propose waits meanwhile, so that nothing
- * changes the state between the two runs. Reads go on. Safe for use by several threads.
+ * Autocommit writes that take long, or may never end. Each is run here first, one after the other
+ * on a thread of its own, where its client, its limit of time and an operator can end it. Only if
+ * it succeeds does the log get it. What others propose waits meanwhile, so that nothing changes the
+ * state between the two runs. Reads go on. Safe for use by several threads.
  */
 final class LongWrites {
   private static final Logger LOG = LoggerFactory.getLogger(LongWrites.class);
@@ -95,32 +97,30 @@ final class LongWrites {
    *
    * @param refusals decides if it does not get into the log
    */
-  PendingWrite.Proposer proposerOf(ExecuteCommand command, PendingWrite.Proposer refusals) {
-    return new LongWrite(command, refusals, 0, false, null);
+  PendingWrite.Proposer proposerOf(
+      ExecuteCommand command, Plan plan, PendingWrite.Proposer refusals) {
+    return new LongWrite(command, refusals, 0, plan, null);
   }
 
   /**
-   * Whether a write is to run here before the log has it for the first time: because SQLite may
-   * compute for hours before it looks whether the write is to end, and then this node alone is to
-   * have the trouble; or because it is likely to come back from the log anyway.
+   * Whether a write is a long one without a dry run: it may never end, SQLite may not notice that
+   * it is to end, or it builds an index in a large database.
    */
   boolean comesFirst(Plan plan, ExecuteCommand command) {
-    return database.leads()
-        && database.replica().format() >= WriteTrial.FORMAT
-        && (plan.mayHang()
-            || WriteTrial.makesIndex(command) && database.replica().storedBytes() > LARGE_BYTES);
+    return plan.loops() == Loops.RECURSIVE
+        || plan.mayHang()
+        || (WriteTrial.makesIndex(command) && database.replica().storedBytes() > LARGE_BYTES);
   }
 
   /**
-   * Runs a write that {@link #comesFirst}.
+   * Runs a write before the log has it for the first time.
    *
    * @param request is claimed
-   * @param mayHang see {@link Plan#mayHang}
    * @param refusals as for {@link #proposerOf}
    */
   void tryFirst(
-      Request request, ExecuteCommand command, boolean mayHang, PendingWrite.Proposer refusals) {
-    new LongWrite(command, refusals, 0, mayHang, null).returned(request);
+      Request request, ExecuteCommand command, Plan plan, PendingWrite.Proposer refusals) {
+    new LongWrite(command, refusals, 0, plan, null).returned(request);
   }
 
   /**
@@ -148,8 +148,7 @@ final class LongWrites {
     private final PendingWrite.Proposer refusals;
     private final int trials;
 
-    /** See {@link Plan#mayHang}. */
-    private final boolean mayHang;
+    private final Plan plan;
 
     /** Where it has run before, if it stays there until this proposal ends; else null. */
     private final WriteTrial inPlace;
@@ -161,10 +160,10 @@ final class LongWrites {
         ExecuteCommand command,
         PendingWrite.Proposer refusals,
         int trials,
-        boolean mayHang,
+        Plan plan,
         WriteTrial inPlace) {
       this.inPlace = inPlace;
-      this.mayHang = mayHang;
+      this.plan = plan;
       this.command = command;
       this.refusals = refusals;
       this.trials = trials;
@@ -238,7 +237,9 @@ final class LongWrites {
 
     private void run(Request request) {
       Failure failure;
-      try (WriteTrial trial = new WriteTrial(database.replica().transactions(), command, mayHang)) {
+      ValueLimit limit = new ValueLimit(database.queries().valueBytesMax(plan.largeValues()));
+      try (WriteTrial trial =
+          new WriteTrial(database.replica().transactions(), command, plan.mayHang(), limit)) {
         rest();
         awaitFollowers(request);
         if (!request.outcome().run(trial::close)) {
@@ -275,15 +276,22 @@ final class LongWrites {
           return Failures.notLeader(database.topology());
         }
         Future<?> watch = watch(request, command, hold, trial);
+        QueryWatch.Query memory = database.queries().begin(request);
         ExecuteCommand tried;
         try {
-          tried = trial.run(database::clockMillis);
+          tried = trial.run(database::clockMillis, database.replica().format());
         } finally {
+          memory.end();
           watch.cancel(false);
         }
         Failure ended = request.outcome().stop();
-        if (ended != null || tried == null) {
-          return ended != null ? ended : Failures.busy("the write was interrupted");
+        if (ended != null) {
+          return ended;
+        }
+        if (tried == null) {
+          return trial.failure() != null
+              ? Failures.failure(trial.failure())
+              : Failures.busy("the write was interrupted");
         }
         if (millisSince(begun) > SHORT_MILLIS) {
           LOG.info("took {} ms before it is logged: {}", millisSince(begun), text);
@@ -301,11 +309,10 @@ final class LongWrites {
         throws TransactionLostException {
       RequestOutcome outcome = request.outcome();
       if (trial.isInPlace()) {
-        LongWrite next = new LongWrite(tried, refusals, trials + 1, mayHang, trial);
+        LongWrite next = new LongWrite(tried, refusals, trials + 1, plan, trial);
         trial.propose(tried, entry -> outcome.claim() && proposals.propose(request, entry, next));
       } else if (outcome.claim()) {
-        proposals.propose(
-            request, tried, new LongWrite(tried, refusals, trials + 1, mayHang, null));
+        proposals.propose(request, tried, new LongWrite(tried, refusals, trials + 1, plan, null));
       }
     }
   }

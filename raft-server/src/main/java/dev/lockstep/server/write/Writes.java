@@ -14,6 +14,7 @@ import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.command.RenewSession;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.query.ClientZone;
@@ -34,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way from a request into the log. No method blocks: the thread that applies a write answers
- * it, so that the answers of many are flushed together. Safe for use by several threads.
+ * The way from a request into the log. Nobody waits for the log: the thread that applies a write
+ * answers it, so that the answers of many are flushed together. Safe for use by several threads.
  */
 public final class Writes implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Writes.class);
@@ -47,6 +48,7 @@ public final class Writes implements AutoCloseable {
   private final Proposals proposals;
   private final LockWaits lockWaits;
   private final LongWrites longWrites;
+  private final WriteScreening screening;
   private final Outcomes outcomes;
   private final FaultyLeader faultyLeader;
   private final DrawnKeys keys;
@@ -80,6 +82,7 @@ public final class Writes implements AutoCloseable {
     this.longWrites =
         new LongWrites(
             database, proposals, holds, new Followers(() -> replica.members().members(), others));
+    this.screening = new WriteScreening(database, holds, longWrites);
     this.outcomes = new Outcomes(database, freshness, proposals, room, longWrites);
     this.faultyLeader = new FaultyLeader(database.membership(), database.log(), replica);
     this.stock = new NumberStock(term -> leads(database.log().status(), term), System::nanoTime);
@@ -111,17 +114,28 @@ public final class Writes implements AutoCloseable {
     return outcomes;
   }
 
+  /** Whether {@link #execute} can take these statements on an event loop. */
+  public boolean isPlain(Plan plan) {
+    return screening.isPlain(plan);
+  }
+
   /**
    * Proposes statements in autocommit mode.
    *
    * @param foreignKeys whether foreign keys are enforced
+   * @param mayBlock false on an event loop
    */
   public void execute(
-      Request request, Execute execute, Plan plan, ClientZone zone, boolean foreignKeys)
+      Request request,
+      Execute execute,
+      Plan plan,
+      ClientZone zone,
+      boolean foreignKeys,
+      boolean mayBlock)
       throws RefusedException {
     SequenceUpdate.Query query = queryOfNumber(plan);
     if (query == null) {
-      write(request, execute, plan, zone, foreignKeys);
+      write(request, execute, plan, zone, foreignKeys, mayBlock);
       return;
     }
     request.park(why -> outcomes.notDone(request, why));
@@ -131,7 +145,7 @@ public final class Writes implements AutoCloseable {
         range -> request.answer(draws.answer(query, range.first())),
         () -> {
           try {
-            write(request, execute, plan, zone, foreignKeys);
+            write(request, execute, plan, zone, foreignKeys, false);
           } catch (RefusedException e) {
             outcomes.refuse(request, e.failure());
           }
@@ -147,7 +161,12 @@ public final class Writes implements AutoCloseable {
   }
 
   private void write(
-      Request request, Execute execute, Plan plan, ClientZone zone, boolean foreignKeys)
+      Request request,
+      Execute execute,
+      Plan plan,
+      ClientZone zone,
+      boolean foreignKeys,
+      boolean mayBlock)
       throws RefusedException {
     if (execute.session().isNone()) {
       database.requireLeader();
@@ -156,7 +175,15 @@ public final class Writes implements AutoCloseable {
     Outcomes.requireSequence(execute.sequence());
     check(plan, zone);
     List<StatementCommand> statements = plan.commands(execute.maxRows(), zone.offsets());
+    SchemaStamp schema = database.replica().access().schema();
+    ExecuteCommand command =
+        command(execute, plan, statements, foreignKeys, false)
+            .withTriggerDigest(schema.triggerDigest());
+    // The program of a sequence's next number scans a table of one row.
+    boolean isShort =
+        queryOfNumber(plan) != null || screening.isShort(request, plan, command, schema, mayBlock);
     if (plan.usesNamedLocks()) {
+      RefusedException.throwIfAny(isShort ? null : LockRequest.TAKES_LONG);
       request.park(why -> outcomes.notDone(request, why));
       new LockRequest(
               database,
@@ -170,7 +197,7 @@ public final class Writes implements AutoCloseable {
     }
     KeyedInsert insert = keyedInsert(plan);
     if (insert == null) {
-      propose(request, plan, command(execute, plan, statements, foreignKeys, false));
+      propose(request, plan, command, isShort);
       return;
     }
     StatementCommand only = statements.get(0);
@@ -181,7 +208,7 @@ public final class Writes implements AutoCloseable {
           first == 0
               ? only
               : only.withCall(new StatementCall(insert.atLeast(), insert.withKeys(rows, first)));
-      propose(request, plan, command(execute, plan, List.of(keyed), foreignKeys, false));
+      propose(request, plan, command.withStatements(List.of(keyed)), isShort);
     }
   }
 
@@ -196,12 +223,13 @@ public final class Writes implements AutoCloseable {
     return insert != null && keys.has(insert.table()) ? insert : null;
   }
 
-  private void propose(Request request, Plan plan, ExecuteCommand command) throws RefusedException {
+  private void propose(Request request, Plan plan, ExecuteCommand command, boolean isShort)
+      throws RefusedException {
     request.claim();
-    if (longWrites.comesFirst(plan, command)) {
-      longWrites.tryFirst(request, command, plan.mayHang(), outcomes);
+    if (isShort) {
+      proposals.propose(request, command, longWrites.proposerOf(command, plan, outcomes));
     } else {
-      proposals.propose(request, command, longWrites.proposerOf(command, outcomes));
+      longWrites.tryFirst(request, command, plan, outcomes);
     }
   }
 

@@ -83,6 +83,19 @@ final class CommandTest {
             + SESSION_HEX
             + "06 e807 0000000000000003 ac02 01"
             + " 0000000000000002 0000000000000003 01 01 00 01 53 00 01");
+    check(
+        EXECUTE.withTriggerDigest(7),
+        "03 03 04 73686f70 "
+            + SESSION_HEX
+            + "05 e807 fffffffffffffffe 11 01 "
+            + INSERT_HEX
+            + " 00000007");
+    check(
+        new TransactionCommand("shop", SESSION, 6, 1_000, 3, 0, 0, true, TRANSACTION.steps(), 7),
+        "03 04 04 73686f70 "
+            + SESSION_HEX
+            + "06 e807 0000000000000003 00 04 01"
+            + " 0000000000000002 0000000000000003 01 01 00 01 53 00 01 00000007");
     check(CHECKPOINT, "01 05 04 73686f70 02 0102 ac02 05");
     check(FIX_CONTENT, "01 06 04 73686f70");
     check(

@@ -147,6 +147,30 @@ final class ShortMemoryIT {
   }
 
   @Test
+  void writeThatNeedsMoreMemoryThanTheNodeHasFailsForItsAuthor() throws Exception {
+    start(256, "700m");
+    String large = "hex(zeroblob(30000000 + random() % 2))";
+    String insert = "INSERT INTO t SELECT length(max(" + (large + ", ").repeat(18) + large + "))";
+    try (ProtocolClient client = connect()) {
+      client.execute("CREATE TABLE t(v)");
+
+      for (String write :
+          List.of(
+              insert,
+              insert + " FROM (WITH i(x) AS (SELECT 1 UNION SELECT x FROM i) SELECT x FROM i)")) {
+        assertThat(client.execute(write))
+            .isInstanceOfSatisfying(
+                Failure.class, failure -> assertThat(failure.sqlState()).isEqualTo("53200"));
+      }
+
+      assertThat(client.execute(insert.replace("30000000", "30000"))).isInstanceOf(Executed.class);
+      assertThat(client.execute("INSERT INTO t VALUES (?)", (Object) blob(20_000_000)))
+          .isInstanceOf(Executed.class);
+    }
+    assertNothingIsTaken();
+  }
+
+  @Test
   void openTransactionsShareTheHeap() throws Exception {
     start(256);
     List<ProtocolClient> clients = new ArrayList<>();

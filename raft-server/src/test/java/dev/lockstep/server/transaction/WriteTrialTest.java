@@ -14,6 +14,7 @@ import dev.lockstep.server.command.CommandResult.OverBudget;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.log.LogFailure;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,9 +46,9 @@ final class WriteTrialTest {
       assertThat(cluster.apply(write)).isInstanceOf(OverBudget.class);
 
       ExecuteCommand tried;
-      try (WriteTrial trial = new WriteTrial(cluster.registry(), write, false)) {
+      try (WriteTrial trial = new WriteTrial(cluster.registry(), write, false, ValueLimit.NONE)) {
         trial.awaitTurn();
-        tried = trial.run(() -> write.clockMillis());
+        tried = trial.run(() -> write.clockMillis(), 2);
       }
 
       assertThat(cluster.apply(tried)).isInstanceOf(Executed.class);
@@ -75,9 +76,9 @@ final class WriteTrialTest {
       ExecuteCommand write =
           TestReplica.execute(
               alice, cluster.nextSequence(alice), "CREATE UNIQUE INDEX by_value ON t(v)");
-      trial = new WriteTrial(cluster.registry(), write, false);
+      trial = new WriteTrial(cluster.registry(), write, false, ValueLimit.NONE);
       trial.awaitTurn();
-      tried = trial.run(() -> write.clockMillis() + 77);
+      tried = trial.run(() -> write.clockMillis() + 77, 2);
       assertThat(trial.isInPlace()).isTrue();
     }
 

@@ -1,0 +1,62 @@
+package dev.lockstep.server.execute;
+
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.CommandResult.Cause;
+import dev.lockstep.server.command.CommandResult.Failed;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.sql.QueryRoom;
+import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.SqliteWriter;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * Runs statements on the leader's writer with a lower limit on the size of values, so that they
+ * fail before they take more memory than the node has. Replicas apply entries without that limit.
+ * So such a run must not be committed in place, and its failure is no part of the log.
+ *
+ * @param bytesMax of a text, blob or row
+ */
+public record ValueLimit(int bytesMax) {
+  public static final ValueLimit NONE = new ValueLimit(QueryRoom.VALUE_BYTES_MAX);
+
+  /** The result of statements that have exceeded the limit. They are undone. */
+  public static final Failed EXCEEDED =
+      new Failed(
+          Cause.STATEMENT,
+          "53200",
+          "the statement may need more memory than this node has: compute fewer large values at"
+              + " once, or give the nodes more memory");
+
+  /** A run of the statements. */
+  public interface Run {
+    CommandResult get() throws Dissolved, Interrupted;
+  }
+
+  /** Whether it is lower than the limit that every statement has. */
+  public boolean isLower() {
+    return bytesMax < NONE.bytesMax;
+  }
+
+  /** Returns the result of the run, or {@link #EXCEEDED}. */
+  public CommandResult run(SqliteWriter writer, List<StatementCommand> statements, Run run)
+      throws SQLException, Dissolved, Interrupted {
+    if (!isLower()) {
+      return run.get();
+    }
+    try {
+      writer.limitValues(bytesMax, statements.stream().map(each -> each.call().sql()).toList());
+      CommandResult result = run.get();
+      return exceeds(result) ? EXCEEDED : result;
+    } catch (Dissolved e) {
+      throw exceeds(e.result()) ? new Dissolved(EXCEEDED) : e;
+    } finally {
+      writer.allowAllValues();
+    }
+  }
+
+  private static boolean exceeds(CommandResult result) {
+    return result instanceof Failed failed
+        && SqlErrors.isTooBig(failed.vendorCode(), failed.message());
+  }
+}

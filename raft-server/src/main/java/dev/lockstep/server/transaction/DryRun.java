@@ -1,0 +1,130 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.execute.Dissolved;
+import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.execute.ValueLimit;
+import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.sql.NamedLocks;
+import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.SqlFailure;
+import dev.lockstep.sql.SqliteWriter;
+import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Runs an autocommit write briefly on the leader's latest state, and undoes it. That shows whether
+ * the write is short enough for the log, where nobody can end it any more.
+ */
+public final class DryRun {
+  /** What takes longer is a long write. */
+  private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(StepPatience.PATIENCE_MILLIS);
+
+  /** Lets a statement with named locks run to its end, without taking any. */
+  private static final NamedLocks PRETENDED_LOCKS =
+      new NamedLocks() {
+        @Override
+        public boolean lock(String name, double seconds) {
+          return true;
+        }
+
+        @Override
+        public boolean unlock(String name) {
+          return true;
+        }
+      };
+
+  /** What a dry run has shown. */
+  public enum Verdict {
+    /** The write has ended in time, with or without an SQL error. */
+    SHORT,
+    LONG,
+    /** The write has exceeded its {@link ValueLimit}. */
+    TOO_LARGE,
+    /** The write has not run, because long work has the writer. */
+    WRITER_BUSY
+  }
+
+  private DryRun() {}
+
+  /**
+   * Blocks for a fraction of a second at most.
+   *
+   * @throws TransactionLostException if this node cannot run the write
+   */
+  public static Verdict of(TransactionRegistry registry, ExecuteCommand write, ValueLimit limit)
+      throws TransactionLostException {
+    WriterAccess access = registry.access();
+    if (!access.lock().tryLockBriefly()) {
+      return Verdict.WRITER_BUSY;
+    }
+    try {
+      if (access.connection() == null) {
+        throw new TransactionLostException("57P01", "this node stops");
+      }
+      registry.counters().dryRun();
+      return run(access, write, limit);
+    } catch (SQLException e) {
+      throw registry.writerFailed(ReplicaFault.of(e));
+    } catch (ReplicaFault e) {
+      throw registry.writerFailed(e);
+    } catch (OutOfMemoryError e) {
+      throw registry.writerFailed(new ReplicaFault("this node is short of memory", e));
+    } finally {
+      access.lock().unlock();
+    }
+  }
+
+  private static Verdict run(WriterAccess access, ExecuteCommand write, ValueLimit limit)
+      throws SQLException {
+    SqliteWriter writer = access.connection().writer();
+    Script script =
+        new Script(write.clockMillis(), write.seed(), access.sessionValues(write.session()));
+    long deadline = System.nanoTime() + NANOS_MAX;
+    BooleanSupplier timeIsOver = () -> System.nanoTime() - deadline > 0;
+    NamedLocks locks = writer.setNamedLocks(PRETENDED_LOCKS);
+    CommandResult result;
+    try {
+      access.speculation().beginAlone(write.foreignKeys());
+      writer.limitTime(timeIsOver);
+      result =
+          limit.run(
+              writer,
+              write.statements(),
+              () ->
+                  access
+                      .runner()
+                      .runCommand(write.statements(), script, TransactionLimits.RESULT_BYTES_MAX));
+    } catch (Dissolved e) {
+      result = e.result();
+    } catch (Interrupted e) {
+      return Verdict.LONG;
+    } catch (SQLException e) {
+      return longIfInterrupted(e, e);
+    } catch (ReplicaFault e) {
+      return longIfInterrupted(e.getCause(), e);
+    } finally {
+      writer.limitTime(null);
+      writer.setNamedLocks(locks);
+      access.rollback();
+    }
+    if (result == ValueLimit.EXCEEDED) {
+      return Verdict.TOO_LARGE;
+    }
+    return timeIsOver.getAsBoolean() ? Verdict.LONG : Verdict.SHORT;
+  }
+
+  /** The time limit also ends the statements that Lockstep runs around the write. */
+  private static <E extends Exception> Verdict longIfInterrupted(Throwable cause, E failure)
+      throws E {
+    if (cause instanceof SQLException sql
+        && SqlErrors.classify(sql).kind() == SqlFailure.Kind.INTERRUPTED) {
+      return Verdict.LONG;
+    }
+    throw failure;
+  }
+}

@@ -1,0 +1,98 @@
+package dev.lockstep.server.write;
+
+import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.execute.SchemaStamp;
+import dev.lockstep.server.execute.ValueLimit;
+import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.query.Plan;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.transaction.DryRun;
+import dev.lockstep.server.transaction.TransactionLostException;
+
+/**
+ * Decides which way an autocommit write takes into the log. Replicas apply every entry to its end,
+ * so the leader must keep out what would take too long or too much memory:
+ *
+ * <ul>
+ *   <li>a write whose program is plainly short is proposed at once;
+ *   <li>a write that may never end goes to {@link LongWrites};
+ *   <li>any other gets a {@link DryRun}, and goes to {@link LongWrites} if that is too short for
+ *       it.
+ * </ul>
+ *
+ * Safe for use by several threads.
+ */
+final class WriteScreening {
+  private final ServedDatabase database;
+  private final LogHolds holds;
+  private final LongWrites longWrites;
+
+  WriteScreening(ServedDatabase database, LogHolds holds, LongWrites longWrites) {
+    this.database = database;
+    this.holds = holds;
+    this.longWrites = longWrites;
+  }
+
+  /** Whether {@link #isShort} answers without blocking. */
+  boolean isPlain(Plan plan) {
+    return plan.isPlainlyShort() && !limitOf(plan).isLower();
+  }
+
+  private ValueLimit limitOf(Plan plan) {
+    return new ValueLimit(database.queries().valueBytesMax(plan.largeValues()));
+  }
+
+  /**
+   * Whether the write may be proposed as it is. Otherwise it is a long write.
+   *
+   * @param schema the committed one, as it was before this call
+   * @param mayBlock false on an event loop
+   */
+  boolean isShort(
+      Request request, Plan plan, ExecuteCommand write, SchemaStamp schema, boolean mayBlock)
+      throws RefusedException {
+    if (plan.isVacuum() || !database.leads()) {
+      return true;
+    }
+    if (isPlain(plan) && (plan.schemaVersion() == schema.version() || plan.usesNamedLocks())) {
+      return true;
+    }
+    return mayBlock
+        && (plan.usesNamedLocks() || !longWrites.comesFirst(plan, write))
+        && passesDryRun(request, plan, write);
+  }
+
+  private boolean passesDryRun(Request request, Plan plan, ExecuteCommand write)
+      throws RefusedException {
+    DryRun.Verdict verdict = dryRun(plan, write);
+    while (verdict == DryRun.Verdict.WRITER_BUSY) {
+      LogFailure failure = request.await(holds.passBarrier(write.session()));
+      if (failure != null) {
+        throw new RefusedException(database.failureOfRead(failure));
+      }
+      verdict = dryRun(plan, write);
+    }
+    if (verdict == DryRun.Verdict.TOO_LARGE) {
+      throw new RefusedException(Failures.failure(ValueLimit.EXCEEDED));
+    }
+    return verdict == DryRun.Verdict.SHORT;
+  }
+
+  private DryRun.Verdict dryRun(Plan plan, ExecuteCommand write) throws RefusedException {
+    try {
+      // What holds the log comes first, and may change what this write takes.
+      return holds.isHeld()
+          ? DryRun.Verdict.WRITER_BUSY
+          : DryRun.of(database.replica().transactions(), write, limitOf(plan));
+    } catch (TransactionLostException e) {
+      Failure failure = Failures.of(e, database.topology());
+      throw new RefusedException(
+          failure.kind() == FailureKind.TRANSACTION_LOST ? Failures.NO_MEMORY : failure);
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package dev.lockstep.server.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.apply.LeaderAndFollower.TestTransaction;
+import dev.lockstep.server.apply.TestReplica.Waiter;
+import dev.lockstep.server.command.CommandResult.Done;
+import dev.lockstep.server.command.CommandResult.Executed;
+import dev.lockstep.server.command.CommandResult.OverBudget;
+import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.command.RaiseFormat;
+import dev.lockstep.server.transaction.TransactionMode;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** From format 3 on, no count of SQLite's operations decides what becomes of an entry. */
+final class UncountedFormatTest {
+  /** Takes several times the budget of format 2. */
+  private static final String LONG =
+      "INSERT INTO t SELECT max(x) FROM (WITH RECURSIVE i(x) AS (SELECT 1 UNION ALL SELECT x + 1"
+          + " FROM i LIMIT 400000) SELECT x FROM i)";
+
+  private static final String TRIGGER =
+      "CREATE TRIGGER copy AFTER INSERT ON t BEGIN INSERT INTO copied VALUES (new.v); END";
+
+  @TempDir private Path directory;
+  private LeaderAndFollower cluster;
+  private SessionId alice;
+  private SessionId bob;
+
+  @BeforeEach
+  void open() {
+    cluster = new LeaderAndFollower(directory);
+    cluster.apply(new RaiseFormat(TestReplica.DATABASE, 2));
+    alice = cluster.openSession(1);
+    bob = cluster.openSession(2);
+    cluster.execute(alice, "CREATE TABLE t(v INTEGER)", "CREATE TABLE copied(v INTEGER)");
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  private void raiseFormat() {
+    cluster.apply(new RaiseFormat(TestReplica.DATABASE, 3));
+  }
+
+  private int triggerDigest() {
+    return cluster.leader.replica.access().schema().triggerDigest();
+  }
+
+  @Test
+  void budgetEndsAtTheEntryThatRaisesTheFormat() throws Exception {
+    Waiter before = cluster.propose(TestReplica.execute(alice, cluster.nextSequence(alice), LONG));
+    cluster.propose(new RaiseFormat(TestReplica.DATABASE, 3));
+    Waiter after = cluster.propose(TestReplica.execute(alice, cluster.nextSequence(alice), LONG));
+
+    cluster.deliverAll();
+
+    assertThat(before.result()).isInstanceOf(OverBudget.class);
+    assertThat(after.result()).isInstanceOf(Executed.class);
+    cluster.assertEqual();
+  }
+
+  @Test
+  void writeComesBackIfATriggerHasPassedIt() throws Exception {
+    raiseFormat();
+    ExecuteCommand write =
+        TestReplica.execute(alice, cluster.nextSequence(alice), "INSERT INTO t VALUES (1)")
+            .withTriggerDigest(triggerDigest());
+    cluster.execute(bob, TRIGGER);
+
+    assertThat(cluster.apply(write)).isInstanceOf(OverBudget.class);
+    assertThat(cluster.apply(write.withTriggerDigest(triggerDigest())))
+        .isInstanceOf(Executed.class);
+
+    assertThat(cluster.follower.query("SELECT v FROM copied")).containsExactly("1");
+    cluster.assertEqual();
+  }
+
+  @Test
+  void otherDefinitionsDoNotSendAWriteBack() throws Exception {
+    raiseFormat();
+    ExecuteCommand write =
+        TestReplica.execute(alice, cluster.nextSequence(alice), "INSERT INTO t VALUES (1)")
+            .withTriggerDigest(triggerDigest());
+    cluster.execute(bob, "CREATE TABLE other(v)", "CREATE INDEX by_value ON t(v)");
+
+    assertThat(cluster.apply(write)).isInstanceOf(Executed.class);
+  }
+
+  @Test
+  void commitComesBackIfATriggerHasPassedItAlsoWhereTheLeaderHasItInPlace() throws Exception {
+    raiseFormat();
+    TestTransaction transaction = cluster.begin(alice);
+    transaction.step("INSERT INTO t VALUES (1)");
+    cluster.propose(TestReplica.execute(bob, cluster.nextSequence(bob), TRIGGER));
+    transaction.commit();
+    cluster.deliver(1);
+    cluster.begin(bob, TransactionMode.OPTIMISTIC).step("SELECT count(*) FROM t");
+
+    cluster.deliverAll();
+
+    assertThat(transaction.committed()).isInstanceOf(OverBudget.class);
+    assertThat(cluster.leader.query("SELECT v FROM t")).isEmpty();
+    cluster.assertEqual();
+  }
+
+  @Test
+  void commitIsJudgedAgainUnderATriggerThatHasComeSinceItsSteps() throws Exception {
+    raiseFormat();
+    TestTransaction transaction = cluster.begin(alice);
+    transaction.step("INSERT INTO t VALUES (1)");
+    cluster.execute(bob, TRIGGER);
+
+    transaction.commit();
+    cluster.deliverAll();
+
+    assertThat(transaction.committed()).isEqualTo(Done.INSTANCE);
+    assertThat(cluster.follower.query("SELECT v FROM copied")).containsExactly("1");
+  }
+}
