@@ -1,6 +1,7 @@
 package dev.lockstep.server.backup;
 
 import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.ForwardingStateMachine;
 import dev.lockstep.server.log.StateMachine;
@@ -10,15 +11,17 @@ import dev.lockstep.server.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A node's archive: every entry that the log gives to the replica, and copies of the state to begin
- * from. Stands between the log and the replica, and never makes either wait; only a snapshot, after
- * which the log may drop entries, waits some seconds for them to be archived. Safe for use by
- * several threads.
+ * A node's archive: every entry that the log gives to the replica, with the digest of its result,
+ * and copies of the state to begin from. Stands between the log and the replica, and never makes
+ * either wait; only a snapshot, after which the log may drop entries, waits some seconds for them
+ * to be archived. Safe for use by several threads.
  */
 public final class Archive implements AutoCloseable {
   private static final long SNAPSHOT_WAITS_MILLIS = 10_000;
@@ -125,26 +128,46 @@ public final class Archive implements AutoCloseable {
 
   /** The replica, with the archive looking on. */
   private final class Watched extends ForwardingStateMachine {
+    /** Entries that the replica has taken, and whose results are not known yet. */
+    private final Deque<CommittedEntry> applying = new ArrayDeque<>();
+
     Watched() {
       super(replica);
     }
 
     @Override
     public void apply(Iterator<CommittedEntry> batch) {
-      replica.apply(
-          new Iterator<>() {
-            @Override
-            public boolean hasNext() {
-              return batch.hasNext();
-            }
+      try {
+        replica.apply(
+            new Iterator<>() {
+              @Override
+              public boolean hasNext() {
+                return batch.hasNext();
+              }
 
-            @Override
-            public CommittedEntry next() {
-              CommittedEntry entry = batch.next();
-              entries.offer(entry);
-              return entry;
-            }
-          });
+              @Override
+              public CommittedEntry next() {
+                // A condemned replica applies nothing, and its entries must not pile up here.
+                archiveUpTo(replica.isTrusted() ? replica.appliedIndex() : Long.MAX_VALUE);
+                CommittedEntry entry = batch.next();
+                applying.add(entry);
+                return entry;
+              }
+            });
+      } finally {
+        archiveUpTo(Long.MAX_VALUE);
+      }
+    }
+
+    /**
+     * Archives entries with their digests. One has none if the replica did not apply it, or did so
+     * before the node was started.
+     */
+    private void archiveUpTo(long index) {
+      while (!applying.isEmpty() && applying.element().index() <= index) {
+        CommittedEntry entry = applying.remove();
+        entries.offer(entry, replica.history().digestAt(entry.index()).orElse(Digest.ZERO));
+      }
     }
 
     /** A killed node has applied entries that it has not archived. */

@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies the state into the archive now and then, and after each gap in its entries, on a thread of
- * its own; removes what is older than the copies that are kept. Safe for use by several threads.
+ * Copies the state into the archive now and then, after each gap in its entries, and when the node
+ * has another SQLite, on a thread of its own; removes what is older than the copies that are kept.
+ * Safe for use by several threads.
  */
 final class BaseBackups implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BaseBackups.class);
@@ -191,9 +192,14 @@ final class BaseBackups implements AutoCloseable {
             // nothing new. A copy made by it now would be the newest of all, and a restore begin
             // there.
             || (replica.appliedIndex() > Math.max(startIndex, newest.state().index())
-                // Also one that was made when the clock was far ahead.
-                && Duration.between(newest.time(), Instant.now()).abs().toMillis()
-                    >= options.everyMillis()));
+                && isOutdated(newest)));
+  }
+
+  /** Whether it is old, or of another SQLite: a restore should not replay across an upgrade. */
+  private boolean isOutdated(BackupManifest base) {
+    // The absolute value also replaces one that was made when the clock was far ahead.
+    return Duration.between(base.time(), Instant.now()).abs().toMillis() >= options.everyMillis()
+        || !base.sqliteVersion().equals(origin.sqliteVersion());
   }
 
   private BackupManifest make() throws IOException, SQLException {

@@ -1,5 +1,6 @@
 package dev.lockstep.server.backup;
 
+import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.DiskRoom;
 import dev.lockstep.server.state.PrivateFiles;
@@ -132,8 +133,12 @@ final class EntryArchive implements AutoCloseable {
     }
   }
 
-  /** Takes an entry that the log gives; it may have given it before. Does not block. */
-  synchronized void offer(CommittedEntry entry) {
+  /**
+   * Takes an entry that the log gives; it may have given it before. Does not block.
+   *
+   * @param digest as in {@link Segment.Entry}
+   */
+  synchronized void offer(CommittedEntry entry, Digest digest) {
     if (entry.index() <= given) {
       return;
     }
@@ -153,7 +158,9 @@ final class EntryArchive implements AutoCloseable {
     }
     Segment.Entry archivable =
         new Segment.Entry(
-            previous, new CommittedEntry(entry.index(), entry.term(), entry.command(), null));
+            previous,
+            new CommittedEntry(entry.index(), entry.term(), entry.command(), null),
+            digest);
     queue.add(new Queued(archivable, givenNanos));
     queueBytes += archivable.bytes();
     if (queue.size() == 1) {

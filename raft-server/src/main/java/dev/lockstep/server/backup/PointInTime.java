@@ -3,7 +3,6 @@ package dev.lockstep.server.backup;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.SetClock;
-import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.StateCopy;
 import dev.lockstep.server.state.StateOptions;
@@ -39,6 +38,7 @@ public final class PointInTime {
   private final Path archive;
   private final FileFetcher fetcher;
   private final Target target;
+  private final Verification verification;
   private final Progress progress;
 
   /** Index that one of the archives reaches at least; known from {@link #bases}. */
@@ -72,12 +72,23 @@ public final class PointInTime {
     void applied(AppliedState state);
   }
 
+  /** With {@link Verification#STRICT}. */
+  public PointInTime(Path archive, FileFetcher fetcher, Target target, Progress progress) {
+    this(archive, fetcher, target, Verification.STRICT, progress);
+  }
+
   /**
    * @param archive the directory given to the nodes, or that of one node in it
    * @param fetcher has the content of its files
    */
-  public PointInTime(Path archive, FileFetcher fetcher, Target target, Progress progress) {
+  public PointInTime(
+      Path archive,
+      FileFetcher fetcher,
+      Target target,
+      Verification verification,
+      Progress progress) {
     this.archive = archive;
+    this.verification = verification;
     this.fetcher = fetcher;
     this.target = target;
     this.progress = progress;
@@ -192,7 +203,8 @@ public final class PointInTime {
    * @param file must not exist; the directory beside it is used meanwhile
    * @return the state that the file holds
    * @throws BackupException if files are damaged in every node's archive
-   * @throws IOException if entries are missing, or the disk fails
+   * @throws IOException if entries are missing, the replay fails its {@link Verification}, or the
+   *     disk fails
    */
   public AppliedState run(List<BackupFile> bases, Path file) throws IOException {
     IOException failure = null;
@@ -261,7 +273,9 @@ public final class PointInTime {
                   + ", its manifest says "
                   + manifest.state());
         }
-        replay(base.file().getParent(), replica);
+        ReplayCheck check = new ReplayCheck(base, replica, verification);
+        replay(base.file().getParent(), replica, check);
+        check.finish();
         state = replica.applied();
         requireBegun(base.file().getParent(), state);
         result = replica.currentFile();
@@ -297,11 +311,11 @@ public final class PointInTime {
     }
   }
 
-  private void replay(Path directory, Replica replica) throws IOException {
-    long leap = replay(directory, replica, 0);
+  private void replay(Path directory, Replica replica, ReplayCheck check) throws IOException {
+    long leap = replay(directory, replica, check, 0);
     while (leap > 0) {
       long corrected = correctionAfter(directory, leap);
-      leap = corrected > 0 ? replay(directory, replica, corrected) : 0;
+      leap = corrected > 0 ? replay(directory, replica, check, corrected) : 0;
     }
   }
 
@@ -328,14 +342,15 @@ public final class PointInTime {
    * @param beforeIndex entries up to this index are of before the target's time
    * @return index of an entry that is left out, though the clock may have been wrong; 0 for none
    */
-  private long replay(Path directory, Replica replica, long beforeIndex) throws IOException {
+  private long replay(Path directory, Replica replica, ReplayCheck check, long beforeIndex)
+      throws IOException {
     long clock = replica.lastClockMillis();
     long leap = 0;
     // Before the entries are read: a node may go on archiving meanwhile.
     List<BackupFile> bases = ArchiveDirectory.bases(directory, damage -> {});
     try (ArchivedEntries entries =
         ArchivedEntries.after(directory, replica.appliedIndex(), fetcher)) {
-      List<CommittedEntry> together = new ArrayList<>();
+      List<Segment.Entry> together = new ArrayList<>();
       long bytes = 0;
       Segment.Entry next = next(entries);
       while (next != null) {
@@ -345,15 +360,15 @@ public final class PointInTime {
           leap = clock - former > LEAP_MILLIS ? next.index() : 0;
           break;
         }
-        together.add(next.entry());
+        together.add(next);
         bytes += next.bytes();
         if (together.size() == ENTRIES_TOGETHER_MAX || bytes > BYTES_TOGETHER_MAX) {
-          apply(replica, together);
+          apply(replica, check, together);
           bytes = 0;
         }
         next = next(entries);
       }
-      apply(replica, together);
+      apply(replica, check, together);
       if (next == null && entries.last() < target.index()) {
         requireEnd(directory, bases, entries.last());
       }
@@ -383,9 +398,10 @@ public final class PointInTime {
     }
   }
 
-  private void apply(Replica replica, List<CommittedEntry> entries) throws BackupException {
+  private void apply(Replica replica, ReplayCheck check, List<Segment.Entry> entries)
+      throws IOException {
     if (!entries.isEmpty()) {
-      replica.apply(entries.iterator());
+      replica.apply(entries.stream().map(Segment.Entry::entry).iterator());
       if (replica.fault().isPresent()) {
         throw new BackupException(
             "the entries cannot be applied after index "
@@ -393,6 +409,7 @@ public final class PointInTime {
                 + ": "
                 + replica.fault().get());
       }
+      check.applied(entries);
       entries.clear();
       progress.applied(replica.applied());
     }

@@ -1,6 +1,7 @@
 package dev.lockstep.server.backup;
 
 import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.log.CommittedEntry;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -23,7 +24,7 @@ import java.util.zip.CRC32C;
  * <pre>
  * head    8 bytes "LOCKSTEP", int version, two texts: cluster, database (int length, UTF-8)
  * entry   int length of the rest, int CRC-32C of the rest, long previous, long index, long term,
- *         the command
+ *         16 bytes digest of results (from version 2 on; zeros if it is not known), the command
  * end     int -1, int number of entries: the file is complete
  * </pre>
  *
@@ -31,13 +32,14 @@ import java.util.zip.CRC32C;
  * one before it, and a missing one shows.
  */
 final class Segment {
-  static final int VERSION = 1;
+  static final int VERSION = 2;
+  static final int VERSION_WITHOUT_DIGESTS = 1;
   static final String SUFFIX = ".entries";
   static final int END = -1;
   static final int RECORD_HEAD_BYTES = 8;
 
-  /** Previous, index, term. */
-  static final int NUMBERS_BYTES = 24;
+  /** Previous, index, term, digest. */
+  static final int NUMBERS_BYTES = 3 * Long.BYTES + Digest.BYTES;
 
   static final int RECORD_BYTES_MAX = NUMBERS_BYTES + Command.BYTES_MAX;
   static final int TEXT_BYTES_MAX = 1 << 10;
@@ -49,8 +51,18 @@ final class Segment {
    * An entry with its place.
    *
    * @param previous index of the last command before it; 0 if it is the first
+   * @param digest the node's running digest of results after it; {@link Digest#ZERO} if that is not
+   *     known
    */
-  record Entry(long previous, CommittedEntry entry) {
+  record Entry(long previous, CommittedEntry entry, Digest digest) {
+    Entry(long previous, CommittedEntry entry) {
+      this(previous, entry, Digest.ZERO);
+    }
+
+    boolean hasDigest() {
+      return !digest.equals(Digest.ZERO);
+    }
+
     long index() {
       return entry.index();
     }
@@ -151,6 +163,8 @@ final class Segment {
         .putLong(entry.previous())
         .putLong(entry.index())
         .putLong(entry.entry().term())
+        .putLong(entry.digest().high())
+        .putLong(entry.digest().low())
         .put(command);
     out.putInt(
         start + Integer.BYTES,

@@ -1,5 +1,6 @@
 package dev.lockstep.server.backup;
 
+import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.log.CommittedEntry;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -21,6 +22,7 @@ final class SegmentReader implements AutoCloseable {
   private final DataInputStream in;
   private final String cluster;
   private final String database;
+  private final boolean hasDigests;
   private long position;
   private int count;
   private long lastIndex;
@@ -38,10 +40,11 @@ final class SegmentReader implements AutoCloseable {
         throw new BackupException(file + " holds no archived entries, or its beginning is damaged");
       }
       int version = in.readInt();
-      if (version != Segment.VERSION) {
+      if (version < Segment.VERSION_WITHOUT_DIGESTS || version > Segment.VERSION) {
         throw new BackupException(
-            file + " is of format " + version + "; this Lockstep reads " + Segment.VERSION);
+            file + " is of format " + version + "; this Lockstep reads up to " + Segment.VERSION);
       }
+      this.hasDigests = version > Segment.VERSION_WITHOUT_DIGESTS;
       this.cluster = text();
       this.database = text();
     } catch (EOFException e) {
@@ -117,7 +120,8 @@ final class SegmentReader implements AutoCloseable {
       complete = true;
       return null;
     }
-    if (length < Segment.NUMBERS_BYTES || length > Segment.RECORD_BYTES_MAX) {
+    int numbersBytes = Segment.NUMBERS_BYTES - (hasDigests ? 0 : Digest.BYTES);
+    if (length < numbersBytes || length > Segment.RECORD_BYTES_MAX) {
       throw damaged("an entry of " + length + " bytes");
     }
     byte[] bytes = in.readNBytes(length);
@@ -133,14 +137,11 @@ final class SegmentReader implements AutoCloseable {
     if (previous < lastIndex || index <= previous) {
       throw damaged("entry " + index + " after " + previous + " stands behind " + lastIndex);
     }
+    long term = record.getLong();
+    Digest digest = hasDigests ? new Digest(record.getLong(), record.getLong()) : Digest.ZERO;
+    byte[] command = Arrays.copyOfRange(bytes, numbersBytes, length);
     Segment.Entry entry =
-        new Segment.Entry(
-            previous,
-            new CommittedEntry(
-                index,
-                record.getLong(),
-                Arrays.copyOfRange(bytes, Segment.NUMBERS_BYTES, length),
-                null));
+        new Segment.Entry(previous, new CommittedEntry(index, term, command, null), digest);
     position += Segment.RECORD_HEAD_BYTES + length;
     lastIndex = index;
     count++;

@@ -6,6 +6,7 @@ import dev.lockstep.server.backup.BackupFile;
 import dev.lockstep.server.backup.BackupManifest;
 import dev.lockstep.server.backup.BackupSource;
 import dev.lockstep.server.backup.PointInTime;
+import dev.lockstep.server.backup.Verification;
 import dev.lockstep.server.node.NewCluster;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
@@ -95,6 +96,20 @@ final class RestoreCommand implements Callable<Integer> {
               + " whether entries are missing.")
   private boolean verify;
 
+  @Option(
+      names = "--allow-other-sqlite",
+      description =
+          "Replay entries that have no digest of their result although they were archived with"
+              + " another version of SQLite. The data may differ from the cluster's.")
+  private boolean allowOtherSqlite;
+
+  @Option(
+      names = "--ignore-digests",
+      description =
+          "Go on where the replay has other results than the archive. The data then differs from"
+              + " what the archiving node had.")
+  private boolean ignoreDigests;
+
   @Mixin private NewNodeFlags node;
 
   @Override
@@ -107,6 +122,9 @@ final class RestoreCommand implements Callable<Integer> {
     }
     if ((toTime != null || toIndex != null) && (archive == null || verify)) {
       throw wrong("--to-time and --to-index are for a restore from an --archive");
+    }
+    if (verification() != Verification.STRICT && (archive == null || verify)) {
+      throw wrong("--allow-other-sqlite and --ignore-digests are for a restore from an --archive");
     }
     PointInTime.Target target = target();
     try (BackupSource source = source()) {
@@ -193,6 +211,7 @@ final class RestoreCommand implements Callable<Integer> {
             source.path(),
             source,
             target,
+            verification(),
             state ->
                 progress.at(
                     "applying log entries", ": at index " + state.index() + ", " + timeOf(state)));
@@ -200,6 +219,13 @@ final class RestoreCommand implements Callable<Integer> {
     NodeConfig config = config(bases.get(0).manifest());
     progress.at("checking the base backup", "");
     return made(config, NewCluster.create(config, made -> moment.run(bases, made)));
+  }
+
+  private Verification verification() {
+    if (ignoreDigests) {
+      return Verification.IGNORE_DIGESTS;
+    }
+    return allowOtherSqlite ? Verification.ALLOW_OTHER_SQLITE : Verification.STRICT;
   }
 
   private PointInTime.Target target() {

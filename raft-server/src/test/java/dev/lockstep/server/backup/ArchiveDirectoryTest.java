@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.FixContent;
 import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.command.RaiseFormat;
@@ -51,7 +52,7 @@ final class ArchiveDirectoryTest {
       archive.skipTo(after);
       long index = after;
       for (Command command : commands) {
-        archive.offer(new CommittedEntry(++index, 1, command.encode(), null));
+        archive.offer(new CommittedEntry(++index, 1, command.encode(), null), Digest.ZERO);
       }
     }
     return path;

@@ -7,6 +7,7 @@ import static dev.lockstep.server.backup.TestArchives.openReplica;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.state.SkippedEntries;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +34,7 @@ final class ArchiveGapTest {
           new EntryArchive(archived, EntryArchive.Kind.ARCHIVE, "c1", "shop", gap -> {})) {
         killed.start();
         killed.skipTo(2);
-        killed.offer(entry(3));
+        killed.offer(entry(3), Digest.ZERO);
       }
 
       try (Archive archive = open(archived, replica)) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.log.CommittedEntry;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -113,12 +114,12 @@ final class EntryArchiveTest {
     try (EntryArchive archive =
         new EntryArchive(directory, EntryArchive.Kind.ARCHIVE, "c1", "shop", gaps::add)) {
       archive.start();
-      archive.offer(new CommittedEntry(1, 1, new byte[] {1}, null));
+      archive.offer(new CommittedEntry(1, 1, new byte[] {1}, null), Digest.ZERO);
       assertThat(archive.awaitArchived(1, PATIENCE_MILLIS)).isTrue();
       for (Path file : ArchiveDirectory.segments(directory)) {
         Files.delete(file);
       }
-      archive.offer(new CommittedEntry(2, 1, new byte[] {2}, null));
+      archive.offer(new CommittedEntry(2, 1, new byte[] {2}, null), Digest.ZERO);
       assertThat(archive.awaitArchived(2, PATIENCE_MILLIS)).isTrue();
     }
 
@@ -189,7 +190,7 @@ final class EntryArchiveTest {
       archive.start();
       byte[] large = new byte[1 << 20];
       for (int index = 1; index <= 40; index++) {
-        archive.offer(new CommittedEntry(index, 1, large, null));
+        archive.offer(new CommittedEntry(index, 1, large, null), Digest.ZERO);
       }
       assertThat(archive.failure()).isNotEmpty();
       assertThat(archive.awaitArchived(1, 1)).isFalse();
@@ -197,7 +198,7 @@ final class EntryArchiveTest {
       Files.delete(target);
 
       assertThat(archive.awaitArchived(33, PATIENCE_MILLIS)).isTrue();
-      archive.offer(new CommittedEntry(41, 1, large, null));
+      archive.offer(new CommittedEntry(41, 1, large, null), Digest.ZERO);
       assertThat(archive.awaitArchived(41, PATIENCE_MILLIS)).isTrue();
       assertThat(archive.failure()).isEmpty();
     }
@@ -215,7 +216,7 @@ final class EntryArchiveTest {
         new EntryArchive(directory, EntryArchive.Kind.SPOOL, "c1", "shop", gaps::add)) {
       archive.start();
       archive.skipTo(3);
-      archive.offer(new CommittedEntry(4, 1, new byte[] {4}, null));
+      archive.offer(new CommittedEntry(4, 1, new byte[] {4}, null), Digest.ZERO);
       await()
           .atMost(Duration.ofMillis(PATIENCE_MILLIS))
           .until(() -> archive.failure().contains("are waiting for"));
@@ -236,7 +237,7 @@ final class EntryArchiveTest {
       archive.start();
       archive.skipTo(snapshot);
       for (long index : indexes) {
-        archive.offer(new CommittedEntry(index, 1, new byte[] {(byte) index}, null));
+        archive.offer(new CommittedEntry(index, 1, new byte[] {(byte) index}, null), Digest.ZERO);
       }
     }
   }

@@ -87,7 +87,7 @@ final class PointInTimeTest {
       archive.start();
       for (long index = 1; index <= last; index++) {
         byte[] command = new OpenSession("shop", new SessionId(log, index), 5).encode();
-        archive.offer(new CommittedEntry(index, 1, command, null));
+        archive.offer(new CommittedEntry(index, 1, command, null), Digest.ZERO);
       }
     }
   }

@@ -8,6 +8,9 @@ import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.transaction.TransactionOptions;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,7 +31,21 @@ final class TestArchives {
   }
 
   static Archive open(Replica replica, ArchiveOptions options) throws IOException {
-    return Archive.open(replica, options, "c1", "shop", "n1", "3", "1");
+    return open(replica, options, sqliteVersion());
+  }
+
+  static Archive open(Replica replica, ArchiveOptions options, String sqliteVersion)
+      throws IOException {
+    return Archive.open(replica, options, "c1", "shop", "n1", sqliteVersion, "1");
+  }
+
+  /** The version of SQLite in this build. */
+  static String sqliteVersion() {
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite::memory:")) {
+      return connection.getMetaData().getDatabaseProductVersion();
+    } catch (SQLException e) {
+      throw new AssertionError(e);
+    }
   }
 
   static CommittedEntry entry(long index) {

@@ -13,6 +13,7 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.backup.PointInTime.Target;
 import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.SetClock;
@@ -55,7 +56,7 @@ final class UnreachedMomentTest {
         new EntryArchive(archived, EntryArchive.Kind.ARCHIVE, "c1", "shop", gap -> {})) {
       later.start();
       later.skipTo(5);
-      later.offer(entry(6));
+      later.offer(entry(6), Digest.ZERO);
     }
 
     assertThatThrownBy(() -> restored(Target.LATEST))

@@ -1,0 +1,120 @@
+package dev.lockstep.server.backup;
+
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.sql.SqliteReader;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares the results of a restore's replay with those that the archiving node had. A digest
+ * covers all results up to its entry, so it also vouches for earlier entries that have none.
+ *
+ * <p>A failure is no {@link BackupException}, after which a restore would try the next node's
+ * archive: if two archives disagree, the operator has to choose. For one thread.
+ */
+final class ReplayCheck {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplayCheck.class);
+
+  private final BackupFile base;
+  private final Replica replica;
+  private final Verification verification;
+  private final String sqliteVersion;
+
+  /** The results up to this index are known to be the archived ones. */
+  private long verifiedIndex;
+
+  /** Whether a difference was found and ignored. All later digests differ as well. */
+  private boolean differs;
+
+  /**
+   * @param replica has the state of the base backup
+   */
+  ReplayCheck(BackupFile base, Replica replica, Verification verification) throws SQLException {
+    this.base = base;
+    this.replica = replica;
+    this.verification = verification;
+    this.verifiedIndex = replica.appliedIndex();
+    try (SqliteReader reader = SqliteReader.open(replica.currentFile())) {
+      this.sqliteVersion = reader.connection().getMetaData().getDatabaseProductVersion();
+    }
+  }
+
+  /**
+   * Checks the entries that the replica has just applied.
+   *
+   * @throws IOException if one of them has another result than in the archive
+   */
+  void applied(List<Segment.Entry> entries) throws IOException {
+    for (Segment.Entry entry : entries) {
+      if (differs || !entry.hasDigest()) {
+        continue;
+      }
+      if (replica.history().digestAt(entry.index()).equals(Optional.of(entry.digest()))) {
+        verifiedIndex = entry.index();
+      } else if (verification == Verification.IGNORE_DIGESTS) {
+        differs = true;
+        LOG.warn("the restored data is not what the node had: {}", difference(entry));
+      } else {
+        throw new IOException(difference(entry) + ". " + remedy());
+      }
+    }
+  }
+
+  /**
+   * Checks the end of the replay.
+   *
+   * @throws IOException if it ends with entries that have no digest and are from another SQLite
+   */
+  void finish() throws IOException {
+    if (differs || verifiedIndex == replica.appliedIndex() || isSameSqlite()) {
+      return;
+    }
+    String doubt =
+        "the archive in %s has no digests after index %d, so the replay cannot be verified (%s)"
+            .formatted(base.file().getParent(), verifiedIndex, versions());
+    if (verification == Verification.STRICT) {
+      throw new IOException(
+          doubt
+              + ". Another SQLite can give other results. "
+              + otherRelease()
+              + ", or accept the risk with --allow-other-sqlite");
+    }
+    LOG.warn("{}", doubt);
+  }
+
+  private String difference(Segment.Entry entry) {
+    String where =
+        entry.previous() <= verifiedIndex
+            ? "at index " + entry.index()
+            : "between index " + (verifiedIndex + 1) + " and " + entry.index();
+    return "the replay differs from the archive in %s %s (%s)"
+        .formatted(base.file().getParent(), where, versions());
+  }
+
+  private String remedy() {
+    return (isSameSqlite()
+            ? "The node may have diverged: name the directory of another node's archive"
+            : otherRelease())
+        + ", or stop before the difference with --to-index "
+        + verifiedIndex
+        + ". --ignore-digests takes the other results";
+  }
+
+  private String otherRelease() {
+    return "Restore with Lockstep %s and SQLite %s"
+        .formatted(base.manifest().lockstepVersion(), base.manifest().sqliteVersion());
+  }
+
+  private String versions() {
+    return "archived with SQLite %s, replayed with SQLite %s"
+        .formatted(base.manifest().sqliteVersion(), sqliteVersion);
+  }
+
+  private boolean isSameSqlite() {
+    return sqliteVersion.equals(base.manifest().sqliteVersion());
+  }
+}
