@@ -44,6 +44,12 @@ groups:
         annotations:
           summary: "The state of {{ $labels.instance }} was found to differ, or its file to be damaged."
           action: "It heals by itself; look for the reason in the node's log, and test its disk and memory."
+      - alert: LockstepLeaderDiverged
+        expr: lockstep_divergence_leader == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} diverged while it led: acknowledged writes may be missing."
+          action: "Compare its condemned state with the cluster, as docs/OPERATIONS.md says."
       - alert: LockstepDiskFull
         expr: lockstep_disk_full == 1
         labels: {severity: critical}

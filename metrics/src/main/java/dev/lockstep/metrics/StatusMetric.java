@@ -29,6 +29,25 @@ enum StatusMetric {
       "",
       "rebuild.count",
       "How often this node replaced its data by another node's"),
+  DIVERGENCE_INDEX(
+      "lockstep.divergence.index",
+      Kind.GAUGE,
+      "",
+      "divergence.index",
+      "The earliest index from which this node may have differed; shown until its condemned state"
+          + " is deleted"),
+  DIVERGENCE_LEADER(
+      "lockstep.divergence.leader",
+      Kind.IS,
+      "",
+      "divergence.leader=yes",
+      "1 if this node is known to have been the leader when it began to differ"),
+  CONDEMNED_BYTES(
+      "lockstep.condemned.size",
+      Kind.GAUGE,
+      "bytes",
+      "condemned.bytes",
+      "Size of the condemned states that this node keeps"),
 
   LOG_LAST(
       "lockstep.log.last.index", Kind.GAUGE, "", "log.last", "The last entry on this node's disk"),

@@ -190,20 +190,6 @@ public final class Replica implements StateMachine, AutoCloseable {
     }
   }
 
-  /**
-   * Removes all of a state, on the disk too when it returns: the next {@link #open} makes an empty
-   * one.
-   *
-   * @param directory the directory of the generations, of no open replica
-   */
-  public static void discardState(Path directory) throws IOException {
-    if (Files.exists(directory)) {
-      Disk disk = new Disk();
-      disk.deleteTree(directory);
-      disk.force(directory.getParent());
-    }
-  }
-
   /** The content as it was at some entries of the log. */
   public ContentSnapshots contents() {
     return writer.contents();

@@ -143,7 +143,7 @@ public record BackupManifest(
               Long.parseLong(values.get("index")),
               Long.parseLong(values.get("term")),
               Long.parseLong(values.get("clock")),
-              digestOf(values.get("digest"))),
+              Digest.parse(values.get("digest"))),
           Instant.parse(values.get("time")),
           Long.parseLong(values.get("bytes")),
           values.get("sha256"),
@@ -160,15 +160,6 @@ public record BackupManifest(
     } catch (CharacterCodingException e) {
       throw new BackupException(manifest + " is damaged: it is not text", e);
     }
-  }
-
-  private static Digest digestOf(String text) {
-    if (text.length() != 2 * Digest.BYTES) {
-      throw new IllegalArgumentException("digest " + text);
-    }
-    return new Digest(
-        Long.parseUnsignedLong(text.substring(0, 16), 16),
-        Long.parseUnsignedLong(text.substring(16), 16));
   }
 
   /**

@@ -247,6 +247,15 @@ record ClusterReport(List<Member> members) {
           "%s is out of service: %s. Its log has more details. If it does not recover, stop it, run 'lockstep rebuild', and start it again."
               .formatted(id, member.text("fault")));
     }
+    if (!member.text("divergence").isEmpty()) {
+      String kept = member.text("condemned.directory");
+      problems.add(
+          "%s has diverged: %s. See 'Examine a diverged node' in OPERATIONS.md.%s"
+              .formatted(
+                  id,
+                  member.text("divergence"),
+                  kept.isEmpty() ? "" : " Then delete " + kept + "."));
+    }
     if (!member.text("disk.full").isEmpty()) {
       problems.add(
           "The disk of %s is full: %s. Free some space; it continues automatically."

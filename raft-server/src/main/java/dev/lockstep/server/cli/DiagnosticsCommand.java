@@ -1,8 +1,7 @@
 package dev.lockstep.server.cli;
 
-import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.node.Diagnosis;
 import dev.lockstep.server.node.PeerClient;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.state.PrivateFiles;
@@ -13,7 +12,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.zip.ZipEntry;
@@ -113,25 +111,7 @@ final class DiagnosticsCommand implements Callable<Integer> {
   /** What a node says, by the names of files. */
   private Map<String, StringBuilder> ask(Topology.Member member) throws IOException {
     try (PeerClient client = open(member.host(), member.port()).client()) {
-      return diagnose(client);
+      return Diagnosis.ask(client);
     }
-  }
-
-  /** What the node of a connection says, by the names of files. */
-  static Map<String, StringBuilder> diagnose(PeerClient client) throws IOException {
-    Map<String, StringBuilder> files = new LinkedHashMap<>();
-    client
-        .ask(ServerMessage.StatusReport.class, new ClientMessage.Diagnose())
-        .values()
-        .forEach(
-            (name, part) ->
-                files.computeIfAbsent(whole(name), file -> new StringBuilder()).append(part));
-    return files;
-  }
-
-  /** The name of the file that the part {@code name#n} belongs to. */
-  private static String whole(String part) {
-    int number = part.lastIndexOf('#');
-    return number < 0 ? part : part.substring(0, number);
   }
 }

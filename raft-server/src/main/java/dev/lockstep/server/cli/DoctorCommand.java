@@ -179,7 +179,7 @@ final class DoctorCommand implements Callable<Integer> {
           client.ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus()).values();
       long tripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - asked);
       members = client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers()).members();
-      StringBuilder reached = DiagnosticsCommand.diagnose(client).get(Diagnosis.REACH);
+      StringBuilder reached = Diagnosis.ask(client).get(Diagnosis.REACH);
       if (reached != null) {
         reach.put(member.nodeId(), reached.toString());
       }

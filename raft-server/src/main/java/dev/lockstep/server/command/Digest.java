@@ -7,6 +7,7 @@ import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.HexFormat;
 
 /** 128 bits of murmur3 over something that all replicas must see alike. */
 public record Digest(long high, long low) {
@@ -44,6 +45,20 @@ public record Digest(long high, long low) {
     return new Digest(in.readLong(), in.readLong());
   }
 
+  /**
+   * Reads what {@link #toString} writes.
+   *
+   * @throws IllegalArgumentException if the text is something else
+   */
+  public static Digest parse(String text) {
+    if (text.length() != 2 * BYTES) {
+      throw new IllegalArgumentException("digest " + text);
+    }
+    return new Digest(
+        HexFormat.fromHexDigitsToLong(text, 0, BYTES),
+        HexFormat.fromHexDigitsToLong(text, BYTES, 2 * BYTES));
+  }
+
   private static Digest ofHash(HashCode hash) {
     ByteBuffer bytes = ByteBuffer.wrap(hash.asBytes()).order(ByteOrder.LITTLE_ENDIAN);
     return new Digest(bytes.getLong(), bytes.getLong());
@@ -51,6 +66,6 @@ public record Digest(long high, long low) {
 
   @Override
   public String toString() {
-    return String.format("%016x%016x", high, low);
+    return HexFormat.of().toHexDigits(high) + HexFormat.of().toHexDigits(low);
   }
 }

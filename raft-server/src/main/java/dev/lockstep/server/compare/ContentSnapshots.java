@@ -235,7 +235,12 @@ public final class ContentSnapshots implements AutoCloseable {
         }
         reports.add(
             new CheckpointReport(
-                state.index(), state.digest(), slice.digest(), slice.table(), slice.next()));
+                state.index(),
+                state.digest(),
+                slice.digest(),
+                slice.table(),
+                checkpoint.place(),
+                slice.next()));
       }
     } catch (SQLException e) {
       if (SqlErrors.isDamage(e)) {

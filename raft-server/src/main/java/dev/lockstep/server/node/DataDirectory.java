@@ -206,6 +206,11 @@ final class DataDirectory implements AutoCloseable {
     return path.resolve(database).resolve("received");
   }
 
+  /** Where states are kept that were replaced by another node's. */
+  Path condemnedOf(String database) {
+    return path.resolve(database).resolve("condemned");
+  }
+
   /** Where copies of the state are made that other nodes read. */
   Path copiesOf(String database) {
     return path.resolve(database).resolve("copies");

@@ -44,6 +44,7 @@ final class DivergenceWatch implements AutoCloseable {
   private final CheckOptions options;
   private final ReplicatedLog log;
   private final Replica replica;
+  private final DivergenceSearch search;
   private final Thread thread;
 
   /** Checkpoint that is being compared, and what the members say of it. */
@@ -84,7 +85,13 @@ final class DivergenceWatch implements AutoCloseable {
         }
       };
 
-  DivergenceWatch(NodeConfig config, Members members, ReplicatedLog log, Replica replica) {
+  DivergenceWatch(
+      NodeConfig config,
+      Members members,
+      ReplicatedLog log,
+      Replica replica,
+      DivergenceSearch search) {
+    this.search = search;
     this.config = config;
     this.members = members;
     this.options = config.checks();
@@ -165,17 +172,26 @@ final class DivergenceWatch implements AutoCloseable {
     boolean late = System.nanoTime() - openSinceNanos > PATIENCE_NANOS;
     switch (verdict.kind()) {
       case ALIKE -> {
+        search.alike(open);
         boolean whole = heard.size() == all.size();
         if (whole) {
           alike.incrementAndGet();
         }
         settle(late || whole, "");
       }
-      case DIVERGED -> replica.condemn(verdict.reason());
+      case DIVERGED -> {
+        replica.condemn(verdict.reason());
+        // The state is not replaced meanwhile, because that closes this watch first.
+        search.diverged(open, verdict.digests(), holders(all, verdict.digests()));
+      }
       case NO_MAJORITY -> replica.suspend(verdict.reason());
       case OPEN ->
           settle(late, heard.values().stream().distinct().count() > 1 ? verdict.reason() : "");
     }
+  }
+
+  private List<Member> holders(List<Member> all, String digests) {
+    return all.stream().filter(member -> digests.equals(heard.get(member.id()))).toList();
   }
 
   /**

@@ -1,17 +1,19 @@
 package dev.lockstep.server.node;
 
-import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.apply.ReplicaListener;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.jraft.JRaftLog;
 import dev.lockstep.server.log.jraft.PeerAccess;
 import dev.lockstep.server.log.jraft.PeerFilter;
 import dev.lockstep.server.metrics.Measurements;
+import dev.lockstep.server.state.CondemnedStates;
+import dev.lockstep.server.state.Disk;
 import dev.lockstep.server.state.NativeLibraries;
 import dev.lockstep.server.state.StateCopy;
 import dev.lockstep.server.state.StateDamagedException;
 import dev.lockstep.server.state.TemporaryFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,6 +35,7 @@ public final class LockstepNode implements AutoCloseable {
   private final LogFactory logs;
   private final Measurements measurements;
   private final RebuildMark mark;
+  private final CondemnedStates condemnedStates;
   private final Rebuild rebuild;
 
   /** Replaced under this node's lock; null only before the start is done. */
@@ -53,6 +56,11 @@ public final class LockstepNode implements AutoCloseable {
     this.logs = logs;
     this.measurements = measurements;
     this.mark = new RebuildMark(directory.rebuildMarkOf(config.database()));
+    this.condemnedStates =
+        new CondemnedStates(
+            directory.condemnedOf(config.database()),
+            directory.stateOf(config.database()),
+            new Disk());
     this.rebuild =
         new Rebuild(
             config,
@@ -62,7 +70,8 @@ public final class LockstepNode implements AutoCloseable {
                 members,
                 directory.receivedOf(config.database()),
                 directory.logOf(config.database()),
-                PartOptions.state(config, directory)),
+                PartOptions.state(config, directory),
+                condemnedStates),
             mark,
             this::replaceState);
   }
@@ -157,8 +166,8 @@ public final class LockstepNode implements AutoCloseable {
         throw failed(
             "its state is to be replaced (" + condemned + "), but there is no other node", null);
       }
-      // The log is whole: with it the node votes and acknowledges. The state is worth nothing.
-      Replica.discardState(directory.stateOf(config.database()));
+      // The log is whole: with it the node votes and acknowledges. The state is not served.
+      condemnedStates.setAside(condemned);
       return openParts(condemned);
     } catch (IOException e) {
       throw failed(e.getMessage(), e);
@@ -177,6 +186,7 @@ public final class LockstepNode implements AutoCloseable {
         members,
         logs,
         condemned,
+        condemnedStates,
         new ReplicaListener() {
           @Override
           public void condemned(String reason) {
@@ -198,6 +208,7 @@ public final class LockstepNode implements AutoCloseable {
     values.put("rebuild", rebuild.progress());
     values.put("rebuild.last", rebuild.last());
     values.put("rebuild.count", String.valueOf(rebuild.count()));
+    condemnedStates.describe(values);
     return values;
   }
 
@@ -248,7 +259,7 @@ public final class LockstepNode implements AutoCloseable {
    * Goes on with another node's state. A crash at any point ends in a node that either still has
    * the mark, and begins anew, or has the state.
    */
-  private synchronized void replaceState(StateCopy copy) throws IOException {
+  private synchronized void replaceState(StateCopy copy, String reason) throws IOException {
     if (stopping) {
       return;
     }
@@ -257,6 +268,7 @@ public final class LockstepNode implements AutoCloseable {
       return;
     }
     LOG.info("the state becomes that of index {}, from another node", copy.state().index());
+    long bytes = Files.size(copy.file());
     parts.stop();
     try {
       // First the log's own snapshot, which was made of the wrong state: an empty state beside the
@@ -267,7 +279,8 @@ public final class LockstepNode implements AutoCloseable {
           copy.state().index(),
           copy.state().term(),
           parts.log().membersAt(copy.state().index()));
-      Replica.discardState(directory.stateOf(config.database()));
+      condemnedStates.setAside(reason);
+      condemnedStates.makeRoom(bytes);
       mark.remove();
     } finally {
       reopen();

@@ -10,6 +10,7 @@ import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.net.FrontDoor;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.state.CondemnedStates;
 import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.state.NewerFormatException;
 import dev.lockstep.server.state.StateCopy;
@@ -82,6 +83,7 @@ final class NodeParts implements AutoCloseable {
    * Opens the parts; clients are accepted when it returns, but a leader may not be known yet.
    *
    * @param condemned why the state in the directory is not to be served; null to serve it
+   * @param condemnedStates is told where the state has diverged
    * @param listener hears of what happens to the replica, from the beginning on
    * @param more what the status says besides
    * @param measurements is told how long things take
@@ -94,13 +96,14 @@ final class NodeParts implements AutoCloseable {
       Members members,
       LogFactory logs,
       String condemned,
+      CondemnedStates condemnedStates,
       ReplicaListener listener,
       Supplier<Map<String, String>> more,
       Measurements measurements)
       throws NodeStartException {
     NodeParts parts = new NodeParts(config, members, more, measurements);
     try {
-      parts.openParts(directory, logs, condemned, listener);
+      parts.openParts(directory, logs, condemned, condemnedStates, listener);
     } catch (BindException e) {
       parts.giveBack();
       throw new NodeStartException(
@@ -132,7 +135,11 @@ final class NodeParts implements AutoCloseable {
   }
 
   private void openParts(
-      DataDirectory directory, LogFactory logs, String condemned, ReplicaListener listener)
+      DataDirectory directory,
+      LogFactory logs,
+      String condemned,
+      CondemnedStates condemnedStates,
+      ReplicaListener listener)
       throws IOException, SQLException {
     sqliteVersion = SqliteVersion.requireSafe();
     StateCopy.remove(directory.copiesOf(config.database()));
@@ -172,7 +179,10 @@ final class NodeParts implements AutoCloseable {
                 archive == null ? replica : archive.stateMachine()));
     skips.forEach(index -> Recovery.snapshotAfter(index, replica, log));
     took(CondemnedLeader.watch(config.node(), replica, log, timer));
-    watch = took(new DivergenceWatch(config, members, log, replica));
+    DivergenceSearch search =
+        new DivergenceSearch(
+            config, replica, LedTerms.watch(config.node(), replica, log), condemnedStates);
+    watch = took(new DivergenceWatch(config, members, log, replica, search));
     MemberLedger ledger = new MemberLedger(config.database(), log, replica);
     keeper =
         took(

@@ -42,7 +42,10 @@ final class Rebuild implements AutoCloseable {
 
   /** Makes a received state the node's. */
   interface Installation {
-    void install(StateCopy copy) throws IOException;
+    /**
+     * @param reason why the present state is condemned
+     */
+    void install(StateCopy copy, String reason) throws IOException;
   }
 
   /** Where a state comes from. All but {@link #receive} is for any thread. */
@@ -152,7 +155,7 @@ final class Rebuild implements AutoCloseable {
         StateCopy copy = source.receive();
         doing = REPLACING;
         expectNone();
-        installation.install(copy);
+        installation.install(copy, reason);
         if (mark.read() == null) {
           last = reason;
           count.incrementAndGet();

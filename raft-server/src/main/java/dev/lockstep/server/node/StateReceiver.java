@@ -6,6 +6,7 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.log.TransferPace;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.CondemnedStates;
 import dev.lockstep.server.state.NoRoomException;
 import dev.lockstep.server.state.StateCopy;
 import dev.lockstep.server.state.StateOptions;
@@ -49,12 +50,17 @@ final class StateReceiver implements Rebuild.Source {
    * @param log where the node keeps its log
    */
   StateReceiver(
-      NodeConfig config, Members members, Path directory, Path log, StateOptions options) {
+      NodeConfig config,
+      Members members,
+      Path directory,
+      Path log,
+      StateOptions options,
+      CondemnedStates condemned) {
     this.config = config;
     this.members = members;
     this.directory = directory;
     this.options = options;
-    this.room = new StateRoom(directory, log, options.directory());
+    this.room = new StateRoom(directory, log, options.directory(), condemned);
     this.pace = new TransferPace(config.snapshots().bytesPerSecond());
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.server.node;
 
+import dev.lockstep.server.state.CondemnedStates;
 import dev.lockstep.server.state.DiskRoom;
 import dev.lockstep.server.state.NoRoomException;
 import java.io.IOException;
@@ -16,13 +17,16 @@ final class StateRoom {
   private final Path received;
   private final Path log;
   private final Path state;
+  private final CondemnedStates condemned;
 
   /**
    * @param received where the new state is collected, an existing directory
    * @param log where it goes then
    * @param state where the state is that it replaces
+   * @param condemned give up their room if it is needed
    */
-  StateRoom(Path received, Path log, Path state) {
+  StateRoom(Path received, Path log, Path state, CondemnedStates condemned) {
+    this.condemned = condemned;
     this.received = received;
     this.log = log;
     this.state = state;
@@ -38,6 +42,7 @@ final class StateRoom {
     FileStore stateDisk = Files.getFileStore(state);
     long asState = Math.max(0, bytes - sizeOf(state));
     boolean together = receivedDisk.equals(stateDisk);
+    condemned.makeRoom(together ? bytes + asState : asState);
     DiskRoom.require(received, together ? bytes + asState : bytes, "the state of another node");
     if (!together) {
       DiskRoom.require(state, asState, "the state of another node");

@@ -8,8 +8,10 @@ import java.util.TreeMap;
 /**
  * What follows for this node from the digests of all members at one checkpoint. More than half of
  * all members are right.
+ *
+ * @param digests those of the majority; empty if there is none
  */
-record Verdict(Kind kind, String reason) {
+record Verdict(Kind kind, String reason, String digests) {
   /** What is known. */
   enum Kind {
     /** This node is one of a majority that is alike. */
@@ -37,7 +39,7 @@ record Verdict(Kind kind, String reason) {
     for (Map.Entry<String, List<String>> entry : holders.entrySet()) {
       if (entry.getValue().size() >= majority) {
         return entry.getKey().equals(own)
-            ? new Verdict(Kind.ALIKE, "")
+            ? new Verdict(Kind.ALIKE, "", own)
             : new Verdict(
                 Kind.DIVERGED,
                 "this replica has diverged: its digests at index "
@@ -47,10 +49,11 @@ record Verdict(Kind kind, String reason) {
                     + ", those of "
                     + String.join(", ", entry.getValue())
                     + " are "
-                    + entry.getKey());
+                    + entry.getKey(),
+                entry.getKey());
       }
     }
     String text = "no majority of the replicas is alike at index " + index + ": " + holders;
-    return new Verdict(heard.size() == members ? Kind.NO_MAJORITY : Kind.OPEN, text);
+    return new Verdict(heard.size() == members ? Kind.NO_MAJORITY : Kind.OPEN, text, "");
   }
 }

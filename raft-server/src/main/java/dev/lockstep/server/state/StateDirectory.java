@@ -2,8 +2,9 @@ package dev.lockstep.server.state;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -43,7 +44,8 @@ public final class StateDirectory {
   public static StateDirectory open(Path directory, Disk disk, Content first) throws IOException {
     Files.createDirectories(directory);
     StateDirectory state = new StateDirectory(directory, disk, 0);
-    state.generation = state.generations().stream().mapToLong(Long::longValue).max().orElse(0);
+    state.generation =
+        numberedIn(directory).stream().mapToLong(StateDirectory::numberOf).max().orElse(0);
     state.removeRubbish(state.generation);
     if (state.generation == 0) {
       state.install(first);
@@ -88,14 +90,16 @@ public final class StateDirectory {
     }
   }
 
-  private List<Long> generations() throws IOException {
-    List<Long> numbers = new ArrayList<>();
-    for (Path entry : entries()) {
-      if (numberOf(entry) > 0) {
-        numbers.add(numberOf(entry));
-      }
+  /** The entries of a directory that are named by a number, in its order; none if it is missing. */
+  static List<Path> numberedIn(Path directory) throws IOException {
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries
+          .filter(entry -> numberOf(entry) > 0)
+          .sorted(Comparator.comparingLong(StateDirectory::numberOf))
+          .toList();
+    } catch (NoSuchFileException e) {
+      return List.of();
     }
-    return numbers;
   }
 
   private List<Path> entries() throws IOException {
@@ -105,7 +109,7 @@ public final class StateDirectory {
   }
 
   /** The generation's number, or -1 for anything else. */
-  private static long numberOf(Path entry) {
+  static long numberOf(Path entry) {
     String name = entry.getFileName().toString();
     return name.matches("[1-9][0-9]{0,17}") ? Long.parseLong(name) : -1;
   }

@@ -72,7 +72,7 @@ final class RebuildTest {
     }
   }
 
-  private void install(StateCopy copy) throws IOException {
+  private void install(StateCopy copy, String reason) throws IOException {
     try {
       Step step = installations.poll(60, TimeUnit.SECONDS);
       mark.remove();

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -77,7 +78,10 @@ final class DivergenceIT {
 
     behindTheBackOf(follower, "UPDATE noise SET n = 0 WHERE a = 'a3' AND b = 'b10'");
 
-    detection.expect();
+    Map<String, String> status = detection.expect();
+    assertThat(status.get("divergence")).contains("its content began to differ between");
+    assertThat(status.get("divergence.leader")).isNotEqualTo("yes");
+    assertThat(keptValue(status, "SELECT n FROM noise WHERE a = 'a3' AND b = 'b10'")).isZero();
     assertThatAllAreAlike();
   }
 
@@ -138,6 +142,49 @@ final class DivergenceIT {
     assertThatAllAreAlike();
   }
 
+  @Test
+  void leaderThatAcknowledgedAnotherResultNamesTheEntryAndKeepsTheRow() throws Exception {
+    writers.endAndCheck();
+    String leader = cluster.awaitLeader(PATIENCE);
+    Detection detection = new Detection(leader);
+    cluster.tamper(leader, otherSeed(new AtomicBoolean()));
+    long answered;
+    long index;
+    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+        Statement statement = connection.createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                "INSERT INTO mark (word) VALUES ('by chance') RETURNING chance")) {
+      row.next();
+      answered = row.getLong(1);
+      Map<String, String> status = detection.expect();
+      // The session is still open, and its last write is that entry.
+      index = keptValue(status, "SELECT max(last_index) FROM sqlite_lockstep_session");
+    }
+
+    cluster.stop(leader);
+    cluster.start(leader);
+
+    Map<String, String> status = cluster.status(leader).values();
+    assertThat(status)
+        .containsEntry("divergence.index", String.valueOf(index))
+        .containsEntry("divergence.indexMax", String.valueOf(index))
+        .containsEntry("divergence.leader", "yes");
+    assertThat(keptValue(status, "SELECT chance FROM mark WHERE word = 'by chance'"))
+        .isEqualTo(answered);
+  }
+
+  /** Asks the condemned state that a node's status names. */
+  private static long keptValue(Map<String, String> status, String sql) throws SQLException {
+    try (Connection connection =
+            DriverManager.getConnection("jdbc:sqlite:" + status.get("condemned.file"));
+        Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(sql)) {
+      assertThat(row.next()).isTrue();
+      return row.getLong(1);
+    }
+  }
+
   private static UnaryOperator<Command> otherSeed(AtomicBoolean once) {
     return command -> {
       if (command instanceof ExecuteCommand execute
@@ -172,7 +219,8 @@ final class DivergenceIT {
       return Long.parseLong(cluster.status(witness).values().get("checkpoint.passes"));
     }
 
-    void expect() {
+    /** Returns the node's status after its rebuild. */
+    Map<String, String> expect() {
       await()
           .atMost(PATIENCE)
           .until(
@@ -189,6 +237,7 @@ final class DivergenceIT {
           assertThat(cluster.status(other).values().get("rebuild.count")).isEqualTo("0");
         }
       }
+      return cluster.status(node).values();
     }
   }
 

@@ -100,6 +100,10 @@ final class KilledRebuildIT {
 
     awaitService(node);
     assertThat(cluster.status(node).orElseThrow()).containsEntry("rebuild.count", "1");
+    assertThat(Path.of(cluster.status(node).orElseThrow().get("condemned.file")))
+        .as("the kept state, and not the empty one with which the node waited")
+        .isNotEmptyFile()
+        .satisfies(file -> assertThat(Files.size(file)).isGreaterThan(ROWS * ROW_BYTES / 2));
     assertThatAllAreAlike();
   }
 

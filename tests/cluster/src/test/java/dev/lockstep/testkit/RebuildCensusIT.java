@@ -73,10 +73,12 @@ final class RebuildCensusIT {
         cluster.running().stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
     // What the JVM keeps for good, and the node for each generation, is there after the first.
     rebuild(node, 1);
+    // From now on the node keeps as many condemned states as it ever does.
+    rebuild(node, 2);
     Census before = quietCensus();
 
     for (int i = 0; i < REBUILDS; i++) {
-      rebuild(node, i + 2);
+      rebuild(node, i + 3);
     }
 
     await()
