@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.ProtocolClient;
 import dev.lockstep.server.backup.BackupManifest;
+import dev.lockstep.server.command.Command;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.TestNodes;
@@ -167,7 +168,8 @@ final class BackupCommandIT {
     CommandRun run = restore(newer, config);
 
     assertRefused(run, "newer.db was made by Lockstep 9.9.0: the state in it is of format 99, and");
-    assertThat(run.err()).contains("reads up to format 2: it needs a newer version");
+    assertThat(run.err())
+        .contains("reads up to format " + Command.FORMAT_VERSION + ": it needs a newer version");
 
     assertThat(config.dataDirectory().resolve("shop")).doesNotExist();
   }
