@@ -13,16 +13,25 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The installed program with a data directory of the release before, whose log is in RocksDB. */
+/**
+ * The installed program with data directories and an archive that earlier releases have written.
+ */
 final class OldDataIT {
-  private static final Path OLD_DATA =
-      Path.of("../raft-server/src/test/resources/data-of-format-1.zip");
+  private static final Path OLD_DATA = Path.of("../raft-server/src/test/resources");
+  private static final String COUNT = "SELECT count(*) FROM note";
+
+  /** Of the data of format 2. Its rows have random numbers, which a replay must find again. */
+  private static final String CHECKSUM = "SELECT count(*) || ' ' || sum(chance % 1000) FROM note";
+
+  private static final String CHECKSUM_OF_FORMAT_2 = "100 -9906";
 
   @TempDir private Path directory;
 
@@ -31,11 +40,11 @@ final class OldDataIT {
     Installation installation =
         Installation.unpack(Files.createDirectory(directory.resolve("with a space")));
     assertThat(installation.home().resolve("lib")).isDirectoryNotContaining("glob:**/rocksdb*");
-    Path data = unpackOldData();
+    Path data = unpack("data-of-format-1");
     // As after a power failure: the last 25 rows are only in the log.
     Files.delete(data.resolve("shop/state/1/data.db-wal"));
 
-    assertThat(startAndCountRows(installation, data)).isEqualTo(100);
+    assertThat(startAndAsk(installation, data, COUNT)).isEqualTo("100");
 
     assertThat(data.resolve("shop/log/log")).doesNotExist();
     Path upgrade = installation.home().resolve("upgrade");
@@ -47,7 +56,47 @@ final class OldDataIT {
     assertThat(data.resolve("shop/log/log/CURRENT")).exists();
   }
 
-  private int startAndCountRows(Installation installation, Path data) throws Exception {
+  /** The log has a long write, a transaction and random numbers behind its snapshot. */
+  @Test
+  void theLogOfFormat2IsReplayed() throws Exception {
+    Installation installation =
+        Installation.unpack(Files.createDirectory(directory.resolve("home")));
+    Path data = unpack("data-of-format-2");
+    // As after a power failure: the rows are only in the snapshot and the log.
+    Files.delete(data.resolve("shop/state/1/data.db-wal"));
+
+    assertThat(startAndAsk(installation, data, CHECKSUM)).isEqualTo(CHECKSUM_OF_FORMAT_2);
+  }
+
+  /** The archive has no digests. Its manifest is changed to name another SQLite. */
+  @Test
+  void anArchiveOfFormat2IsRestoredIfAnotherSqliteIsAllowed() throws Exception {
+    Installation installation =
+        Installation.unpack(Files.createDirectory(directory.resolve("home")));
+    Path archive = unpack("archive-of-format-2");
+    try (Stream<Path> files = Files.walk(archive)) {
+      Path manifest =
+          files.filter(file -> file.toString().endsWith(".manifest")).findAny().orElseThrow();
+      Files.writeString(
+          manifest, Files.readString(manifest).replace("sqlite=3.54.1", "sqlite=3.1.0"));
+    }
+    Path data = directory.resolve("restored");
+    List<String> restore =
+        new ArrayList<>(List.of("restore", "--archive=" + archive, "--data=" + data));
+    restore.addAll(List.of("--cluster=shop", "--node=n1", "--address=127.0.0.1:7410:7400"));
+
+    Installation.Run refused = installation.lockstep(restore.toArray(String[]::new));
+    assertThat(refused.exitCode()).isEqualTo(1);
+    assertThat(refused.err()).contains("archived with SQLite 3.1.0", "--allow-other-sqlite");
+
+    restore.add("--allow-other-sqlite");
+    Installation.Run allowed = installation.lockstep(restore.toArray(String[]::new));
+    assertThat(allowed.exitCode()).as(allowed.err()).isZero();
+    assertThat(allowed.err()).contains("the replay cannot be verified");
+    assertThat(startAndAsk(installation, data, CHECKSUM)).isEqualTo(CHECKSUM_OF_FORMAT_2);
+  }
+
+  private String startAndAsk(Installation installation, Path data, String query) throws Exception {
     List<Integer> ports = FreePorts.find(2);
     String address = "127.0.0.1:%d:%d".formatted(ports.get(0), ports.get(1));
     Path output = directory.resolve("output");
@@ -70,25 +119,26 @@ final class OldDataIT {
                 assertThat(node.isAlive()).as(Files.readString(output)).isTrue();
               })
           .ignoreExceptionsInstanceOf(SQLException.class)
-          .until(() -> countRows(ports.get(1)), rows -> true);
+          .until(() -> ask(ports.get(1), query), answer -> true);
     } finally {
       node.destroyForcibly().waitFor();
     }
   }
 
-  private static int countRows(int port) throws SQLException {
+  private static String ask(int port, String query) throws SQLException {
     try (Connection connection =
             DriverManager.getConnection("jdbc:lockstep://127.0.0.1:" + port + "/shop");
         Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery("SELECT count(*) FROM note")) {
+        ResultSet row = statement.executeQuery(query)) {
       row.next();
-      return row.getInt(1);
+      return row.getString(1);
     }
   }
 
-  private Path unpackOldData() throws IOException {
-    Path data = directory.resolve("data");
-    try (ZipInputStream zip = new ZipInputStream(Files.newInputStream(OLD_DATA))) {
+  private Path unpack(String name) throws IOException {
+    Path data = directory.resolve(name);
+    try (ZipInputStream zip =
+        new ZipInputStream(Files.newInputStream(OLD_DATA.resolve(name + ".zip")))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path file = data.resolve(entry.getName());
         if (!entry.isDirectory()) {
