@@ -14,7 +14,7 @@ final class SqliteUpgradeTest {
       one will replay archives of the other. Before you change CHECKED_VERSION:
       1. Read SQLite's release notes for changed results: functions, conversions, the text of
          error messages, and query plans, which decide the order of rows without ORDER BY.
-      2. Put the former sqlite-jdbc into tests/cluster/pom.xml and OtherSqliteIT, and run that test.
+      2. Add the former sqlite-jdbc to tests/cluster/pom.xml, and run OtherSqliteIT with it.
       3. Run OldDataIT, which replays a log and an archive of earlier releases.
       4. Entries of format 2 are limited by SQLite's count of operations, which differs between
          versions. Say in the changelog that a cluster must reach format 3 before this upgrade.
