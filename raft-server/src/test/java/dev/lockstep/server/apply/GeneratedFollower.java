@@ -35,31 +35,43 @@ final class GeneratedFollower {
   private final Path place;
   private final GeneratedDice dice;
   private final GeneratorCounts counts;
-  private final boolean disturbed;
+  private final Fate fate;
   private int directories;
   private Path directory;
   private Replica replica;
   private ProvisionalTransaction open;
 
+  /** What happens to the replica while it applies the log. */
+  enum Fate {
+    /** The log is cut into batches. */
+    BATCHES,
+    /** As well as restarts, crashes, snapshots and transactions that are never committed. */
+    DISTURBED,
+    /**
+     * The reference replica, which takes no shortcut: it is opened anew for each entry, so it has
+     * no cache, shares no SQLite transaction and commits nothing in place.
+     */
+    REFERENCE
+  }
+
   private GeneratedFollower(
-      GeneratedLog log, Path place, GeneratedDice dice, boolean disturbed, GeneratorCounts counts) {
+      GeneratedLog log, Path place, GeneratedDice dice, Fate fate, GeneratorCounts counts) {
     this.log = log;
     this.place = place;
     this.dice = dice;
-    this.disturbed = disturbed;
+    this.fate = fate;
     this.counts = counts;
   }
 
   /**
    * Applies the log.
    *
-   * @param disturbed whether anything happens but cuts
    * @throws AssertionError if the replica differs from the leader's
    */
   static void run(
-      GeneratedLog log, Path place, GeneratedDice dice, boolean disturbed, GeneratorCounts counts)
+      GeneratedLog log, Path place, GeneratedDice dice, Fate fate, GeneratorCounts counts)
       throws SQLException, IOException {
-    new GeneratedFollower(log, place, dice, disturbed, counts).run();
+    new GeneratedFollower(log, place, dice, fate, counts).run();
   }
 
   private void run() throws SQLException, IOException {
@@ -68,7 +80,10 @@ final class GeneratedFollower {
     try {
       for (GeneratedLog.Mark mark : log.marks()) {
         while (replica.appliedIndex() < mark.index()) {
-          if (disturbed && dice.percent(40)) {
+          if (fate == Fate.REFERENCE) {
+            restart();
+            applyBatch(replica.appliedIndex() + 1);
+          } else if (fate == Fate.DISTURBED && dice.percent(40)) {
             disturb();
           } else {
             applyBatch(mark.index());
@@ -101,8 +116,7 @@ final class GeneratedFollower {
     switch (dice.below(8)) {
       case 0 -> {
         counts.add("restarts");
-        replica.close();
-        replica = open(new Disk());
+        restart();
       }
       case 1 -> kill(false);
       case 2 -> kill(true);
@@ -114,6 +128,11 @@ final class GeneratedFollower {
       }
       default -> provisional();
     }
+  }
+
+  private void restart() {
+    replica.close();
+    replica = open(new Disk());
   }
 
   /** The process is gone at once, or the machine's power with a part of the WAL. */

@@ -13,7 +13,9 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The replica that the others are compared with: it applies a log entry by entry. */
+/**
+ * The replica that makes a log. It applies entry by entry, and commits its transactions in place.
+ */
 final class GeneratedLeader implements AutoCloseable {
   static final int TERM = 1;
 

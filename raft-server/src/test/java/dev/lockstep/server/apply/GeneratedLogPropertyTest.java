@@ -2,6 +2,7 @@ package dev.lockstep.server.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.server.apply.GeneratedFollower.Fate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,12 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class GeneratedLogPropertyTest {
   private static final int THREADS = 2;
+
+  /** The reference replica takes five times as long as another, so not every log gets one. */
+  private final int referenceEvery =
+      Long.getLong("lockstep.generator.seed") != null
+          ? 1
+          : Integer.getInteger("lockstep.generator.reference", 10);
 
   private final GeneratorCounts counts = new GeneratorCounts();
   private final List<AssertionError> failures = new ArrayList<>();
@@ -94,10 +101,13 @@ final class GeneratedLogPropertyTest {
       return;
     }
     try {
-      for (int i = 0; i < 2; i++) {
-        counts.add("replicas");
+      for (Fate fate : Fate.values()) {
+        if (fate == Fate.REFERENCE && seed % referenceEvery != 0) {
+          continue;
+        }
+        counts.add("replicas " + fate);
         GeneratedFollower.run(
-            log, Files.createDirectory(place.resolve("f" + i)), dice.split(), i > 0, counts);
+            log, Files.createDirectory(place.resolve(fate.name())), dice.split(), fate, counts);
       }
     } catch (RuntimeException | AssertionError e) {
       List<byte[]> shrunk = LogShrinker.shrink(log.commands(), seed, place);

@@ -2,6 +2,7 @@ package dev.lockstep.server.apply;
 
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.apply.GeneratedApplication.Call;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.command.CloseSession;
 import dev.lockstep.server.command.Command;
@@ -9,6 +10,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.OpenSession;
+import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.execute.TransactionLimits;
@@ -18,6 +20,7 @@ import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.sql.AnalyzedStatement;
+import dev.lockstep.sql.RandomKey;
 import dev.lockstep.sql.SqliteReader;
 import dev.lockstep.sql.StatementAnalyzer;
 import dev.lockstep.sql.StatementException;
@@ -37,6 +40,16 @@ final class LogGenerator implements AutoCloseable {
   private static final List<SessionId> SESSIONS =
       List.of(new SessionId(1, 1), new SessionId(2, 2), new SessionId(3, 3));
 
+  /** A request with a larger result is refused after it has run, and is no step. */
+  private static final TransactionLimits SMALL_RESULTS =
+      new TransactionLimits(
+          TransactionLimits.DEFAULT.totalMillisMax(),
+          TransactionLimits.DEFAULT.idleMillisMax(),
+          TransactionLimits.DEFAULT.turnMillisMax(),
+          TransactionLimits.DEFAULT.stepsMax(),
+          TransactionLimits.DEFAULT.scriptBytesMax(),
+          /* resultBytesMax= */ 64);
+
   private final GeneratedDice dice;
   private final GeneratedLeader leader;
   private final StatementAnalyzer analyzer;
@@ -44,6 +57,11 @@ final class LogGenerator implements AutoCloseable {
   private final GeneratedExpressions expressions;
   private final GeneratedStatements statements;
   private final GeneratedDefinitions definitions;
+  private final GeneratedApplication application;
+
+  /** How many of 100 changes and transactions are the application's; 0 in most logs. */
+  private final int applicationPercent;
+
   private final GeneratorCounts counts;
   private GeneratedCatalog catalog =
       new GeneratedCatalog(List.of(), List.of(), List.of(), List.of());
@@ -57,6 +75,8 @@ final class LogGenerator implements AutoCloseable {
     this.expressions = new GeneratedExpressions(dice);
     this.statements = new GeneratedStatements(dice, expressions);
     this.definitions = new GeneratedDefinitions(dice, expressions, statements);
+    this.application = new GeneratedApplication(dice);
+    this.applicationPercent = dice.percent(25) ? 70 : 0;
     Path file = leader.replica.currentFile();
     this.analyzer = StatementAnalyzer.open(file);
     this.reader = SqliteReader.open(file);
@@ -82,9 +102,15 @@ final class LogGenerator implements AutoCloseable {
     for (SessionId session : SESSIONS) {
       leader.apply(new OpenSession(DATABASE, session, tick()).encode());
     }
+    if (dice.percent(70)) {
+      raiseFormat();
+    }
     for (int i = dice.between(2, 4); i > 0; i--) {
       expressions.collect(null);
       execute(List.of(definitions.table(catalog.real())), List.of());
+    }
+    if (applicationPercent > 0) {
+      execute(GeneratedApplication.SCHEMA, List.of());
     }
     int attempts = 3 * entries;
     while (leader.entries().size() < entries && attempts-- > 0) {
@@ -100,6 +126,10 @@ final class LogGenerator implements AutoCloseable {
   }
 
   private void next() throws SQLException {
+    if (dice.percent(applicationPercent)) {
+      transaction(this::applicationSteps, 70);
+      return;
+    }
     switch (dice.below(40)) {
       case 0 -> repeat();
       case 1 -> leader.apply(new OpenSession(DATABASE, dice.pick(SESSIONS), tick()).encode());
@@ -108,10 +138,16 @@ final class LogGenerator implements AutoCloseable {
           leader.apply(new CloseSession(DATABASE, dice.pick(SESSIONS), tick()).encode());
         }
       }
-      case 3 -> checkpoint();
+      case 3 -> {
+        if (dice.percent(30)) {
+          raiseFormat();
+        } else {
+          checkpoint();
+        }
+      }
       case 4, 5, 6, 7, 8, 9 -> execute(List.of(definitions.any(catalog())), List.of());
       case 10, 11 -> several();
-      case 12, 13, 14, 15, 16, 17, 18 -> transaction();
+      case 12, 13, 14, 15, 16, 17, 18 -> transaction(this::randomSteps, 15);
       default -> change();
     }
   }
@@ -141,7 +177,18 @@ final class LogGenerator implements AutoCloseable {
     leader.apply(new Checkpoint(DATABASE, new byte[0], dice.between(1, 40), 1 << 16).encode());
   }
 
+  private void raiseFormat() {
+    int format = dice.between(2, Command.FORMAT_VERSION);
+    leader.apply(
+        new RaiseFormat(DATABASE, format, new RandomKey(dice.bytes(RandomKey.BYTES))).encode());
+  }
+
   private void change() throws SQLException {
+    if (dice.percent(applicationPercent)) {
+      Call call = application.change();
+      execute(List.of(call.sql()), rowsOf(call));
+      return;
+    }
     List<Object> parameters = new ArrayList<>();
     GeneratedCatalog now = catalog();
     expressions.collect(dice.percent(60) ? parameters : null);
@@ -196,6 +243,9 @@ final class LogGenerator implements AutoCloseable {
                     tick(),
                     dice.anyLong(),
                     usesSession,
+                    /* waitsForLock= */ false,
+                    /* operationsMax= */ 0,
+                    /* foreignKeys= */ leader.replica.format() < 2 || dice.percent(95),
                     commands)
                 .encode());
     counts.result(result);
@@ -267,21 +317,39 @@ final class LogGenerator implements AutoCloseable {
     return statement.returnsRows() ? StatementCommand.Rows.RESULT : StatementCommand.Rows.NONE;
   }
 
-  /** A transaction as a client runs it, with others' writes between its steps. */
-  private void transaction() throws SQLException {
+  /** What a transaction does before its commit. */
+  private interface Steps {
+    void take(ProvisionalTransaction transaction) throws SQLException, TransactionLostException;
+  }
+
+  /**
+   * A transaction as a client runs it, with others' writes between its steps.
+   *
+   * @param overtakenPercent how often another write comes before its commit in the log
+   */
+  private void transaction(Steps steps, int overtakenPercent) throws SQLException {
     SessionId session = dice.pick(SESSIONS);
     if (leader.replica.session(session).isEmpty()) {
       return;
     }
     ProvisionalTransaction transaction =
-        leader.replica.transactions().begin(start(session, tick(), dice.anyLong()));
+        leader
+            .replica
+            .transactions()
+            .begin(
+                new TransactionStart(
+                    session,
+                    tick(),
+                    dice.anyLong(),
+                    TransactionMode.QUEUED,
+                    dice.percent(15) ? SMALL_RESULTS : TransactionLimits.DEFAULT,
+                    List.of()));
     try {
-      for (int i = dice.between(1, 6); i > 0; i--) {
-        step(transaction);
-        if (dice.percent(10)) {
-          change();
-        }
+      transaction.setRoom(new CountedRoom());
+      if (dice.percent(25)) {
+        readsOnSnapshot(transaction);
       }
+      steps.take(transaction);
       if (dice.percent(15)) {
         return;
       }
@@ -297,7 +365,7 @@ final class LogGenerator implements AutoCloseable {
           });
       transaction.requestEnded();
       if (proposed[0] != null) {
-        if (dice.percent(15)) {
+        if (dice.percent(overtakenPercent)) {
           change();
         }
         counts.result(leader.apply(spoiled(proposed[0])));
@@ -330,16 +398,52 @@ final class LogGenerator implements AutoCloseable {
             command.sequence(),
             command.clockMillis(),
             command.seed(),
-            // It was never seen.
-            0,
+            /* seenIndex= */ 0,
             steps)
         .encode();
   }
 
-  private void step(ProvisionalTransaction transaction)
+  /** Moves to a snapshot, and mixes reads there with questions about the schema. */
+  private void readsOnSnapshot(ProvisionalTransaction transaction)
       throws SQLException, TransactionLostException {
+    counts.add("moves to a snapshot");
+    step(transaction, new Call(CountedRoom.LARGE_READ, List.of()));
+    for (int i = dice.between(1, 3); i > 0; i--) {
+      if (dice.percent(25)) {
+        change();
+      }
+      GeneratedCatalog now = catalog();
+      expressions.collect(null);
+      String sql = dice.percent(50) ? aboutTheSchema(now) : statements.query(now);
+      step(transaction, new Call(sql, List.of()));
+    }
+  }
+
+  private void applicationSteps(ProvisionalTransaction transaction)
+      throws SQLException, TransactionLostException {
+    step(transaction, application.query());
+    if (dice.percent(15)) {
+      step(transaction, new Call(aboutTheSchema(catalog()), List.of()));
+    }
+    step(transaction, dice.percent(80) ? application.take() : application.change());
+  }
+
+  private void randomSteps(ProvisionalTransaction transaction)
+      throws SQLException, TransactionLostException {
+    for (int i = dice.between(1, 6); i > 0; i--) {
+      step(transaction, randomCall());
+      if (dice.percent(10)) {
+        change();
+      }
+    }
+  }
+
+  private Call randomCall() throws SQLException {
     List<Object> parameters = new ArrayList<>();
     GeneratedCatalog now = catalog();
+    if (dice.percent(8)) {
+      return new Call(definitions.any(now) + "\n;\n" + statements.query(now), List.of());
+    }
     expressions.collect(dice.percent(50) ? parameters : null);
     String sql =
         switch (dice.below(20)) {
@@ -349,16 +453,27 @@ final class LogGenerator implements AutoCloseable {
           case 10 -> aboutTheSchema(now);
           default -> statements.change(now);
         };
+    return new Call(sql, parameters);
+  }
+
+  private static List<Object[]> rowsOf(Call call) {
+    return call.parameters().isEmpty() ? List.of() : List.<Object[]>of(call.parameters().toArray());
+  }
+
+  private void step(ProvisionalTransaction transaction, Call call)
+      throws SQLException, TransactionLostException {
+    String sql = call.sql();
     transaction.whenTurn(lost -> {});
     try {
       List<AnalyzedStatement> analyzed = transaction.schema().analyze(analyzer, sql).statements();
       if (analyzed.get(0).kind() == StatementKind.MAINTENANCE && sql.equals("VACUUM")) {
         return;
       }
-      List<Object[]> rows =
-          parameters.isEmpty() ? List.of() : List.<Object[]>of(parameters.toArray());
-      List<StatementCommand> commands = commands(analyzed, rows);
-      if (commands != null) {
+      List<StatementCommand> commands = commands(analyzed, rowsOf(call));
+      if (commands != null && analyzed.size() == 1 && analyzed.get(0).ofTheNode()) {
+        counts.add("queries of the node");
+        transaction.ask(commands);
+      } else if (commands != null) {
         counts.step(transaction.step(commands).result());
       }
     } catch (StatementException e) {
@@ -375,7 +490,11 @@ final class LogGenerator implements AutoCloseable {
         "PRAGMA index_list(" + table + ")",
         "PRAGMA foreign_key_list(" + table + ")",
         "SELECT type, name, sql FROM sqlite_schema WHERE name NOT LIKE 'sqlite!_%' ESCAPE '!'",
-        "PRAGMA user_version");
+        "PRAGMA user_version",
+        "PRAGMA foreign_keys",
+        "PRAGMA quick_check",
+        "SELECT * FROM sqlite_master",
+        "EXPLAIN QUERY PLAN SELECT * FROM " + table);
   }
 
   @Override

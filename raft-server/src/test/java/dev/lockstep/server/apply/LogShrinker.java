@@ -1,5 +1,6 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.server.apply.GeneratedFollower.Fate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +10,14 @@ import java.util.List;
 /** Leaves out of a log what is not needed to make replicas differ. */
 final class LogShrinker {
   private static final int RUNS_MAX = 300;
-  private static final int SEEDS = 6;
+  private static final List<Fate> FATES =
+      List.of(
+          Fate.REFERENCE,
+          Fate.BATCHES,
+          Fate.DISTURBED,
+          Fate.DISTURBED,
+          Fate.DISTURBED,
+          Fate.DISTURBED);
 
   private final long seed;
   private final Path place;
@@ -44,12 +52,12 @@ final class LogShrinker {
 
   private boolean differs(List<byte[]> commands) throws IOException {
     runs++;
-    for (int i = 0; i < SEEDS; i++) {
+    for (int i = 0; i < FATES.size(); i++) {
       Path run = Files.createDirectory(place.resolve(runs + "-" + i));
-      GeneratedDice dice = new GeneratedDice(seed * SEEDS + i);
+      GeneratedDice dice = new GeneratedDice(seed * FATES.size() + i);
       try {
         GeneratedLog log = GeneratedLeader.run(run, commands, dice.split());
-        GeneratedFollower.run(log, run, dice, i > 1, new GeneratorCounts());
+        GeneratedFollower.run(log, run, dice, FATES.get(i), new GeneratorCounts());
       } catch (RuntimeException | AssertionError | SQLException e) {
         return true;
       } finally {

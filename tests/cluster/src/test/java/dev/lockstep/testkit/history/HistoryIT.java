@@ -3,10 +3,15 @@ package dev.lockstep.testkit.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.backup.ArchiveOptions;
+import dev.lockstep.server.backup.ArchivedLog;
+import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.testkit.LocalCluster;
 import dev.lockstep.testkit.ProcessCluster;
+import dev.lockstep.testkit.ReferenceReplica;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -18,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What clients see of a cluster while its leaders are killed, paused and cut off: is it strictly
- * serializable, does anything but 40001 reach them? {@code -Dlockstep.history.rounds=N} makes it
- * longer.
+ * serializable, does anything but 40001 reach them, and does a reference replica come to the same
+ * state? {@code -Dlockstep.history.rounds=N} makes it longer.
  */
 @Tag("slow")
 @Tag("history")
@@ -46,7 +51,13 @@ final class HistoryIT {
 
   @Test
   void killedAndPartitionedLeadersDoNotShow() throws Exception {
-    try (LocalCluster cluster = LocalCluster.start(directory, 3)) {
+    try (LocalCluster cluster =
+        LocalCluster.start(
+            directory,
+            3,
+            config ->
+                config.withArchive(
+                    ArchiveOptions.of(archive().toString(), Duration.ofDays(1).toMillis(), 7)))) {
       cluster.awaitLeader(PATIENCE);
       check(
           cluster.jdbcUrl(),
@@ -71,13 +82,18 @@ final class HistoryIT {
             }
             awaitProgress();
           });
+      String leader = cluster.awaitLeader(PATIENCE);
+      Path state = cluster.stateFile(leader);
+      cluster.stop(leader);
+      compareWithReference(state);
     }
   }
 
   @Test
   void pausedAndKilledProcessesDoNotShow() throws Exception {
     try (ProcessCluster cluster =
-        ProcessCluster.start(directory, 3, "--snapshot-entries", "1000")) {
+        ProcessCluster.start(
+            directory, 3, "--snapshot-entries", "1000", "--archive", archive().toString())) {
       cluster.awaitLeader(PATIENCE);
       check(
           cluster.jdbcUrl(),
@@ -96,6 +112,34 @@ final class HistoryIT {
             cluster.start(killed);
             awaitProgress();
           });
+      String leader = cluster.awaitLeader(PATIENCE);
+      cluster.stop(leader);
+      compareWithReference(cluster.stateFile(leader));
+    }
+  }
+
+  private Path archive() {
+    return directory.resolve("archive");
+  }
+
+  /**
+   * A reference replica applies the archived log, and must come to this state of a stopped node.
+   */
+  private void compareWithReference(Path state) throws Exception {
+    long last = ReferenceReplica.appliedIndexOf(state);
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .until(() -> ArchivedLog.read(archive()).entries().containsKey(last));
+    ArchivedLog log = ArchivedLog.read(archive());
+    try (ReferenceReplica reference = ReferenceReplica.of(log.base())) {
+      long first = log.base().manifest().state().index();
+      Collection<CommittedEntry> entries = log.entries().subMap(first, false, last, true).values();
+      assertThat(entries).as("entries after the first base backup").isNotEmpty();
+      for (CommittedEntry entry : entries) {
+        reference.apply(entry.index(), entry.term(), entry.command());
+      }
+      reference.assertSameAs(state);
     }
   }
 
@@ -104,6 +148,8 @@ final class HistoryIT {
     ListClient.Lists lists = new ListClient.Lists(url, 6, clients);
     BankClient.Bank bank = new BankClient.Bank(url, 10, clients);
     RegisterClient.Registers registers = new RegisterClient.Registers(url, 10, clients);
+    JobClient.Jobs jobs = new JobClient.Jobs(url, clients);
+    jobs.create();
     lists.createTables();
     bank.open();
     registers.create();
@@ -113,6 +159,10 @@ final class HistoryIT {
       clients.start(() -> new ListClient(lists, new Random(own), ""));
       clients.start(() -> new BankClient(bank, new Random(own), ""));
       clients.start(() -> new RegisterClient(registers, new Random(own), "targetServerType=any"));
+    }
+    for (int i = 0; i < 2; i++) {
+      long own = random.nextLong();
+      clients.start(() -> new JobClient(jobs, new Random(own)));
     }
     awaitProgress();
 
@@ -127,6 +177,7 @@ final class HistoryIT {
     assertThat(bank.wrongTotals()).isEmpty();
     assertThat(registers.wrong()).as("registers that were not linearizable").isEmpty();
     clients.assertNothingUnexpected();
+    jobs.assertAcknowledgedTokensAreStored();
   }
 
   private void awaitProgress() {

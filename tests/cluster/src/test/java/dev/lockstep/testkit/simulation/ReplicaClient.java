@@ -128,7 +128,11 @@ final class ReplicaClient {
   ClientOperation listDefinition() {
     sequence++;
     return write(Type.DEFINE)
-        .definition("CREATE TABLE list(k INTEGER PRIMARY KEY, v TEXT, name TEXT UNIQUE)");
+        .definition("CREATE TABLE list(k INTEGER PRIMARY KEY, v TEXT, name TEXT UNIQUE)")
+        .definition("CREATE TABLE job(id INTEGER PRIMARY KEY, state TEXT, rank INTEGER, body TEXT)")
+        .definition("CREATE INDEX by_state ON job(state)")
+        .definition("CREATE INDEX open_by_rank ON job(state, rank) WHERE state = 'open'")
+        .change("INSERT INTO job(state, rank) VALUES ('open', 1), ('open', 2), ('done', 3)");
   }
 
   private ClientOperation insert() {

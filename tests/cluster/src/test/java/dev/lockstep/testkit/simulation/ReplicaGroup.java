@@ -1,5 +1,7 @@
 package dev.lockstep.testkit.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.apply.SimulatedReplica;
 import dev.lockstep.server.command.Command;
@@ -13,9 +15,11 @@ import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.node.OtherVersion;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.sql.RandomKey;
+import dev.lockstep.testkit.ReferenceReplica;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +44,9 @@ final class ReplicaGroup implements Host {
 
   /** What clients found wrong while they were told something by a replica. */
   final List<AssertionError> complaints = new ArrayList<>();
+
+  /** What proposers were told, by the index of their entry. */
+  private final Map<Long, CommandResult> answers = new HashMap<>();
 
   private final Chance chance;
   private final Path directory;
@@ -77,9 +84,9 @@ final class ReplicaGroup implements Host {
 
   private void raiseFormat(String leader) {
     int agreed = replicas.get(leader).format();
-    Map<String, Integer> answers = new HashMap<>(reads);
-    answers.keySet().retainAll(replicas.keySet());
-    int format = OtherVersion.nextFormat(agreed, reads.get(leader), cluster.members(), answers);
+    Map<String, Integer> formats = new HashMap<>(reads);
+    formats.keySet().retainAll(replicas.keySet());
+    int format = OtherVersion.nextFormat(agreed, reads.get(leader), cluster.members(), formats);
     if (format > agreed) {
       ReplicatedLog log = logs.get(leader);
       log.propose(
@@ -136,6 +143,28 @@ final class ReplicaGroup implements Host {
       action.run();
     } catch (AssertionError wrong) {
       complaints.add(wrong);
+    }
+  }
+
+  void answered(long index, CommandResult result) {
+    answers.put(index, result);
+  }
+
+  /** A reference replica gives each answer that was given, and ends where all members are. */
+  void compareWithReference() throws IOException, SQLException {
+    try (ReferenceReplica reference = ReferenceReplica.empty("simulated", DATABASE)) {
+      for (long index = 1; index <= cluster.committed(); index++) {
+        DurableLog.Entry entry = cluster.history().committed(index);
+        if (entry.command() != null) {
+          CommandResult result = reference.apply(index, entry.term(), entry.command());
+          if (answers.containsKey(index)) {
+            assertThat(answers.get(index)).as("the answer to entry %d", index).isEqualTo(result);
+          }
+        }
+      }
+      for (Replica replica : replicas.values()) {
+        reference.assertSameAs(replica.currentFile());
+      }
     }
   }
 

@@ -33,12 +33,15 @@ import dev.lockstep.testkit.history.ListTransaction;
 import dev.lockstep.testkit.history.ListTransaction.Outcome;
 import dev.lockstep.testkit.history.Micro;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * An application that runs transactions over lists, one after another, as the driver does: it keeps
@@ -55,6 +58,7 @@ final class TransactionClient {
   int resumed;
   int asked;
   int fenced;
+  int snapshots;
 
   private final ReplicaGroup group;
   private final Map<String, RowAccess> accesses = new HashMap<>();
@@ -168,11 +172,13 @@ final class TransactionClient {
     private final boolean autocommit;
     private final List<Micro> seen = new ArrayList<>();
     private final List<Step> script = new ArrayList<>();
+    private final Deque<SideRequest> sideRequests = new ArrayDeque<>();
     private final long invoked = group.simulation.nowMicros();
     private final long seed = chance.bits();
     private final int giveUpAfter;
     private final TransactionMode mode =
         chance.with(0.5) ? TransactionMode.QUEUED : TransactionMode.OPTIMISTIC;
+    private final List<StatementCommand> sideWrites = SideRequest.writes(chance);
     private long clockMillis;
     private long writeSequence;
     private boolean commitSent;
@@ -189,6 +195,7 @@ final class TransactionClient {
       this.plan = plan;
       this.autocommit = autocommit;
       this.giveUpAfter = giveUpAfter;
+      sideRequests.addAll(SideRequest.beforeTheLists(chance));
     }
 
     // ---- the session
@@ -231,7 +238,7 @@ final class TransactionClient {
                   clock,
                   seed,
                   false,
-                  List.of(statement(plan.get(0)))),
+                  Stream.concat(Stream.of(statement(plan.get(0))), sideWrites.stream()).toList()),
           result -> end(Outcome.COMMITTED),
           this::autocommit);
     }
@@ -307,16 +314,20 @@ final class TransactionClient {
         resume();
         return;
       }
-      if (script.size() == giveUpAfter) {
+      if (!sideRequests.isEmpty()) {
+        sideRequest(sideRequests.getFirst());
+        return;
+      }
+      if (seen.size() == giveUpAfter) {
         provisional.rollback();
         end(Outcome.ROLLED_BACK);
         return;
       }
-      if (script.size() == plan.size()) {
+      if (seen.size() == plan.size()) {
         commit();
         return;
       }
-      Micro next = plan.get(script.size());
+      Micro next = plan.get(seen.size());
       inTurn(
           intentOf(statement(next)),
           () -> {
@@ -326,6 +337,22 @@ final class TransactionClient {
                 next instanceof Micro.Read read
                     ? new Micro.Read(read.key(), valuesOf(result.result()))
                     : next);
+            later(this::ifCurrent);
+          });
+    }
+
+    private void sideRequest(SideRequest request) {
+      List<StatementCommand> query = List.of(request.query());
+      inTurn(
+          request.isStep() ? intentOf(request.query()) : Intent.unknown(null),
+          () -> {
+            if (request.isStep()) {
+              script.add(new Step(query, provisional.step(query).seen()));
+            } else {
+              provisional.ask(query);
+            }
+            snapshots += request == SideRequest.LARGE_READ ? 1 : 0;
+            sideRequests.removeFirst();
             later(this::ifCurrent);
           });
     }
@@ -359,6 +386,7 @@ final class TransactionClient {
               .begin(
                   new TransactionStart(
                       session, clockMillis, seed, mode, TransactionLimits.DEFAULT, script));
+      provisional.setRoom(SideRequest.COUNTED_ROOM);
       if (script.isEmpty()) {
         step();
         return;
@@ -637,6 +665,7 @@ final class TransactionClient {
     @Override
     public void applied(long index, CommandResult result) {
       ended.run();
+      group.answered(index, result);
       boolean first = !over;
       over = true;
       if (first && chance.with(0.1)) {

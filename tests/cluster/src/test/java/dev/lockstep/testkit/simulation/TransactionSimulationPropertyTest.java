@@ -24,7 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>{@code -Dlockstep.transactions.seed=N} runs one seed, {@code
  * -Dlockstep.transactions.seeds=COUNT} that many, beginning with {@code
- * -Dlockstep.transactions.first=N}.
+ * -Dlockstep.transactions.first=N}. Every sixth log is also given to a {@link
+ * dev.lockstep.testkit.ReferenceReplica}; {@code -Dlockstep.transactions.reference=1} gives it all.
  */
 @Tag("slow")
 final class TransactionSimulationPropertyTest {
@@ -33,11 +34,17 @@ final class TransactionSimulationPropertyTest {
 
   @TempDir Path directory;
 
+  private final int referenceEvery =
+      Long.getLong("lockstep.transactions.seed") != null
+          ? 1
+          : Integer.getInteger("lockstep.transactions.reference", 6);
+
   private int committed;
   private int rolledBack;
   private int resumed;
   private int asked;
   private int fenced;
+  private int snapshots;
   private int terms;
 
   @Test
@@ -49,12 +56,20 @@ final class TransactionSimulationPropertyTest {
       run(seed);
     }
     String totals =
-        "seeds %d to %d: %d transactions committed, %d rolled back, %d resumed, %d asked for, %d fenced, %d terms"
+        "seeds %d to %d: %d transactions committed, %d rolled back, %d resumed, %d asked for, %d fenced, %d moved to a snapshot, %d terms"
             .formatted(
-                first, first + seeds - 1, committed, rolledBack, resumed, asked, fenced, terms);
+                first,
+                first + seeds - 1,
+                committed,
+                rolledBack,
+                resumed,
+                asked,
+                fenced,
+                snapshots,
+                terms);
     System.out.println(totals);
     if (seeds >= 60) {
-      assertThat(List.of(committed, rolledBack, resumed, asked, fenced, terms))
+      assertThat(List.of(committed, rolledBack, resumed, asked, fenced, snapshots, terms))
           .as(totals)
           .allMatch(count -> count > seeds / 6);
     }
@@ -67,6 +82,9 @@ final class TransactionSimulationPropertyTest {
     ReplicaGroup group = new ReplicaGroup(simulation, conditions, List.of("a", "b", "c"), place);
     try {
       run(group);
+      if (seed % referenceEvery == 0) {
+        group.compareWithReference();
+      }
     } catch (AssertionError | RuntimeException failure) {
       throw new AssertionError(
           "seed %d (run it alone: -Dlockstep.transactions.seed=%d):%n%s"
@@ -133,6 +151,7 @@ final class TransactionSimulationPropertyTest {
       resumed += client.resumed;
       asked += client.asked;
       fenced += client.fenced;
+      snapshots += client.snapshots;
     }
     terms += group.cluster.terms();
   }
