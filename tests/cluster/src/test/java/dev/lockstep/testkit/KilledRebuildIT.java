@@ -241,7 +241,7 @@ final class KilledRebuildIT {
     SameState.stopAndCompare(cluster);
     for (String id : cluster.nodes()) {
       assertThat(namesIn(database(id)))
-          .isSubsetOf("copies", "log", "members", "state", "state.applying");
+          .isSubsetOf("condemned", "copies", "log", "members", "state", "state.applying");
       assertThat(namesIn(database(id).resolve("copies"))).isEmpty();
       // The state, and the one before it.
       assertThat(namesIn(database(id).resolve("state")))

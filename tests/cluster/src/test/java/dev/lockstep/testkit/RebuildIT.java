@@ -196,7 +196,8 @@ final class RebuildIT {
     assertThat(ContentComparison.firstDifference(files.get(0), files.get(2))).isEmpty();
     for (String id : NODES) {
       Path data = directory.resolve(id).resolve("shop");
-      assertThat(leftovers(data)).isSubsetOf("copies", "log", "members", "state", "state.applying");
+      assertThat(leftovers(data))
+          .isSubsetOf("condemned", "copies", "log", "members", "state", "state.applying");
       if (Files.exists(data.resolve("copies"))) {
         assertThat(leftovers(data.resolve("copies"))).isEmpty();
       }
