@@ -237,6 +237,11 @@ final class KilledRebuildIT {
     SameState.await(cluster, PATIENCE);
     for (String id : cluster.nodes()) {
       assertThat(cluster.status(id).orElseThrow()).containsEntry("fault", "");
+      // A node that was just restarted may still be writing its first snapshot.
+      Path snapshots = database(id).resolve("log/snapshots");
+      await()
+          .atMost(PATIENCE)
+          .until(() -> namesIn(snapshots).stream().anyMatch(name -> name.startsWith("snapshot_")));
     }
     SameState.stopAndCompare(cluster);
     for (String id : cluster.nodes()) {
