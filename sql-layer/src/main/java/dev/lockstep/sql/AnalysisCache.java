@@ -1,6 +1,7 @@
 package dev.lockstep.sql;
 
 import dev.lockstep.sql.rows.RowAccess;
+import dev.lockstep.sql.rows.StatementRanges;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,8 +24,12 @@ final class AnalysisCache {
 
   private static final int ROW_ACCESSES_MAX = 512;
 
+  /** What one term of a statement's ranges counts for, in characters. */
+  private static final int TERM_CHARACTERS = 64;
+
   private static final class Half {
     final ConcurrentHashMap<String, Analysis> answers = new ConcurrentHashMap<>();
+    final ConcurrentHashMap<String, StatementRanges> ranges = new ConcurrentHashMap<>();
     final AtomicLong characters = new AtomicLong();
   }
 
@@ -62,7 +67,7 @@ final class AnalysisCache {
     required.put(statement, rights);
   }
 
-  /** What a single statement touches, or null if that is not known. */
+  /** The keys and numbers that a single statement takes, or null if that is not known. */
   RowAccess rowAccess(String statement) {
     return rowAccesses.get(statement);
   }
@@ -93,6 +98,30 @@ final class AnalysisCache {
     if (young.answers.put(text, analysis) == null
         && (young.characters.addAndGet(text.length()) > CHARACTERS_MAX
             || young.answers.size() > ANSWERS_MAX)) {
+      halves.compareAndSet(present, new Halves(new Half(), young));
+    }
+  }
+
+  /** The ranges of a single statement, or null if they are not known. */
+  StatementRanges ranges(String statement) {
+    Halves present = halves.get();
+    StatementRanges ranges = present.young.ranges.get(statement);
+    if (ranges == null) {
+      ranges = present.old.ranges.get(statement);
+      if (ranges != null) {
+        putRanges(statement, ranges);
+      }
+    }
+    return ranges;
+  }
+
+  void putRanges(String statement, StatementRanges ranges) {
+    Halves present = halves.get();
+    Half young = present.young;
+    long characters = statement.length() + (long) TERM_CHARACTERS * ranges.size();
+    if (young.ranges.put(statement, ranges) == null
+        && (young.characters.addAndGet(characters) > CHARACTERS_MAX
+            || young.ranges.size() > ANSWERS_MAX)) {
       halves.compareAndSet(present, new Halves(new Half(), young));
     }
   }

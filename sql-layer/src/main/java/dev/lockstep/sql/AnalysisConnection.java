@@ -2,6 +2,8 @@ package dev.lockstep.sql;
 
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
+import dev.lockstep.sql.rows.Schema;
+import dev.lockstep.sql.rows.StatementRanges;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import org.sqlite.SQLiteConnection;
@@ -31,7 +33,8 @@ final class AnalysisConnection implements AutoCloseable {
   private StatementCompiler compiler;
   private StatementDescriber describer;
   private AccessSchema accessSchema;
-  private RowAccesses rowAccesses;
+
+  private Schema schema;
   private int compilerSchemaVersion;
 
   private AnalysisConnection(SQLiteConnection connection) {
@@ -122,21 +125,16 @@ final class AnalysisConnection implements AutoCloseable {
     }
   }
 
-  /** What a statement touches; null if the schema is not the expected one. */
+  /** The keys and numbers that a statement takes; null if the schema is not the expected one. */
   RowAccess rowAccess(AnalyzedStatement statement, int schemaVersion) throws SQLException {
     begin.execute();
     try {
       if (readSchema() != schemaVersion) {
         return null;
       }
-      if (rowAccesses == null) {
-        rowAccesses = new RowAccesses(connection);
-      }
-      Program program = Program.explain(connection, statement.sql());
-      TableUse trees = program.tableUse();
-      return trees == null || !program.virtualTables().isEmpty()
-          ? RowAccess.UNKNOWN
-          : rowAccesses.of(statement.sql(), trees, statement.returnsRows());
+      // The text is parsed on the assumption that it compiles.
+      connection.prepareStatement(statement.sql()).close();
+      return RowAccesses.of(statement.sql(), statement.returnsRows(), schema());
     } catch (SQLException e) {
       if (SqlErrors.classify(e).isStatementError()) {
         // It was analysed under another schema, and says so when it runs.
@@ -148,13 +146,42 @@ final class AnalysisConnection implements AutoCloseable {
     }
   }
 
+  /** What a statement reads and changes; null if the schema is not the expected one. */
+  StatementRanges ranges(String sql, int schemaVersion) throws SQLException {
+    StatementKind kind = StatementShape.of(sql).kind();
+    if (kind != StatementKind.QUERY && kind != StatementKind.DML) {
+      return StatementRanges.OPAQUE;
+    }
+    begin.execute();
+    try {
+      if (readSchema() != schemaVersion) {
+        return null;
+      }
+      return StatementRanges.of(sql, schema());
+    } catch (SQLException e) {
+      if (SqlErrors.classify(e).isStatementError()) {
+        return StatementRanges.OPAQUE;
+      }
+      throw e;
+    } finally {
+      end();
+    }
+  }
+
+  private Schema schema() throws SQLException {
+    if (schema == null) {
+      schema = new Schema(connection);
+    }
+    return schema;
+  }
+
   /** Forgets what was of another schema; returns the version of the present one. */
   private int readSchema() throws SQLException {
     int version = schemaVersion();
     if (compiler == null || compilerSchemaVersion != version) {
       compiler = new StatementCompiler(connection);
       compilerSchemaVersion = version;
-      rowAccesses = null;
+      schema = null;
       closeCopies();
     }
     return version;

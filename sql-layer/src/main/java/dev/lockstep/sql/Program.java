@@ -176,15 +176,6 @@ final class Program {
     }
   }
 
-  /**
-   * The b-trees that it uses, without those that {@code nextval()} may write.
-   *
-   * @return null if it cannot be told
-   */
-  TableUse tableUse() {
-    return writesVirtualTable || usesTemp ? null : new TableUse(roots, writtenRoots);
-  }
-
   boolean writes() {
     return writes;
   }

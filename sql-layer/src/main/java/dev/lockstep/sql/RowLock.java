@@ -1,8 +1,11 @@
 package dev.lockstep.sql;
 
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -39,7 +42,35 @@ public record RowLock(
    * @param expression a number or text that each row has for itself
    * @param unqualified the same for a query of this table alone, whatever it calls it
    */
-  public record Key(String table, String expression, String unqualified) {}
+  public record Key(String table, String expression, String unqualified) {
+    private static final Pattern COLUMN = Pattern.compile("(?:`[^`]*+`)++");
+    private static final Pattern LITERAL = Pattern.compile("X?(?:'[^']*+')++|[^,]++");
+
+    /** The columns of the expression, in quotes. */
+    List<String> columns() {
+      return COLUMN.matcher(unqualified).results().map(MatchResult::group).toList();
+    }
+
+    /** The values of these columns. The expression is one column, or a list of their literals. */
+    Object[] columnValues(Object value) {
+      return unqualified.startsWith("`")
+          ? new Object[] {value}
+          : LITERAL.matcher((String) value).results().map(found -> parse(found.group())).toArray();
+    }
+
+    private static Object parse(String literal) {
+      if (literal.startsWith("'")) {
+        return literal.substring(1, literal.length() - 1).replace("''", "'");
+      } else if (literal.startsWith("X'")) {
+        return HexFormat.of().parseHex(literal, 2, literal.length() - 1);
+      } else if (literal.equals("NULL")) {
+        return null;
+      }
+      return literal.matches("-?\\d+")
+          ? (Object) Long.valueOf(literal)
+          : (Object) Double.valueOf(literal);
+    }
+  }
 
   public RowLock {
     keys = List.copyOf(keys);

@@ -1,5 +1,6 @@
 package dev.lockstep.sql;
 
+import dev.lockstep.sql.rows.ChangeCapture;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -36,6 +37,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   private final SQLiteConnection connection;
   private final StatementContext context = new StatementContext();
   private final OperationCount operations = new OperationCount();
+  private final ChangeCapture capture = new ChangeCapture(this);
   private boolean closed;
 
   /** Whether it has {@code nextval()}. */
@@ -103,6 +105,11 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   /** The connection itself. Statements made on it directly are the caller's to close. */
   public Connection connection() {
     return connection;
+  }
+
+  /** Finds out what statements on this writer read and change. */
+  public ChangeCapture capture() {
+    return capture;
   }
 
   /**

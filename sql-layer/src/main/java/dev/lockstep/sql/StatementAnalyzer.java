@@ -1,9 +1,13 @@
 package dev.lockstep.sql;
 
+import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
+import dev.lockstep.sql.rows.StatementRanges;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
 
 /**
  * Says what statements do, and refuses those that cannot be replicated. SQLite itself decides: the
@@ -109,7 +113,7 @@ public final class StatementAnalyzer implements AutoCloseable {
     return false;
   }
 
-  /** Which rows the statement touches, if that is known; else null. For event loops. */
+  /** The keys and numbers that a statement takes, if that is known; else null. For event loops. */
   public RowAccess rowAccessIfKnown(AnalyzedStatement statement) {
     boolean ofRowsAlone =
         (statement.kind() == StatementKind.QUERY || statement.kind() == StatementKind.DML)
@@ -121,7 +125,7 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Which rows the statement touches, remembered as answers are. May block on the disk.
+   * The keys and numbers that a statement takes, remembered as answers are. May block on the disk.
    *
    * @throws SQLException a fault of this node
    */
@@ -145,6 +149,61 @@ public final class StatementAnalyzer implements AutoCloseable {
     }
     present.putRowAccess(statement.sql(), access);
     return access;
+  }
+
+  /** What a statement reads and changes, if that is known; else null. For event loops. */
+  public StatementRanges rangesIfKnown(String sql) {
+    return cache.ranges(sql);
+  }
+
+  /**
+   * What a statement reads and changes, remembered as answers are. May block on the disk.
+   *
+   * @param sql one statement, as it stands in the log
+   * @return {@link StatementRanges#OPAQUE} also if it does not compile, or the schema is changing
+   * @throws SQLException a fault of this node
+   */
+  public StatementRanges ranges(String sql) throws SQLException {
+    AnalysisCache present = cache;
+    StatementRanges ranges = present.ranges(sql);
+    if (ranges != null) {
+      return ranges;
+    }
+    try {
+      ranges =
+          pool.use(
+              sql.length(),
+              Patience.ENDLESS,
+              connection -> connection.ranges(sql, present.schemaVersion()));
+    } catch (StatementException tooMuchToAnalyse) {
+      return StatementRanges.OPAQUE;
+    }
+    if (ranges == null) {
+      return StatementRanges.OPAQUE;
+    }
+    // The text of a statement about users may hold a password, which is not to be kept.
+    if (!ranges.isOpaque() || !AccessStatements.isMeantBy(StatementShape.of(sql))) {
+      present.putRanges(sql, ranges);
+    }
+    return ranges;
+  }
+
+  /**
+   * The ranges of rows as a connection sees them, with all their columns. May block on the disk.
+   *
+   * @param keys rowids, or primary keys if the table has no rowids; those of no row are left out
+   */
+  public List<KeyRange> rowRanges(String table, List<Object[]> keys, ScriptConnection on)
+      throws SQLException {
+    return ranges("SELECT * FROM main." + SqlNames.quoted(table)).rows(null, keys, on);
+  }
+
+  /** The same of rows that a query with FOR UPDATE has named by values of its key's expression. */
+  public List<KeyRange> rowRanges(RowLock.Key key, Collection<?> values, ScriptConnection on)
+      throws SQLException {
+    List<Object[]> keys = values.stream().map(key::columnValues).toList();
+    return ranges("SELECT * FROM main." + SqlNames.quoted(key.table()))
+        .rows(key.columns(), keys, on);
   }
 
   /** Its text may hold a password, which is not to be kept. */

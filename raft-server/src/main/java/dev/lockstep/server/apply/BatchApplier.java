@@ -20,7 +20,6 @@ import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.SessionTable;
 import dev.lockstep.server.state.StateConnection;
-import dev.lockstep.server.transaction.TransactionCounters;
 import dev.lockstep.sql.SqlError;
 import dev.lockstep.sql.SqlErrors;
 import dev.lockstep.sql.SqlFailure;
@@ -45,7 +44,7 @@ final class BatchApplier {
   private final StateConnection connection;
   private final ScriptRunner runner;
   private final SessionTable sessions;
-  private final TransactionCounters counters;
+  private final CommitCounters counters;
   private final CommandApplier applier;
   private final BiConsumer<Command, AppliedState> contents;
   private final LongConsumer applying;
@@ -70,7 +69,7 @@ final class BatchApplier {
       StateConnection connection,
       ScriptRunner runner,
       SessionTable sessions,
-      TransactionCounters counters,
+      CommitCounters counters,
       BiConsumer<Command, AppliedState> contents,
       LongConsumer applying,
       ResultHistory history)
@@ -104,11 +103,6 @@ final class BatchApplier {
   /** Whether each command stands alone, because a constraint may be checked at the commit only. */
   boolean defersConstraints() {
     return !deferringTables.isEmpty();
-  }
-
-  /** The tables of such constraints. */
-  Set<String> deferringTables() {
-    return deferringTables;
   }
 
   /** Whether commands may be such that each must have a SQLite transaction of its own. */
@@ -153,12 +147,9 @@ final class BatchApplier {
    * and have their results. It is all of them, unless their results are large: those of many
    * clients together would not fit the heap of any node.
    *
-   * @param inPlace how many of them, from the first, stand in the SQLite transaction that is open
-   *     then; none of them is one that stands alone
    * @throws ReplicaFault if something other than a statement failed; what is not stored is undone
    */
-  void apply(List<PendingCommand> batch, int inPlace) {
-    int stillInPlace = inPlace;
+  void apply(List<PendingCommand> batch) {
     resultBytes = 0;
     try {
       int from = 0;
@@ -172,8 +163,7 @@ final class BatchApplier {
             to++;
           }
         }
-        if (!applyTogether(batch.subList(from, to), from < stillInPlace)) {
-          stillInPlace = 0;
+        if (!applyTogether(batch.subList(from, to))) {
           continue;
         }
         if (batch.get(from).fixesContent()) {
@@ -202,6 +192,7 @@ final class BatchApplier {
 
   private boolean isAlone(PendingCommand pending) throws SQLException {
     return defersConstraints()
+        || pending.inPlace() != null
         || pending.containsDefinition()
         || pending.fixesContent()
         || pending.isCounted()
@@ -212,10 +203,11 @@ final class BatchApplier {
   /**
    * @return false if nothing was done, because one of them is alone from now on
    */
-  private boolean applyTogether(List<PendingCommand> commands, boolean begun) throws SQLException {
+  private boolean applyTogether(List<PendingCommand> commands) throws SQLException {
     AppliedState after;
     try {
-      after = begun ? attempt(commands) : null;
+      // The SQLite transaction of an entry that is in place is open already.
+      after = commands.get(0).inPlace() != null ? attempt(commands) : null;
       while (after == null) {
         if (commands.get(0).isCounted()) {
           connection.writer().forgetStatements();
@@ -263,7 +255,7 @@ final class BatchApplier {
     long bytes = 0;
     for (PendingCommand pending : commands) {
       if (bytes >= RESULT_BYTES_TOGETHER) {
-        // None of the rest is in place: those come first, and return nothing.
+
         break;
       }
       applying.accept(pending.index());

@@ -34,8 +34,6 @@ import dev.lockstep.server.state.Session;
 import dev.lockstep.server.state.SessionTable;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
-import dev.lockstep.server.transaction.ProposedTransaction;
-import dev.lockstep.server.transaction.TransactionCounters;
 import dev.lockstep.sql.SqliteWriter;
 import java.sql.SQLException;
 
@@ -58,7 +56,7 @@ final class CommandApplier {
   private final StateConnection connection;
   private final ScriptRunner runner;
   private final SessionTable sessions;
-  private final TransactionCounters counters;
+  private final CommitCounters counters;
   private final LockCalls lockCalls;
   private WireWriter encoded = newBuffer();
 
@@ -72,7 +70,7 @@ final class CommandApplier {
       StateConnection connection,
       ScriptRunner runner,
       SessionTable sessions,
-      TransactionCounters counters) {
+      CommitCounters counters) {
     this.counters = counters;
     this.connection = connection;
     this.runner = runner;
@@ -205,7 +203,7 @@ final class CommandApplier {
   private CommandResult write(PendingCommand pending, SessionId id, long sequence, long clock)
       throws SQLException, Dissolved, NotInPlace, BudgetExceeded {
     Session session = sessions.get(id);
-    ProposedTransaction inPlace = pending.inPlace();
+    ExecutedEntry inPlace = pending.inPlace();
     if (inPlace != null) {
       return record(pending, inPlace, session, sequence, clock);
     }
@@ -251,11 +249,7 @@ final class CommandApplier {
    * Records a transaction whose script was run where this command stands, and need not be again.
    */
   private CommandResult record(
-      PendingCommand pending,
-      ProposedTransaction inPlace,
-      Session session,
-      long sequence,
-      long clock)
+      PendingCommand pending, ExecutedEntry inPlace, Session session, long sequence, long clock)
       throws NotInPlace {
     if (session == null
         || sequence <= session.lastSequence()

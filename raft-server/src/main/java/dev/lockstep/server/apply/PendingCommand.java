@@ -14,7 +14,6 @@ import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.NewerFormatException;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.server.transaction.ProposedTransaction;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,7 +23,7 @@ final class PendingCommand {
   private final Command command;
   private CommandResult outcome;
   private CommandResult result;
-  private ProposedTransaction inPlace;
+  private ExecutedEntry inPlace;
   private boolean counted;
 
   private PendingCommand(CommittedEntry entry, Command command) {
@@ -101,11 +100,11 @@ final class PendingCommand {
   }
 
   /** The transaction whose script stands in the open SQLite transaction already, or null. */
-  ProposedTransaction inPlace() {
+  ExecutedEntry inPlace() {
     return inPlace;
   }
 
-  void setInPlace(ProposedTransaction transaction) {
+  void setInPlace(ExecutedEntry transaction) {
     inPlace = transaction;
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.server.apply;
 
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.server.access.Users;
@@ -38,12 +39,6 @@ import dev.lockstep.server.state.StateDirectory;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.state.StateSnapshot;
-import dev.lockstep.server.transaction.TransactionCounters;
-import dev.lockstep.server.transaction.TransactionOptions;
-import dev.lockstep.server.transaction.TransactionRegistry;
-import dev.lockstep.server.transaction.TurnAlarm;
-import dev.lockstep.server.transaction.TurnAlarmThread;
-import dev.lockstep.server.transaction.WriterAccess;
 import dev.lockstep.sql.SqlErrors;
 import dev.lockstep.sql.SqliteBackup;
 import java.io.IOException;
@@ -56,7 +51,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,12 +68,12 @@ public final class Replica implements StateMachine, AutoCloseable {
   private final StateOptions options;
   private final Disk disk;
   private final StateDirectory directory;
-  private final TransactionCounters counters = new TransactionCounters();
+  private final CommitCounters counters = new CommitCounters();
   private final WriterAccess access;
   private final SessionTable sessions;
   private final ReplicaListeners listeners = new ReplicaListeners();
   private final AppliedWaiters waiters = new AppliedWaiters(this::appliedIndex);
-  private final TransactionRegistry transactions;
+
   private final TransferPace snapshotPace;
   private final SnapshotStatus snapshotStatus = new SnapshotStatus();
 
@@ -97,13 +91,7 @@ public final class Replica implements StateMachine, AutoCloseable {
   /** Index of the last entry that the log gave, applied or not. Set by the log's thread alone. */
   private volatile long givenIndex;
 
-  private Replica(
-      StateOptions options,
-      TransactionOptions transactionOptions,
-      Disk disk,
-      LongSupplier nanoTime,
-      TurnAlarm alarm,
-      SessionLimits sessionLimits)
+  private Replica(StateOptions options, Disk disk, SessionLimits sessionLimits)
       throws IOException, SQLException {
     this.options = options;
     this.disk = disk;
@@ -124,25 +112,8 @@ public final class Replica implements StateMachine, AutoCloseable {
     this.applying = ApplyingMark.open(options.directory());
     this.room = new DiskRoom(disk, System::nanoTime, options.directory());
     this.shortage = new Shortage(options.database(), System::nanoTime, Shortage.RETRY_MILLIS);
-    this.access =
-        new WriterAccess(
-            this::currentFile,
-            this::appliedIndex,
-            this::valuesOf,
-            id -> lockHolders().contains(id),
-            this::deferringTables,
-            counters,
-            room);
-    this.transactions =
-        new TransactionRegistry(
-            options.database(),
-            transactionOptions,
-            nanoTime,
-            alarm,
-            access,
-            counters,
-            this::stepFailed);
-    this.health = new ReplicaHealth(options.database(), transactions, waiters, listeners);
+    this.access = new WriterAccess(room, this::stepFailed);
+    this.health = new ReplicaHealth(options.database(), waiters, listeners);
     try {
       this.writer =
           new StateWriter(
@@ -162,25 +133,13 @@ public final class Replica implements StateMachine, AutoCloseable {
    * @throws StateException if it belongs to another cluster or database, is of a newer format, or
    *     cannot be read
    */
-  public static Replica open(StateOptions options, TransactionOptions transactions) {
-    return open(
-        options,
-        transactions,
-        new Disk(),
-        System::nanoTime,
-        new TurnAlarmThread(options.database()),
-        SessionLimits.DEFAULT);
+  public static Replica open(StateOptions options) {
+    return open(options, new Disk(), SessionLimits.DEFAULT);
   }
 
-  static Replica open(
-      StateOptions options,
-      TransactionOptions transactionOptions,
-      Disk disk,
-      LongSupplier nanoTime,
-      TurnAlarm alarm,
-      SessionLimits sessionLimits) {
+  static Replica open(StateOptions options, Disk disk, SessionLimits sessionLimits) {
     try {
-      return new Replica(options, transactionOptions, disk, nanoTime, alarm, sessionLimits);
+      return new Replica(options, disk, sessionLimits);
     } catch (IOException | SQLException e) {
       String message =
           "the state in " + options.directory() + " cannot be opened: " + e.getMessage();
@@ -296,11 +255,8 @@ public final class Replica implements StateMachine, AutoCloseable {
     return sessions.locks().holders();
   }
 
-  private Set<String> deferringTables() {
-    return writer.deferringTables();
-  }
-
-  private SessionValues valuesOf(SessionId id) {
+  /** What the functions of a session answer, as of the last commit. */
+  public SessionValues valuesOf(SessionId id) {
     Session session = sessions.committed(id);
     return session == null ? SessionValues.NONE : session.values();
   }
@@ -313,10 +269,6 @@ public final class Replica implements StateMachine, AutoCloseable {
   /** To be called before the log starts. */
   public void addListener(ReplicaListener listener) {
     listeners.add(listener);
-  }
-
-  public TransactionRegistry transactions() {
-    return transactions;
   }
 
   /** The entries that it is going to skip, because an operator wants it so. */
@@ -417,7 +369,12 @@ public final class Replica implements StateMachine, AutoCloseable {
     waiters.fail(new LogFailure(LogFailure.Kind.STOPPED, reason));
   }
 
-  /** For tests that make the connection fail. */
+  /** See {@link dev.lockstep.server.state.WalCheckpoints#isWalLong}. */
+  public boolean isWalLong() {
+    return writer.isWalLong();
+  }
+
+  /** The writing connection, for the leader's speculative work. */
   public WriterAccess access() {
     return access;
   }
@@ -531,6 +488,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     values.put("file.walBytes", String.valueOf(walBytes()));
     values.put("disk.freeBytes", String.valueOf(room.freeBytes()));
     snapshotStatus.describe(values);
+    counters.describe(values);
   }
 
   @Override
@@ -594,13 +552,13 @@ public final class Replica implements StateMachine, AutoCloseable {
 
   @Override
   public void leadershipGained(long term) {
-    transactions.leadershipGained();
+
     listeners.tell(listener -> listener.leadershipGained(term));
   }
 
   @Override
   public void leadershipLost(LogStatus status) {
-    transactions.leadershipLost("this node does not lead any more: the transaction is rolled back");
+
     listeners.tell(listener -> listener.leadershipLost(status));
   }
 
@@ -640,7 +598,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     health.readFailed(e);
   }
 
-  /** Rolls back all transactions, releases all who wait, closes the file. Idempotent. */
+  /** Releases all who wait, closes the file. Idempotent. */
   @Override
   public void close() {
     if (health.isClosed()) {
@@ -650,7 +608,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     try {
       writer.close();
     } finally {
-      transactions.close();
+
       applying.close();
     }
   }

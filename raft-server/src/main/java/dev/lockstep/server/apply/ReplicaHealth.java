@@ -2,7 +2,6 @@ package dev.lockstep.server.apply;
 
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.state.ReplicaFault;
-import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.sql.SqlErrors;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -17,7 +16,6 @@ final class ReplicaHealth {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
   private final String database;
-  private final TransactionRegistry transactions;
   private final AppliedWaiters waiters;
   private final ReplicaListeners listeners;
 
@@ -31,13 +29,8 @@ final class ReplicaHealth {
 
   private volatile boolean closed;
 
-  ReplicaHealth(
-      String database,
-      TransactionRegistry transactions,
-      AppliedWaiters waiters,
-      ReplicaListeners listeners) {
+  ReplicaHealth(String database, AppliedWaiters waiters, ReplicaListeners listeners) {
     this.database = database;
-    this.transactions = transactions;
     this.waiters = waiters;
     this.listeners = listeners;
   }
@@ -83,7 +76,7 @@ final class ReplicaHealth {
   private boolean withdraw(String reason, boolean suspend) {
     // Before any entry is dropped, which the log then counts as applied: a transaction that waits
     // for one to be read from a fresh state is over when it goes on.
-    transactions.leadershipLost("this node has stopped serving the database: " + reason);
+    endServing("this node has stopped serving the database: " + reason);
     synchronized (this) {
       if (condemnation != null || fault != null || closed) {
         return false;
@@ -92,7 +85,7 @@ final class ReplicaHealth {
       condemnation = reason;
     }
     LOG.error("database {} is not served from this state: {}", database, reason);
-    transactions.leadershipLost("this node has stopped serving the database: " + reason);
+    endServing("this node has stopped serving the database: " + reason);
     waiters.stop(new LogFailure(LogFailure.Kind.STOPPED, reason));
     return true;
   }
@@ -120,14 +113,18 @@ final class ReplicaHealth {
       fault = reason;
       LOG.error("database {} stops: {}", database, reason);
     }
-    transactions.leadershipLost("this node has stopped serving the database: " + fault);
+    endServing("this node has stopped serving the database: " + fault);
     waiters.stop(new LogFailure(LogFailure.Kind.STOPPED, fault));
     return fault;
   }
 
   void close() {
     closed = true;
-    transactions.leadershipLost("this node stops: the transaction is rolled back");
+    endServing("this node stops: the transaction is rolled back");
     waiters.stop(new LogFailure(LogFailure.Kind.STOPPED, "the node stops"));
+  }
+
+  private void endServing(String reason) {
+    listeners.tell(listener -> listener.servingEnded(reason));
   }
 }

@@ -1,5 +1,7 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.state.MemberList;
 import java.nio.file.Path;
@@ -15,6 +17,12 @@ public interface ReplicaListener {
    * closed; the former file itself stays on disk until the next start.
    */
   default void fileReplaced(Path file) {}
+
+  /** An entry is about to be applied: no reader sees its changes yet. May be told again. */
+  default void applying(CommittedEntry entry, Command command) {}
+
+  /** The replica answers no client any more. Called on any thread, perhaps several times. */
+  default void servingEnded(String reason) {}
 
   /** So many entries were applied and stored, in so much time. */
   default void applied(int entries, long nanos) {}

@@ -5,7 +5,6 @@ import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.compare.ContentSnapshots;
 import dev.lockstep.server.compare.ResultHistory;
-import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.ApplyingMark;
 import dev.lockstep.server.state.MemberList;
@@ -16,9 +15,6 @@ import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StateDirectory;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.state.WalCheckpoints;
-import dev.lockstep.server.transaction.ProposedTransaction;
-import dev.lockstep.server.transaction.TransactionCounters;
-import dev.lockstep.server.transaction.WriterAccess;
 import dev.lockstep.sql.SqlErrors;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,7 +34,7 @@ final class StateWriter {
   private final StateOptions options;
   private final WriterAccess access;
   private final SessionTable sessions;
-  private final TransactionCounters counters;
+  private final CommitCounters counters;
   private final ApplyingMark applying;
   private final ReplicaHealth health;
   private final ReplicaListeners listeners;
@@ -74,7 +70,7 @@ final class StateWriter {
       StateOptions options,
       WriterAccess access,
       SessionTable sessions,
-      TransactionCounters counters,
+      CommitCounters counters,
       ApplyingMark applying,
       ReplicaHealth health,
       ReplicaListeners listeners,
@@ -178,15 +174,16 @@ final class StateWriter {
       if (!readAgain()) {
         throw new OutOfMemoryError("for reading the state again");
       }
-      int inPlace = keepCommon(commands);
+      takeOverWriter(commands.get(0));
+      for (PendingCommand pending : commands) {
+        listeners.tell(listener -> listener.applying(pending.entry(), pending.command()));
+      }
       try {
-        applier.apply(commands, inPlace);
+        applier.apply(commands);
       } finally {
-        access.speculation().closed();
         // What comes before a failure is stored.
         seeApplied();
       }
-      access.speculation().applied(stored(commands));
       releasedLocks = sessions.locks().takeReleased();
       checkpoints.committed(access.connection(), currentFile);
     } catch (SQLException e) {
@@ -203,32 +200,14 @@ final class StateWriter {
     }
   }
 
-  /** The entries of those commands that are stored. */
-  private List<CommittedEntry> stored(List<PendingCommand> commands) {
-    long last = applied.index();
-    return commands.stream()
-        .filter(command -> command.index() <= last)
-        .map(PendingCommand::entry)
-        .toList();
+  /** Rolls back the leader's speculative work, unless it is just what this entry does. */
+  private void takeOverWriter(PendingCommand next) throws SQLException {
+    boolean commitMatters = applier.defersConstraints() || applier.hasFullTextTables();
+    next.setInPlace(access.takeOver(commitMatters ? null : next.entry().command()));
   }
 
-  /** As {@link BatchApplier#deferringTables}. With the writer's lock held. */
-  Set<String> deferringTables() {
-    return applier.deferringTables();
-  }
-
-  /** How many of the commands stand already where the log says. */
-  private int keepCommon(List<PendingCommand> commands) throws SQLException {
-    if (applier.defersConstraints() || applier.hasFullTextTables()) {
-      access.rollback();
-      return 0;
-    }
-    List<CommittedEntry> entries = commands.stream().map(PendingCommand::entry).toList();
-    List<ProposedTransaction> kept = access.speculation().keepCommon(entries);
-    for (int i = 0; i < kept.size(); i++) {
-      commands.get(i).setInPlace(kept.get(i));
-    }
-    return kept.size();
+  boolean isWalLong() {
+    return checkpoints.isWalLong();
   }
 
   /** Tells what has changed with the last commits, also with those before a failure. */

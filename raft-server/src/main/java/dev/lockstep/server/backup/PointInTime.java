@@ -6,7 +6,6 @@ import dev.lockstep.server.command.SetClock;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.StateCopy;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.server.transaction.TransactionOptions;
 import dev.lockstep.sql.SqliteWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -262,9 +261,7 @@ public final class PointInTime {
       AppliedState state;
       Path result;
       try (Replica replica =
-          Replica.open(
-              new StateOptions(work, manifest.cluster(), manifest.database()),
-              TransactionOptions.DEFAULT)) {
+          Replica.open(new StateOptions(work, manifest.cluster(), manifest.database()))) {
         if (!replica.applied().equals(manifest.state())) {
           throw new BackupException(
               base.file()

@@ -124,7 +124,7 @@ final class Calls {
             database, freshness, readers, shared.results(), shared.statistics(), runner, cursors);
     this.spooled =
         new SpooledResults(cursors, shared.results(), shared.statistics(), shared.workers());
-    Steps steps = new Steps(database, shared.system(), writes, permissions, zone);
+    Steps steps = new Steps(database, shared.system(), freshness, writes, permissions, zone);
     this.transactions =
         new Transactions(
             database,
@@ -374,11 +374,6 @@ final class Calls {
   /** The read-only transaction that is open, as others see it, or null. */
   TransactionView readOnlyView(long nanoTime) {
     return transactions.readOnlyView(nanoTime);
-  }
-
-  /** Whether the connection's answer and its next request are to be in no queue. */
-  boolean isUrgent() {
-    return transactions.hasReadOnce();
   }
 
   int openCursors() {

@@ -160,7 +160,7 @@ final class DatabaseConversation implements Conversation {
   }
 
   private void callOnWorker(Request request, Plan known) {
-    if (!shared.workers().execute(() -> call(request, known), calls.isUrgent())) {
+    if (!shared.workers().execute(() -> call(request, known))) {
       request.answer(Failures.busy("too many requests wait for a thread of this node"));
     }
   }
@@ -170,7 +170,7 @@ final class DatabaseConversation implements Conversation {
     try {
       ServerMessage answer = request.start() ? calls.answer(request, known) : null;
       if (answer != null) {
-        if (!calls.isUrgent() && shared.workers().hasBacklog()) {
+        if (shared.workers().hasBacklog()) {
           request.leaveSending();
         }
         request.answer(answer);
@@ -341,7 +341,7 @@ final class DatabaseConversation implements Conversation {
     Request present = running;
     if (present != null) {
       present.outcome().interruptAgain();
-      if (shared.database().replica().transactions().isHanging()) {
+      if (shared.database().transactions().isHanging()) {
         present.outcome().abandon();
       }
     }

@@ -9,6 +9,7 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.client.ClientService.Greeting;
 import dev.lockstep.server.log.RepeatedTask;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.query.Caller;
@@ -111,7 +112,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
             new NodeReports(status),
             new Semaphore(STATE_COPIES_MAX),
             new AnsweredRequests(measurements, slow, statistics));
-    replica.transactions().useReadIndex(database::readIndex);
+
     this.sweeper =
         RepeatedTask.schedule(
             database.timer(),
@@ -242,7 +243,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     values.put("readers.inUse", String.valueOf(readers.leased()));
     values.put("readers.waiting", String.valueOf(readers.waiting()));
     values.put("readers.idle", String.valueOf(readers.idle()));
-    database.replica().transactions().describe(values);
+    database.transactions().describe(values);
   }
 
   /** Answers new requests with UNAVAILABLE from now on; those that have begun go on. */
@@ -277,7 +278,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
         slow.sweep();
       }
       conversations.sweep(now);
-      database.replica().transactions().expire(now);
+      database.transactions().expire(now);
     } catch (RuntimeException e) {
       // A timer that throws is not called again.
       LOG.error("the sweep failed", e);

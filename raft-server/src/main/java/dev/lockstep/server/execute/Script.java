@@ -29,7 +29,9 @@ public final class Script {
 
   /** The same surroundings for a query that leaves no trace in the script. */
   public Script aside() {
-    return new Script(clockMillis, seed, values);
+    Script aside = new Script(clockMillis, seed, values);
+    aside.statementsRun = statementsRun;
+    return aside;
   }
 
   long clockMillis() {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +45,7 @@ final class DivergenceWatch implements AutoCloseable {
   private final CheckOptions options;
   private final ReplicatedLog log;
   private final Replica replica;
+  private final IntSupplier openTransactions;
   private final DivergenceSearch search;
   private final Thread thread;
 
@@ -90,7 +92,9 @@ final class DivergenceWatch implements AutoCloseable {
       Members members,
       ReplicatedLog log,
       Replica replica,
+      IntSupplier openTransactions,
       DivergenceSearch search) {
+    this.openTransactions = openTransactions;
     this.search = search;
     this.config = config;
     this.members = members;
@@ -269,8 +273,7 @@ final class DivergenceWatch implements AutoCloseable {
     long changed = replica.lastChangeIndex();
     boolean enough = replica.appliedIndex() - proposedApplied >= options.commands();
     boolean due = millis >= options.millis() && changed > coveredIndex;
-    if (enough
-        || due && !yields(changed != proposedChange, replica.transactions().count(), millis)) {
+    if (enough || due && !yields(changed != proposedChange, openTransactions.getAsInt(), millis)) {
       propose(status.term(), place, changed, now);
     }
   }

@@ -241,7 +241,7 @@ public final class LockstepNode implements AutoCloseable {
    * and only the end of the process helps.
    */
   public boolean isHanging() {
-    return parts.replica().transactions().isHanging();
+    return parts.transactions().isHanging();
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.lockstep.server.apply.ReplicaListener;
 import dev.lockstep.server.backup.Archive;
 import dev.lockstep.server.backup.FormerSpool;
 import dev.lockstep.server.client.DatabaseService;
+import dev.lockstep.server.lock.AlarmThread;
 import dev.lockstep.server.log.RecoveringLog;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.metrics.Measurements;
@@ -16,6 +17,7 @@ import dev.lockstep.server.state.NewerFormatException;
 import dev.lockstep.server.state.StateCopy;
 import dev.lockstep.server.state.StateDamagedException;
 import dev.lockstep.server.state.StateException;
+import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.sql.SqliteVersion;
 import dev.lockstep.sql.StatementAnalyzer;
 import java.io.IOException;
@@ -53,6 +55,7 @@ final class NodeParts implements AutoCloseable {
   private final Deque<AutoCloseable> taken = new ArrayDeque<>();
 
   private Replica replica;
+  private TransactionRegistry transactions;
   private ReplicatedLog log;
 
   /** Null if the node does not archive. */
@@ -144,7 +147,7 @@ final class NodeParts implements AutoCloseable {
     sqliteVersion = SqliteVersion.requireSafe();
     StateCopy.remove(directory.copiesOf(config.database()));
     StateCopy.remove(directory.receivedOf(config.database()));
-    replica = took(Replica.open(PartOptions.state(config, directory), config.transactions()));
+    replica = took(Replica.open(PartOptions.state(config, directory)));
     replica.room().watch(directory.logOf(config.database()));
     StatementAnalyzer analyzer = took(StatementAnalyzer.open(replica.currentFile()));
     ScheduledThreadPoolExecutor timer = newTimer();
@@ -153,6 +156,15 @@ final class NodeParts implements AutoCloseable {
     checkCluster(replica.members());
     members.membersChanged(replica.members());
     replica.addListener(events);
+    transactions =
+        took(
+            TransactionRegistry.open(
+                config.database(),
+                replica,
+                analyzer,
+                config.transactions(),
+                System::nanoTime,
+                new AlarmThread(config.database())));
     replica.addListener(members);
     replica.addListener(listener);
     if (condemned != null) {
@@ -182,7 +194,7 @@ final class NodeParts implements AutoCloseable {
     DivergenceSearch search =
         new DivergenceSearch(
             config, replica, LedTerms.watch(config.node(), replica, log), condemnedStates);
-    watch = took(new DivergenceWatch(config, members, log, replica, search));
+    watch = took(new DivergenceWatch(config, members, log, replica, transactions::count, search));
     MemberLedger ledger = new MemberLedger(config.database(), log, replica);
     keeper =
         took(
@@ -209,6 +221,7 @@ final class NodeParts implements AutoCloseable {
                     new MemberChanges(config, members, log, ledger, statuses),
                     log,
                     replica,
+                    transactions,
                     analyzer,
                     timer),
                 description,
@@ -245,6 +258,10 @@ final class NodeParts implements AutoCloseable {
         config.node(),
         sqliteVersion,
         productVersion());
+  }
+
+  TransactionRegistry transactions() {
+    return transactions;
   }
 
   Replica replica() {

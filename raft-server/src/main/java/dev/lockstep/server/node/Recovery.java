@@ -41,8 +41,7 @@ public final class Recovery {
   public static Survivor look(Path data) throws NodeStartException {
     NodeConfig config = stored(data);
     try (DataDirectory directory = DataDirectory.openStopped(data, config.database());
-        Replica replica =
-            Replica.open(PartOptions.state(config, directory), config.transactions())) {
+        Replica replica = Replica.open(PartOptions.state(config, directory))) {
       return new Survivor(
           config.node(),
           config.cluster(),

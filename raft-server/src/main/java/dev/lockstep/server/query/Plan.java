@@ -7,8 +7,11 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.QueryWatch;
 import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.transaction.StepCost;
 import dev.lockstep.sql.AccessChange;
 import dev.lockstep.sql.Analysis;
 import dev.lockstep.sql.AnalyzedStatement;
@@ -199,6 +202,11 @@ public record Plan(
         && loops() == Loops.NONE
         && schemaVersion != Analysis.NO_VERSION
         && !mayHang();
+  }
+
+  /** What its statements may take as a step, or in a trial. */
+  public StepCost cost(QueryWatch memory) {
+    return new StepCost(loops(), new ValueLimit(memory.valueBytesMax(largeValues())), mayHang());
   }
 
   /** Whether it is VACUUM, which cannot run in a transaction. */

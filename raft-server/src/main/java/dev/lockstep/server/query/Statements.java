@@ -63,7 +63,7 @@ public final class Statements {
 
   /** Its INSERT, if that may have to avoid the keys of open transactions; else null. */
   private Plan.Statement drawingInsert(Plan plan) {
-    return database.replica().transactions().keys().isEmpty() ? null : plan.soleInsert();
+    return database.transactions().keys().isEmpty() ? null : plan.soleInsert();
   }
 
   /** Finds the plan. Blocks. */

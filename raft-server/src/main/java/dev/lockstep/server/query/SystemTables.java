@@ -3,6 +3,7 @@ package dev.lockstep.server.query;
 import dev.lockstep.protocol.OpenConnection;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.access.Users;
+import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.ServedDatabase;
@@ -168,7 +169,7 @@ public final class SystemTables implements SystemContent {
   }
 
   private void transactions(Rows rows) throws SQLException {
-    List<TransactionView> views = new ArrayList<>(database.replica().transactions().views());
+    List<TransactionView> views = new ArrayList<>(database.transactions().views());
     views.addAll(snapshots.get());
     long now = System.currentTimeMillis();
     for (TransactionView view : views) {
@@ -183,7 +184,8 @@ public final class SystemTables implements SystemContent {
           view.writes() ? 1 : 0,
           view.number(),
           view.waitsFor(),
-          view.waitsOn());
+          view.waitsOn(),
+          view.waitType());
     }
   }
 

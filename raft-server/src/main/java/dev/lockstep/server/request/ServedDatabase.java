@@ -8,6 +8,7 @@ import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReadLease;
 import dev.lockstep.server.log.ReplicatedLog;
+import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.sql.StatementAnalyzer;
 import java.security.SecureRandom;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -21,6 +22,7 @@ public final class ServedDatabase {
   private final Membership membership;
   private final ReplicatedLog log;
   private final Replica replica;
+  private final TransactionRegistry transactions;
   private final StatementAnalyzer analyzer;
   private final ScheduledThreadPoolExecutor timer;
   private final DatabaseClock clock = new DatabaseClock();
@@ -33,12 +35,14 @@ public final class ServedDatabase {
       Membership membership,
       ReplicatedLog log,
       Replica replica,
+      TransactionRegistry transactions,
       StatementAnalyzer analyzer,
       ScheduledThreadPoolExecutor timer) {
     this.options = options;
     this.membership = membership;
     this.log = log;
     this.replica = replica;
+    this.transactions = transactions;
     this.analyzer = analyzer;
     this.timer = timer;
     this.queries = QueryWatch.ofThisProcess(timer);
@@ -66,6 +70,10 @@ public final class ServedDatabase {
 
   public Replica replica() {
     return replica;
+  }
+
+  public TransactionRegistry transactions() {
+    return transactions;
   }
 
   public StatementAnalyzer analyzer() {

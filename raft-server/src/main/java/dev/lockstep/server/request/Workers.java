@@ -122,25 +122,12 @@ public final class Workers {
    * @return false if the queue is full or the workers are stopped: the task will not run
    */
   public boolean execute(Runnable task) {
-    return execute(task, false);
-  }
-
-  /**
-   * As {@link #execute(Runnable)}.
-   *
-   * @param urgent whether it passes those that wait
-   */
-  public boolean execute(Runnable task, boolean urgent) {
     synchronized (this) {
       int free = Math.max(0, runningMax - active());
       if (pool.isShutdown() || queue.size() >= queueMax + free) {
         return false;
       }
-      if (urgent) {
-        queue.addFirst(task);
-      } else {
-        queue.addLast(task);
-      }
+      queue.addLast(task);
     }
     if (wakeIfWanted()) {
       return true;

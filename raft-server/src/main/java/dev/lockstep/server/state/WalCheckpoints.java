@@ -51,6 +51,7 @@ public final class WalCheckpoints implements AutoCloseable {
   private boolean running;
   private boolean closed;
   private int commits;
+  private volatile boolean walLong;
 
   /** Pages in the WAL when the background was last asked. */
   private long requestedAt;
@@ -66,6 +67,11 @@ public final class WalCheckpoints implements AutoCloseable {
     thread.start();
   }
 
+  /** Whether the WAL should begin anew, which it can only while no reader pins a state. */
+  public boolean isWalLong() {
+    return walLong;
+  }
+
   /** Called by the holder of the writing connection after a commit. */
   public void committed(StateConnection connection, Path file) throws SQLException {
     if (++commits % COMMITS_BETWEEN != 0) {
@@ -73,6 +79,7 @@ public final class WalCheckpoints implements AutoCloseable {
     }
     SqliteCheckpoint.Progress progress = SqliteCheckpoint.look(connection.writer());
     long left = progress.walPages() - progress.copiedPages();
+    walLong = progress.walPages() > LONG_PAGES;
     if (progress.walPages() > LONG_PAGES && left > 0 && left <= LAST_PAGES) {
       try {
         SqliteCheckpoint.run(connection.writer());

@@ -1,17 +1,21 @@
 package dev.lockstep.server.step;
 
+import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Fingerprint;
 import dev.lockstep.protocol.Receipt;
+import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.log.CommitDelay;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.transaction.DrawnKeys;
-import dev.lockstep.server.transaction.Intent;
+import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.ProvisionalTransaction;
+import dev.lockstep.server.transaction.RowTakenException;
 import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.server.transaction.TransactionStart;
-import java.util.concurrent.CompletableFuture;
+import java.sql.SQLException;
 
 /**
  * A transaction of one connection that may write, before its commit. Safe for use by several
@@ -29,7 +33,7 @@ final class OpenTransaction {
   private boolean committing;
   private boolean rollbackWanted;
 
-  /** What its requests have waited for a thread and for their turns; they come one by one. */
+  /** What its requests have waited for a thread; they come one by one. */
   private long queuedNanos;
 
   OpenTransaction(
@@ -77,30 +81,56 @@ final class OpenTransaction {
     return key >>> DrawnKeys.KEY_BITS == 0 ? key : 0;
   }
 
-  /**
-   * A request begins: waits until it may be worked on. To be followed by {@link #requestEnded} in
-   * any case.
-   */
-  void awaitTurn(Request request, Intent intent) throws RefusedException, TransactionLostException {
-    for (Intent next = intent; next != null; next = provisional.lookUpKeys(next)) {
-      CompletableFuture<TransactionLostException> turn = new CompletableFuture<>();
-      provisional.whenTurn(next, turn::complete);
-      TransactionLostException lost = request.await(turn);
-      if (lost != null) {
-        throw lost;
-      }
-    }
+  /** Work that may have to wait for a lock. */
+  interface Locking<T> {
+    T run() throws TransactionLostException, LockWaitException, RefusedException, SQLException;
+  }
+
+  /** A request begins. To be followed by {@link #endRequest} in any case. */
+  void beginRequest(Request request) throws TransactionLostException {
+    provisional.beginRequest();
     queuedNanos += System.nanoTime() - request.arrivedNanos();
   }
 
-  /** How long its commit may wait for those of others. */
-  CommitDelay commitDelay() {
-    return CommitDelay.after(queuedNanos, provisional.siblings());
+  /**
+   * Does work, and again after each wait for a lock.
+   *
+   * @param interrupt how an end of the request interrupts the work
+   */
+  <T> T withLocks(Request request, Runnable interrupt, Locking<T> work)
+      throws TransactionLostException, RefusedException, SQLException {
+    while (true) {
+      request.begun(System.nanoTime());
+      request.enter(interrupt);
+      try {
+        return work.run();
+      } catch (LockWaitException wait) {
+        try {
+          provisional.waited(request.await(wait.outcome()));
+        } catch (RowTakenException e) {
+          throw refusal(e);
+        }
+      }
+    }
+  }
+
+  /** The driver asks again for a row that it waits for, so that its own time limit counts. */
+  static RefusedException refusal(RowTakenException taken) {
+    return new RefusedException(
+        new Failure(
+            taken.waits() ? FailureKind.BUSY : FailureKind.STATEMENT, "55P03", taken.getMessage()));
+  }
+
+  /** How long its commit may wait for those of others. Not at all if others wait for its locks. */
+  CommitDelay commitDelay(TransactionRegistry others) {
+    return provisional.isWaitedFor()
+        ? CommitDelay.NONE
+        : CommitDelay.after(queuedNanos, others.siblingsOf(provisional));
   }
 
   /** The request is over, whatever came of it. */
-  void requestEnded() {
-    provisional.requestEnded();
+  void endRequest() {
+    provisional.endRequest();
   }
 
   /** Whether nothing more can be done in it. */

@@ -86,7 +86,7 @@ public final class ReadOnlyTransactions {
 
   private void begin(long number, TransactionOptions options, long clockMillis, long seed) {
     end();
-    TransactionLimits most = database.replica().transactions().limits();
+    TransactionLimits most = database.transactions().limits();
     latest =
         new SnapshotTransaction(
             number,

@@ -187,6 +187,7 @@ final class SnapshotTransaction {
             false,
             null,
             null,
+            null,
             null);
   }
 

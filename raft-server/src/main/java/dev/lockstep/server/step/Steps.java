@@ -4,7 +4,6 @@ import dev.lockstep.protocol.ClientMessage.Describe;
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ClientMessage.Resume;
 import dev.lockstep.protocol.Expectation;
-import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.protocol.Receipt;
@@ -18,9 +17,9 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.execute.StepResult;
-import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.query.ClientZone;
 import dev.lockstep.server.query.Descriptions;
+import dev.lockstep.server.query.Freshness;
 import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.query.SystemQuery;
@@ -30,8 +29,8 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.DrawnKeys;
-import dev.lockstep.server.transaction.Intent;
 import dev.lockstep.server.transaction.KeyedStep;
+import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.ProvisionalTransaction;
 import dev.lockstep.server.transaction.RowTakenException;
 import dev.lockstep.server.transaction.TransactionLostException;
@@ -44,7 +43,6 @@ import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.StatementAnalyzer;
 import dev.lockstep.sql.StatementException;
 import dev.lockstep.sql.SystemContent;
-import dev.lockstep.sql.rows.Footprint;
 import dev.lockstep.sql.rows.KeyedInsert;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
@@ -53,7 +51,6 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,6 +63,7 @@ public final class Steps {
 
   private final ServedDatabase database;
   private final SystemContent system;
+  private final Freshness freshness;
   private final Writes writes;
   private final Permissions permissions;
   private final ClientZone zone;
@@ -73,25 +71,22 @@ public final class Steps {
   public Steps(
       ServedDatabase database,
       SystemContent system,
+      Freshness freshness,
       Writes writes,
       Permissions permissions,
       ClientZone zone) {
     this.database = database;
     this.system = system;
+    this.freshness = freshness;
     this.writes = writes;
     this.permissions = permissions;
     this.zone = zone;
   }
 
-  /** Work in a transaction whose turn has come. */
-  private interface Work {
-    ServerMessage run() throws TransactionLostException, RefusedException, SQLException;
-  }
-
   /** The one statement of a request, under the committed schema. */
   private record Foreseen(Analysis analysis, Plan plan) {}
 
-  /** Runs a step when the transaction's turn has come. */
+  /** Runs a step. */
   ServerMessage run(Request request, Execute execute, OpenTransaction transaction)
       throws RefusedException {
     ProvisionalTransaction provisional = transaction.provisional();
@@ -108,8 +103,8 @@ public final class Steps {
       boolean reads = foreseen != null && !foreseen.plan().writes();
       do {
         List<NumberRange> numbers = sequences.ranges();
-        Intent intent = intentOf(execute, foreseen, provisional, numbers);
-        answer = run(request, execute, intent, numbers, reads, transaction);
+
+        answer = run(request, execute, numbers, reads, transaction);
       } while (sequences.reserveLacking());
       return answer;
     } catch (SQLException e) {
@@ -152,7 +147,6 @@ public final class Steps {
   private ServerMessage run(
       Request request,
       Execute execute,
-      Intent intent,
       List<NumberRange> numbers,
       boolean reads,
       OpenTransaction transaction)
@@ -163,18 +157,21 @@ public final class Steps {
           transaction.provisional().cancel();
           query.interrupt();
         };
-    Work step = () -> step(execute, intent, numbers, transaction, query);
-    return inTurn(
+    OpenTransaction.Locking<ServerMessage> step =
+        () -> step(request, interrupt, execute, numbers, transaction, query);
+    return inRequest(
         request,
-        intent,
         transaction,
         interrupt,
         reads ? () -> watched(request, transaction.provisional(), interrupt, step) : step);
   }
 
   private ServerMessage watched(
-      Request request, ProvisionalTransaction provisional, Runnable interrupt, Work work)
-      throws TransactionLostException, RefusedException, SQLException {
+      Request request,
+      ProvisionalTransaction provisional,
+      Runnable interrupt,
+      OpenTransaction.Locking<ServerMessage> work)
+      throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     QueryWatch.Query query = database.queries().begin(request);
     try {
       query.enter(interrupt);
@@ -186,7 +183,7 @@ public final class Steps {
     }
   }
 
-  /** Null if it is not that simple. Whatever is wrong with it is found again in its turn. */
+  /** Null if it is not that simple. Whatever is wrong with it is found again by the step. */
   private Foreseen foresee(Request request, Execute execute, ProvisionalTransaction provisional) {
     String text = execute.calls().get(0).sql();
     StatementAnalyzer analyzer = database.analyzer();
@@ -206,44 +203,31 @@ public final class Steps {
     }
   }
 
-  /** What a step is going to touch. */
-  private Intent intentOf(
-      Execute execute,
-      Foreseen foreseen,
-      ProvisionalTransaction provisional,
-      List<NumberRange> numbers) {
-    String text = execute.calls().get(0).sql();
-    if (foreseen == null) {
-      return Intent.unknown(text);
+  /** Lets a first query see all that was committed before its request came. */
+  private void refresh(
+      Request request, Runnable interrupt, List<StatementCommand> step, OpenTransaction transaction)
+      throws RefusedException {
+    transaction
+        .provisional()
+        .refresh(
+            step,
+            () -> {
+              long before = database.replica().appliedIndex();
+              boolean waited = freshness.awaitCommitted(request) > before;
+              request.enter(interrupt);
+              return waited;
+            });
+  }
+
+  /** Whether it is an INSERT that returns its key, or that must avoid the keys of those that do. */
+  private boolean drawsKeys(Plan plan) throws SQLException {
+    Plan.Statement only = plan.soleInsert();
+    DrawnKeys keys = database.transactions().keys();
+    if (only == null || (!only.analyzed().returnsRows() && keys.isEmpty())) {
+      return false;
     }
-    Plan.Statement only = foreseen.plan().statements().get(0);
-    RowLock lock = foreseen.plan().rowLock();
-    if (lock != null && lock.whenTaken() != RowLock.WhenTaken.WAIT) {
-      return new Intent(text, RowAccess.NOT_WAITING, List.of(), false);
-    }
-    DrawnKeys keys = database.replica().transactions().keys();
-    boolean mayDraw =
-        foreseen.plan().soleInsert() != null && (only.analyzed().returnsRows() || !keys.isEmpty());
-    if (provisional.isLong() && !mayDraw) {
-      return Intent.unknown(text);
-    }
-    try {
-      RowAccess access = database.analyzer().rowAccess(only.analyzed());
-      if (lock != null) {
-        access = access.forUpdate();
-      }
-      KeyedInsert insert = mayDraw ? access.keyedInsert() : null;
-      boolean draws = insert != null && (access.returnsRows() || keys.has(insert.table()));
-      return new Intent(
-          text,
-          provisional.numbers().takesAnyAsRow() ? RowAccess.UNKNOWN : access,
-          only.call().parameterRows(),
-          draws,
-          numbers,
-          null);
-    } catch (SQLException e) {
-      return Intent.unknown(text);
-    }
+    KeyedInsert insert = database.analyzer().rowAccess(only.analyzed()).keyedInsert();
+    return insert != null && (only.analyzed().returnsRows() || keys.has(insert.table()));
   }
 
   /**
@@ -262,9 +246,8 @@ public final class Steps {
   /** Answers what a statement is, under the schema that the transaction sees. No step. */
   public ServerMessage describe(Request request, Describe describe, OpenTransaction transaction)
       throws RefusedException {
-    return inTurn(
+    return inRequest(
         request,
-        Intent.unknown(describe.sql()),
         transaction,
         transaction.provisional()::cancel,
         () -> {
@@ -283,13 +266,15 @@ public final class Steps {
   /** Runs the steps that the transaction has taken elsewhere. */
   ServerMessage replay(Request request, Resume resume, OpenTransaction transaction)
       throws RefusedException {
-    return inTurn(
+    return inRequest(
         request,
-        Intent.unknown(null),
         transaction,
         transaction.provisional()::cancel,
         () -> {
           transaction.provisional().allow(resume.timeoutMillis());
+          transaction.provisional().resume();
+          refresh(
+              request, transaction.provisional()::cancel, NodeValueRule.PLACEHOLDER, transaction);
           for (ScriptStep step : resume.steps()) {
             if (request.isOver() || !isAsBefore(executeOf(resume, step), step, transaction)) {
               transaction.rollback();
@@ -300,14 +285,15 @@ public final class Steps {
         });
   }
 
-  private ServerMessage inTurn(
-      Request request, Intent intent, OpenTransaction transaction, Runnable interrupt, Work work)
+  private ServerMessage inRequest(
+      Request request,
+      OpenTransaction transaction,
+      Runnable interrupt,
+      OpenTransaction.Locking<ServerMessage> work)
       throws RefusedException {
     try {
-      transaction.awaitTurn(request, intent);
-      request.begun(System.nanoTime());
-      request.enter(interrupt);
-      ServerMessage answer = work.run();
+      transaction.beginRequest(request);
+      ServerMessage answer = transaction.withLocks(request, interrupt, work);
       Failure ended = request.leave();
       // A step that was taken is reported as taken, whatever has ended the request.
       return ended == null || answer instanceof ServerMessage.Stepped ? answer : ended;
@@ -318,7 +304,7 @@ public final class Steps {
       return analysisFailed(e);
     } finally {
       request.leave();
-      transaction.requestEnded();
+      transaction.endRequest();
     }
   }
 
@@ -329,12 +315,13 @@ public final class Steps {
   }
 
   private ServerMessage step(
+      Request request,
+      Runnable interrupt,
       Execute execute,
-      Intent intent,
       List<NumberRange> numbers,
       OpenTransaction transaction,
       SystemQuery query)
-      throws TransactionLostException, RefusedException, SQLException {
+      throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     long index = database.replica().appliedIndex();
     Plan plan;
     try {
@@ -355,6 +342,9 @@ public final class Steps {
     if (plan.statements().isEmpty()) {
       return new ServerMessage.Executed(index, false, List.of(StatementResult.ofCounts(0)));
     }
+    if (plan.joinsSystemTables()) {
+      refresh(request, interrupt, NodeValueRule.PLACEHOLDER, transaction);
+    }
     if (runsBeside(plan, transaction.provisional())) {
       return runBeside(execute, plan, transaction, query);
     }
@@ -369,7 +359,13 @@ public final class Steps {
       return answer(index, transaction.provisional().ask(commands));
     }
     transaction.provisional().allow(execute.timeoutMillis());
-    KeyedStep keyed = intent.drawsKeys() ? keyed(plan, commands, 0) : null;
+    if (plan.rowLock() == null) {
+      refresh(request, interrupt, commands, transaction);
+    }
+    KeyedStep keyed =
+        !transaction.provisional().definesSchema() && drawsKeys(plan)
+            ? keyed(plan, commands, 0)
+            : null;
     StepResult result = run(plan, commands, keyed, transaction.provisional());
     if (result.result() == ProvisionalTransaction.NO_ROOM) {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
@@ -397,7 +393,7 @@ public final class Steps {
 
   private ServerMessage runBeside(
       Execute execute, Plan plan, OpenTransaction transaction, SystemQuery query)
-      throws TransactionLostException, RefusedException, SQLException {
+      throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     ProvisionalTransaction provisional = transaction.provisional();
     if (plan.joinsSystemTables()) {
       NodeValueRule.admit(plan, NodeValueRule.PLACEHOLDER, provisional);
@@ -424,7 +420,7 @@ public final class Steps {
    * @return null if it is none: it does not tell anything, or the schema is another one by now
    */
   private static StepResult refusal(RefusedException refused, ProvisionalTransaction provisional)
-      throws TransactionLostException {
+      throws TransactionLostException, LockWaitException {
     String probe = refused.probe();
     if (probe == null || probe.getBytes(StandardCharsets.UTF_8).length > Limits.SQL_BYTES_MAX) {
       return null;
@@ -440,38 +436,18 @@ public final class Steps {
       List<StatementCommand> commands,
       KeyedStep keyed,
       ProvisionalTransaction provisional)
-      throws TransactionLostException, RefusedException, SQLException {
+      throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     NodeValueRule.admit(plan, commands, provisional);
-    if (plan.mayHang()) {
-      provisional.noteMayHang();
-    }
-    provisional.expect(
-        plan.loops(), new ValueLimit(database.queries().valueBytesMax(plan.largeValues())));
+    provisional.expect(plan.cost(database.queries()));
     RowLock lock = plan.rowLock();
     if (lock == null) {
       return keyed == null ? provisional.step(commands) : provisional.step(keyed);
     }
     try {
-      return provisional.stepLocking(commands.get(0), lock, claimedLate(plan));
+      return provisional.stepLocking(commands.get(0), lock);
     } catch (RowTakenException e) {
-      // The client asks again for a row that it waits for, and others go on meanwhile.
-      throw new RefusedException(
-          new Failure(
-              e.waits() ? FailureKind.BUSY : FailureKind.STATEMENT, "55P03", e.getMessage()));
+      throw OpenTransaction.refusal(e);
     }
-  }
-
-  /** NOWAIT has waited for no rows, and claims them when it has their locks. */
-  private Footprint claimedLate(Plan plan) throws SQLException {
-    if (plan.rowLock().whenTaken() != RowLock.WhenTaken.FAIL) {
-      return new Footprint();
-    }
-    Plan.Statement query = plan.statements().get(0);
-    return database
-        .analyzer()
-        .rowAccess(query.analyzed())
-        .footprint(
-            query.call().parameterRows(), false, table -> true, sequence -> LongStream.empty());
   }
 
   /** The answer to what is no step. */
@@ -482,7 +458,7 @@ public final class Steps {
   }
 
   private boolean isAsBefore(Execute execute, ScriptStep step, OpenTransaction transaction)
-      throws TransactionLostException, RefusedException, SQLException {
+      throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     ProvisionalTransaction provisional = transaction.provisional();
     StepResult result;
     long firstKey = 0;
@@ -521,7 +497,7 @@ public final class Steps {
   }
 
   private Plan plan(Execute execute, ProvisionalTransaction provisional)
-      throws TransactionLostException, RefusedException, SQLException {
+      throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     List<Analysis> analyses = new ArrayList<>(execute.calls().size());
     for (StatementCall call : execute.calls()) {
       try {

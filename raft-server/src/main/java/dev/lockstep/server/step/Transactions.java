@@ -10,7 +10,6 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.server.transaction.ProvisionalTransaction;
 import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.server.write.Outcomes;
 
@@ -139,11 +138,6 @@ public final class Transactions {
   public void rollback() {
     writing.rollback();
     readOnly.end();
-  }
-
-  /** As {@link ProvisionalTransaction#hasReadOnce}, of one that is open. */
-  public boolean hasReadOnce() {
-    return writing.hasReadOnce();
   }
 
   /** The application reads on in a result, so its transaction is not idle. */

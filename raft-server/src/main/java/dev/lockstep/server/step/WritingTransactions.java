@@ -21,7 +21,7 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.state.Disk;
-import dev.lockstep.server.transaction.Intent;
+import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.ProvisionalTransaction;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionMode;
@@ -29,7 +29,7 @@ import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.server.write.PendingWrite;
 import dev.lockstep.server.write.Proposals;
 import java.nio.file.Path;
-import java.util.List;
+import java.sql.SQLException;
 
 /**
  * The transactions of one connection that may write, one at a time. Their requests come one after
@@ -134,9 +134,8 @@ public final class WritingTransactions {
               case OPTIMISTIC -> TransactionMode.OPTIMISTIC;
             },
             foreignKeys,
-            limits(options).inFormat(database.replica().format()),
-            List.of());
-    ProvisionalTransaction provisional = database.replica().transactions().begin(start);
+            limits(options).inFormat(database.replica().format()));
+    ProvisionalTransaction provisional = database.transactions().begin(start);
     LargeResults results = new LargeResults(spooled, this::newSpool);
     if (options.resultBytesMax() == TransactionOptions.ANY_SIZE
         && database.replica().format() >= StatementCommand.ANY_SIZE_FORMAT) {
@@ -179,14 +178,15 @@ public final class WritingTransactions {
     }
     ServerMessage answer;
     try {
-      transaction.awaitTurn(request, Intent.COMMIT);
+      transaction.beginRequest(request);
       ProvisionalTransaction provisional = transaction.provisional();
       if (!provisional.hasWritten() && !provisional.hasReadOneState()) {
         // What it has read is compared with the state, which must be as fresh as the commit.
         freshness.awaitCommitted(request);
       }
-      request.enter(transaction::abort);
-      answer = propose(request, commit, transaction);
+      answer =
+          transaction.withLocks(
+              request, transaction::abort, () -> propose(request, commit, transaction));
     } catch (RefusedException e) {
       Failure ended = request.leave();
       if (ended != null) {
@@ -196,8 +196,10 @@ public final class WritingTransactions {
     } catch (TransactionLostException e) {
       transaction.ended();
       answer = Failures.of(e, database.topology());
+    } catch (SQLException e) {
+      throw new IllegalStateException("a commit analyses no text", e);
     } finally {
-      transaction.requestEnded();
+      transaction.endRequest();
       transaction.endCommit();
     }
     Failure ended = request.outcome().stop();
@@ -208,7 +210,7 @@ public final class WritingTransactions {
    * @return the answer, or null if the log has the commit
    */
   private ServerMessage propose(Request request, Commit commit, OpenTransaction transaction)
-      throws TransactionLostException {
+      throws TransactionLostException, LockWaitException {
     ProvisionalTransaction provisional = transaction.provisional();
     if (transaction.clockMillis() - database.clockMillis() > DatabaseClock.WAIT_MILLIS_MAX) {
       // It would take the time of the database ahead again.
@@ -218,16 +220,19 @@ public final class WritingTransactions {
     if (commit.session().isNone() && provisional.hasWritten()) {
       return Failures.sessionRequired();
     }
-    CommitDelay delay = transaction.commitDelay();
+
     PendingWrite.Proposer proposer =
         new PendingWrite.Proposer() {
           @Override
           public CommitDelay delay() {
-            return delay;
+            return transaction.commitDelay(database.transactions());
           }
 
           @Override
           public ServerMessage ended(ServerMessage answer) {
+            if (answer instanceof Failure failure && failure.sqlState().equals("40001")) {
+              provisional.refused();
+            }
             provisional.committed();
             return answer;
           }
@@ -258,11 +263,6 @@ public final class WritingTransactions {
   /** Whether a transaction with this number came, or one after it. */
   boolean isPast(long number) {
     return latest != null && latest.number() >= number;
-  }
-
-  boolean hasReadOnce() {
-    OpenTransaction transaction = latest;
-    return transaction != null && transaction.provisional().hasReadOnce() && !transaction.over();
   }
 
   /** The application reads on in a result. Never blocks. */

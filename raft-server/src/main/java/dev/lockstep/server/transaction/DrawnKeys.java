@@ -19,7 +19,7 @@ public final class DrawnKeys {
 
   private static final class Counter {
     /** The greatest key of each open transaction. */
-    final Map<ProvisionalTransaction, Long> open = new HashMap<>();
+    final Map<Object, Long> open = new HashMap<>();
 
     /** That of an autocommit insert, which may still be on its way; 0 if there was none. */
     long proposed;
@@ -27,9 +27,9 @@ public final class DrawnKeys {
     /** When an autocommit insert last came while a transaction had keys. */
     long metNanos;
 
-    long greatest(ProvisionalTransaction except) {
+    long greatest(Object except) {
       long greatest = proposed;
-      for (Map.Entry<ProvisionalTransaction, Long> each : open.entrySet()) {
+      for (Map.Entry<Object, Long> each : open.entrySet()) {
         greatest = each.getKey() == except ? greatest : Math.max(greatest, each.getValue());
       }
       return greatest;
@@ -61,7 +61,7 @@ public final class DrawnKeys {
    * @return the first of them; 0 if they are left to SQLite
    */
   synchronized long draw(
-      ProvisionalTransaction transaction, String table, long stored, boolean seesOwn, int count) {
+      Object transaction, String table, long stored, boolean seesOwn, int count) {
     Counter counter = counters.get(table);
     long last =
         counter == null ? stored : Math.max(stored, counter.greatest(seesOwn ? transaction : null));
@@ -73,7 +73,7 @@ public final class DrawnKeys {
   }
 
   /** A transaction has keys up to this one. */
-  synchronized void keep(ProvisionalTransaction transaction, String table, long key) {
+  synchronized void keep(Object transaction, String table, long key) {
     Counter counter = counters.computeIfAbsent(table, first -> new Counter());
     counter.open.merge(transaction, key, Math::max);
     if (counter.proposed > 0) {
@@ -95,7 +95,7 @@ public final class DrawnKeys {
   }
 
   /** Its keys are stored now, or free. */
-  synchronized void release(ProvisionalTransaction transaction) {
+  synchronized void release(Object transaction) {
     counters
         .values()
         .removeIf(

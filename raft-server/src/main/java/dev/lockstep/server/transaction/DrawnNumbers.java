@@ -2,7 +2,6 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.NumberRange;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Script;
 import dev.lockstep.server.execute.ScriptRunner;
 import java.sql.SQLException;
@@ -37,8 +36,9 @@ public final class DrawnNumbers {
     int stepsSeen;
   }
 
-  private final ProvisionalTransaction transaction;
-  private final WriterRun writer;
+  private final TakenSteps steps;
+  private final WriterSession session;
+  private final LongWork longWork;
   private final Map<String, Stock> stocks = new HashMap<>(0);
 
   /** The sequences that it takes like rows. */
@@ -49,9 +49,10 @@ public final class DrawnNumbers {
   /** Whether a step that lacks numbers is undone, because somebody gets them and runs it again. */
   private boolean strict;
 
-  DrawnNumbers(ProvisionalTransaction transaction, WriterRun writer) {
-    this.transaction = transaction;
-    this.writer = writer;
+  DrawnNumbers(TakenSteps steps, WriterSession session, LongWork longWork) {
+    this.steps = steps;
+    this.session = session;
+    this.longWork = longWork;
   }
 
   /** Whether its steps may update a sequence without a word of it. */
@@ -69,13 +70,13 @@ public final class DrawnNumbers {
    * the log took a number.
    */
   public boolean takesAsRow(String sequence, Tables tables) throws SQLException {
-    if (transaction.definesSchema() || asRows.contains(sequence)) {
+    if (steps.definesSchema() || asRows.contains(sequence)) {
       return true;
     }
     Stock stock = stockOf(sequence);
-    List<Step> steps = transaction.steps();
-    for (; stock.stepsSeen < steps.size(); stock.stepsSeen++) {
-      for (StatementCommand statement : steps.get(stock.stepsSeen).statements()) {
+    List<TakenStep> taken = steps.list();
+    for (; stock.stepsSeen < taken.size(); stock.stepsSeen++) {
+      for (StatementCommand statement : taken.get(stock.stepsSeen).step.statements()) {
         if (tables.mayUse(statement.call().sql(), sequence)) {
           return true;
         }
@@ -112,9 +113,9 @@ public final class DrawnNumbers {
    * @return how many to take besides
    */
   public long beforeDraw(String sequence, long count) {
-    writer.letGo();
+    longWork.release();
     Stock stock = stockOf(sequence);
-    return transaction.isShort() ? 0 : Math.min(stock.given, count * stock.times);
+    return session.isCheap() ? 0 : Math.min(stock.given, count * stock.times);
   }
 
   /** The log has taken these, when none were left. */
@@ -139,7 +140,7 @@ public final class DrawnNumbers {
 
   /** A new step runs next. After DDL the log may not even know the sequence. */
   void beforeStep(ScriptRunner runner, List<StatementCommand> statements) {
-    strict &= !transaction.definesSchema() && !Script.containsDefinition(statements);
+    strict &= !steps.definesSchema() && !Script.containsDefinition(statements);
     runner.limitNextStep(strict ? asRows::contains : null);
   }
 

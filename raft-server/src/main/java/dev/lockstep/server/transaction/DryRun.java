@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.Dissolved;
@@ -13,7 +14,6 @@ import dev.lockstep.sql.SqlErrors;
 import dev.lockstep.sql.SqlFailure;
 import dev.lockstep.sql.SqliteWriter;
 import java.sql.SQLException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class DryRun {
   /** What takes longer is a long write. */
-  private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(StepPatience.PATIENCE_MILLIS);
+  private static final long NANOS_MAX = BlockingBudget.SHORT_NANOS;
 
   /** Lets a statement with named locks run to its end, without taking any. */
   private static final NamedLocks PRETENDED_LOCKS =
@@ -58,38 +58,40 @@ public final class DryRun {
    */
   public static Verdict of(TransactionRegistry registry, ExecuteCommand write, ValueLimit limit)
       throws TransactionLostException {
-    WriterAccess access = registry.access();
-    if (!access.lock().tryLockBriefly()) {
+    TransactionContext context = registry.context();
+    WriterAccess access = context.writer;
+    if (!access.lock().tryLockBriefly(BlockingBudget.SHORT_MILLIS)) {
       return Verdict.WRITER_BUSY;
     }
     try {
       if (access.connection() == null) {
         throw new TransactionLostException("57P01", "this node stops");
       }
-      registry.counters().dryRun();
-      return run(access, write, limit);
+      context.counters.count(TransactionCounters.Event.DRY_RUN);
+      return run(context, write, limit);
     } catch (SQLException e) {
-      throw registry.writerFailed(ReplicaFault.of(e));
+      throw context.writerFailed(ReplicaFault.of(e));
     } catch (ReplicaFault e) {
-      throw registry.writerFailed(e);
+      throw context.writerFailed(e);
     } catch (OutOfMemoryError e) {
-      throw registry.writerFailed(new ReplicaFault("this node is short of memory", e));
+      throw context.writerFailed(new ReplicaFault("this node is short of memory", e));
     } finally {
       access.lock().unlock();
     }
   }
 
-  private static Verdict run(WriterAccess access, ExecuteCommand write, ValueLimit limit)
+  private static Verdict run(TransactionContext context, ExecuteCommand write, ValueLimit limit)
       throws SQLException {
+    WriterAccess access = context.writer;
     SqliteWriter writer = access.connection().writer();
     Script script =
-        new Script(write.clockMillis(), write.seed(), access.sessionValues(write.session()));
+        new Script(write.clockMillis(), write.seed(), context.replica.valuesOf(write.session()));
     long deadline = System.nanoTime() + NANOS_MAX;
     BooleanSupplier timeIsOver = () -> System.nanoTime() - deadline > 0;
     NamedLocks locks = writer.setNamedLocks(PRETENDED_LOCKS);
     CommandResult result;
     try {
-      access.speculation().beginAlone(write.foreignKeys());
+      access.begin(write, write.foreignKeys());
       writer.limitTime(timeIsOver);
       result =
           limit.run(

@@ -5,7 +5,6 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.sql.SqlErrors;
 import dev.lockstep.sql.SqliteWriter;
 import dev.lockstep.sql.Stepping;
-import dev.lockstep.sql.rows.Footprint;
 import dev.lockstep.sql.rows.KeyedInsert;
 import java.sql.SQLException;
 import java.util.List;
@@ -36,25 +35,37 @@ public final class KeyedStep {
     return withKeys(1L << DrawnKeys.KEY_BITS);
   }
 
+  String table() {
+    return insert.table();
+  }
+
+  /** The step as the client has sent it. */
+  List<StatementCommand> withoutKeys() {
+    return List.of(command);
+  }
+
   /**
-   * The step with its keys. With the writer's lock held, on top of the steps before it.
+   * The step with its keys, which stay the same if it has to run again. With the writer's lock
+   * held.
    *
-   * @param seesOwn whether all of these are in place
+   * @param seesOwn whether all earlier steps of the transaction are in place
    */
   List<StatementCommand> draw(
-      TransactionRegistry registry, ProvisionalTransaction transaction, boolean seesOwn)
+      DrawnKeys keys, Object transaction, SqliteWriter writer, boolean seesOwn)
       throws SQLException {
     int count = command.call().parameterRows().size();
     if (given > 0) {
       firstKey = given;
-      registry.keys().keep(transaction, insert.table(), given + count - 1);
+      keys.keep(transaction, insert.table(), given + count - 1);
     } else {
-      long stored = greatestKey(registry.access().connection().writer());
-      firstKey = registry.keys().draw(transaction, insert.table(), stored, seesOwn, count);
+      long stored = greatestKey(writer);
+      // While it has waited for a lock, an insert that draws no keys may have taken them.
+      firstKey =
+          firstKey > Math.max(0, stored)
+              ? firstKey
+              : keys.draw(transaction, insert.table(), stored, seesOwn, count);
     }
-    registry.claimDrawn(
-        transaction, firstKey == 0 ? Footprint.everything() : insert.rows(firstKey, count));
-    return firstKey == 0 ? List.of(command) : withKeys(firstKey);
+    return firstKey == 0 ? withoutKeys() : withKeys(firstKey);
   }
 
   private long greatestKey(SqliteWriter writer) throws SQLException {

@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
@@ -7,169 +8,236 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.Dissolved;
 import dev.lockstep.server.execute.Interrupted;
-import dev.lockstep.server.execute.Script;
-import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.StatementRefused;
 import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.lock.Lock;
+import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.RowLock.WhenTaken;
-import dev.lockstep.sql.rows.Footprint;
+import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.rows.KeyRange;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * A query with FOR UPDATE as a step of a transaction: finds out which rows it returns, takes them,
- * and runs it then. Nothing comes between, since the caller has the writer.
+ * A query with FOR UPDATE as a step: finds the keys of its rows, locks them, and then runs it.
+ * Nothing comes between, since the caller has the writer's lock. Used once, by the working thread.
  */
 final class LockingStep {
-  /** A query of more rows does not name them: its text would be too long. */
-  private static final int NAMED_ROWS_MAX = 1_000;
+  /** Rows that one statement locks. */
+  private static final int ROWS_MAX = 100_000;
 
-  private final TransactionRegistry registry;
-  private final ProvisionalTransaction transaction;
-  private final StatementCommand query;
+  /** Of more rows, a query locks the ranges that it has read in place of each row's. */
+  private static final int ROW_RANGES_MAX = 128;
+
+  /** How it has ended: with one of these. */
+  record End(StepResult result, RowTakenException taken) {}
+
+  private final TransactionContext context;
+  private final TakenSteps steps;
+  private final TransactionLocks locks;
+  private final WriterSession session;
+  private final StepExecutor executor;
   private final RowLock lock;
-  private final Footprint late;
 
+  /** Whether one of the rows is the transaction's own, whose rowid the log has not decided. */
+  private boolean hasOwnRows;
+
+  /** May block on the analysis, and so is not to be called with the writer's lock. */
   LockingStep(
-      TransactionRegistry registry,
-      ProvisionalTransaction transaction,
-      StatementCommand query,
-      RowLock lock,
-      Footprint late) {
-    this.registry = registry;
-    this.transaction = transaction;
-    this.query = query;
+      TransactionContext context,
+      TakenSteps steps,
+      TransactionLocks locks,
+      WriterSession session,
+      StepExecutor executor,
+      RowLock lock)
+      throws SQLException {
+    this.context = context;
+    this.steps = steps;
+    this.locks = locks;
+    this.session = session;
+    this.executor = executor;
     this.lock = lock;
-    this.late = late;
-  }
-
-  /** Runs the query itself. */
-  interface Step {
-    StepResult run(ScriptRunner runner, Script script, List<StatementCommand> statements)
-        throws Dissolved, Interrupted;
-  }
-
-  /** How it has ended on the writer: with one of these. */
-  private record End(StepResult result, RowTakenException taken, TransactionLostException lost) {}
-
-  StepResult run(WriterRun writer, WriterRun.Wish wish, Step step)
-      throws WriterRun.GivenUp, RowTakenException, TransactionLostException {
-    End end = writer.run((runner, script) -> attempt(runner, script, step), wish);
-    if (end.lost() != null) {
-      throw end.lost();
-    }
-    if (end.taken() != null) {
-      throw end.taken();
-    }
-    return end.result();
-  }
-
-  private End attempt(ScriptRunner runner, Script script, Step step) throws Dissolved, Interrupted {
-    try {
-      return new End(lockAndRun(runner, script, step), null, null);
-    } catch (RowTakenException e) {
-      return new End(null, e, null);
-    } catch (TransactionLostException e) {
-      return new End(null, null, e);
+    for (RowLock.Key key : lock.keys()) {
+      // Has the analyzer remember the table.
+      context.analyzer.rowRanges(key, List.of(), null);
     }
   }
 
-  private StepResult lockAndRun(ScriptRunner runner, Script script, Step step)
-      throws Dissolved, Interrupted, RowTakenException, TransactionLostException {
-    lockChangesOfOthers(runner, script);
-    Map<String, List<Object>> skipped =
-        lock.whenTaken() == WhenTaken.SKIP
-            ? registry.locking().rowsOfOthers(transaction)
-            : Map.of();
-    CommandResult keys = runner.runStep(List.of(withText(lock.withKeys(skipped))), script.aside());
+  private SqliteWriter writer() {
+    return context.writer.connection().writer();
+  }
+
+  End run(NewStep step)
+      throws SQLException, Dissolved, Interrupted, TransactionLostException, LockWaitException {
+    session.validate();
+    BitSet needs = executor.prepare(step.ranges(), step.ranges().reads());
+    List<KeyRange> reads = step.ranges().reads(writer());
+    boolean skips = lock.whenTaken() == WhenTaken.SKIP;
+    Map<String, Set<Object>> skipped = skips ? lockedByOthers() : Map.of();
+    String keyQuery = lock.withKeys(skipped);
+    if (!fits(keyQuery)) {
+      return refusal("too many rows are locked for SKIP LOCKED to pass them");
+    }
+    session.script().setStatementsRun(steps.nextStatement());
+    CommandResult keys =
+        context
+            .writer
+            .runner()
+            .runStep(withText(step, keyQuery).statements(), session.script().aside());
     if (keys instanceof CommandResult.Failed failed
         && failed.sqlState().equals(StatementRefused.TOO_LARGE)) {
       // The query alone might just have room, and would lock nothing.
-      return new StepResult(keys, null);
+      return new End(new StepResult(keys, null), null);
     }
     // If it fails otherwise, the query itself does, and says why.
-    if (keys instanceof CommandResult.Executed executed) {
-      List<RowLocks.Row> rows = rows(executed.results().get(0).rows());
-      if (rows.size() > RowLocks.ROWS_MAX) {
-        return new StepResult(
-            new CommandResult.Failed(
-                CommandResult.Cause.STATEMENT,
-                "54000",
-                "a statement locks at most " + RowLocks.ROWS_MAX + " rows"),
-            null);
-      }
-      RowTakenException taken =
-          registry.locking().takeRows(transaction, rows, lock.whenTaken() == WhenTaken.WAIT);
-      if (taken != null) {
-        throw taken;
-      }
-      if (lock.whenTaken() == WhenTaken.FAIL) {
-        registry.claimDrawn(transaction, late);
-      }
-      String named = lock.whenTaken() == WhenTaken.SKIP ? queryOf(rows) : null;
-      if (named != null) {
-        return step.run(runner, script, List.of(withText(named)));
-      }
+    List<Lock> rows =
+        keys instanceof CommandResult.Executed executed
+            ? rowsOf(executed.results().get(0).rows())
+            : List.of();
+    if (rows == null) {
+      return refusal("a statement locks at most " + ROWS_MAX + " rows");
     }
-    return step.run(
-        runner, script, List.of(skipped.isEmpty() ? query : withText(lock.query(skipped))));
+    List<KeyRange> rowRanges =
+        rows.size() > ROW_RANGES_MAX ? reads : rows.stream().map(Lock::range).toList();
+    try {
+      // SKIP LOCKED promises no particular rows, so a job that comes later is no conflict.
+      locks.lockRows(
+          rows,
+          skips ? rowRanges : Stream.concat(reads.stream(), rowRanges.stream()).toList(),
+          lock.whenTaken());
+    } catch (RowTakenException e) {
+      return new End(null, e);
+    }
+    steps.noteLocking();
+    String named = skips && keys instanceof CommandResult.Executed ? queryOf(rows) : null;
+    if (named != null) {
+      Stream<KeyRange> others =
+          reads.stream()
+              .filter(
+                  range ->
+                      lock.keys().stream().noneMatch(key -> key.table().equals(range.table())));
+      return new End(
+          executor.runLocked(
+              withText(step, named),
+              null,
+              Stream.concat(rowRanges.stream(), others).toList(),
+              needs),
+          null);
+    }
+    NewStep query = skipped.isEmpty() ? step : withText(step, lock.query(skipped));
+    return new End(executor.runLocked(query, step.ranges(), reads, needs), null);
   }
 
-  private void lockChangesOfOthers(ScriptRunner runner, Script script)
-      throws Dissolved, Interrupted {
-    for (ProvisionalTransaction other : registry.locking().changingBeside(transaction)) {
-      for (RowLock.Key key : lock.keys()) {
-        registry
-            .locking()
-            .takeChanged(other, other.claims.changed.findNew(other.steps(), key, runner, script));
+  private static End refusal(String message) {
+    return new End(new StepResult(TakenSteps.tooLarge(message), null), null);
+  }
+
+  private static boolean fits(String sql) {
+    return sql.getBytes(StandardCharsets.UTF_8).length <= Limits.SQL_BYTES_MAX;
+  }
+
+  /** The keys of the rows that other transactions have locked or changed, by table. */
+  private Map<String, Set<Object>> lockedByOthers() throws SQLException {
+    Map<String, Set<Object>> locked = new HashMap<>();
+    for (RowLock.Key key : lock.keys()) {
+      Set<Object> rows = new LinkedHashSet<>();
+      for (Lock other : locks.pinnedByOthers(key.table())) {
+        rows.addAll(
+            other.rowKey() != null
+                ? List.of(other.rowKey())
+                : other.range().select(key.unqualified(), ROWS_MAX, writer()));
+      }
+      if (!rows.isEmpty()) {
+        locked.put(key.table(), rows);
+      }
+    }
+    return locked;
+  }
+
+  /** The locks for the rows whose keys are the last columns; null if they are too many. */
+  private List<Lock> rowsOf(StatementResult.RowSet set) throws SQLException {
+
+    boolean mayHaveOwn = lock.keys().stream().anyMatch(key -> steps.hasAppendedTo(key.table()));
+    SnapshotReader committed = mayHaveOwn ? context.readers.take() : null;
+    try {
+      Set<Lock> rows = new LinkedHashSet<>();
+      for (RowReader row = new RowReader(set.batch(), set.columns().size());
+          row.next() && rows.size() <= ROWS_MAX; ) {
+        int column = set.columns().size() - lock.keys().size();
+        for (RowLock.Key key : lock.keys()) {
+          Object identity = row.value(column++);
+          // An outer join has rows without a key.
+          if (identity != null) {
+            add(key, identity, committed, rows);
+          }
+        }
+      }
+      return rows.size() > ROWS_MAX ? null : List.copyOf(rows);
+    } finally {
+      if (committed != null) {
+        context.readers.giveBack(committed);
       }
     }
   }
 
   /**
-   * SKIP LOCKED promises no particular rows, so a job that comes later is no conflict.
-   *
-   * @return null if the rows cannot be named. A row that the transaction has inserted may have
-   *     another rowid when its steps run again
+   * @param committed sees no row of the transaction's own; null if it has none in these tables
    */
-  private String queryOf(List<RowLocks.Row> rows) {
-    if (rows.size() > NAMED_ROWS_MAX
-        || transaction.mayHaveInserted()
-        || rows.stream().anyMatch(row -> isDamagedText(row.key()))) {
+  private void add(RowLock.Key key, Object identity, SnapshotReader committed, Set<Lock> rows)
+      throws SQLException {
+    String table = key.table();
+    if (steps.definesSchema()) { // The analyzer does not know the table as it is here.
+
+      rows.add(new Lock(LockMode.ROW, KeyRange.wholeTable(table), identity));
+      hasOwnRows = true;
+      return;
+    }
+    List<KeyRange> found =
+        context.analyzer.rowRanges(
+            key, List.of(identity), steps.hasAppendedTo(table) ? committed.connection() : writer());
+    hasOwnRows |= found.isEmpty();
+    found.forEach(
+        range ->
+            rows.add(
+                new Lock(
+                    LockMode.ROW,
+                    range.table() == null ? KeyRange.wholeTable(table) : range,
+                    identity)));
+  }
+
+  /** The query of just these rows; null if they cannot be named. */
+  private String queryOf(List<Lock> rows) {
+    // Bytes that are not UTF-8 were replaced, and no literal finds them again.
+    if (hasOwnRows
+        || rows.stream()
+            .anyMatch(row -> row.rowKey() instanceof String text && text.indexOf('\uFFFD') >= 0)) {
       return null;
     }
     Map<String, List<Object>> found = new HashMap<>();
     lock.keys().forEach(key -> found.put(key.table(), new ArrayList<>()));
-    rows.forEach(row -> found.get(row.table()).add(row.key()));
-    return lock.queryOf(found);
+    rows.forEach(row -> found.get(row.range().table()).add(row.rowKey()));
+    String query = lock.queryOf(found);
+    return query != null && fits(query) ? query : null;
   }
 
-  /** Bytes that are not UTF-8 were replaced, and no literal finds them again. */
-  private static boolean isDamagedText(Object key) {
-    return key instanceof String text && text.indexOf('\uFFFD') >= 0;
-  }
-
-  private StatementCommand withText(String sql) {
-    return query.withCall(new StatementCall(sql, query.call().parameterRows()));
-  }
-
-  /** The keys are the last columns. */
-  private List<RowLocks.Row> rows(StatementResult.RowSet set) {
-    List<RowLocks.Row> rows = new ArrayList<>();
-    int columns = set.columns().size();
-    int first = columns - lock.keys().size();
-    RowReader row = new RowReader(set.batch(), columns);
-    while (row.next()) {
-      for (int i = first; i < columns; i++) {
-        Object key = row.value(i);
-        if (key != null) {
-          rows.add(new RowLocks.Row(lock.keys().get(i - first).table(), key));
-        }
-      }
-    }
-    return rows;
+  private static NewStep withText(NewStep step, String sql) {
+    StatementCommand query = step.statements().get(0);
+    List<StatementCommand> statements =
+        List.of(query.withCall(new StatementCall(sql, query.call().parameterRows())));
+    return new NewStep(
+        new StepRanges(statements, step.ranges().ranges()),
+        step.bytes() + sql.length(),
+        false,
+        step.large(),
+        step.cost());
   }
 }

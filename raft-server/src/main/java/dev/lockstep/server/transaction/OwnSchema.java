@@ -1,20 +1,24 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.apply.WriterAccess;
+import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.sql.Analysis;
 import dev.lockstep.sql.DescribedStatement;
 import dev.lockstep.sql.SchemaDescriber;
+import dev.lockstep.sql.SqlError;
 import dev.lockstep.sql.SqliteWriter;
 import dev.lockstep.sql.StatementAnalyzer;
 import dev.lockstep.sql.StatementException;
 import java.sql.SQLException;
+import java.util.List;
 
 /** The schema as a transaction sees it, with its own DDL. For the thread that works on it. */
 public final class OwnSchema {
-  private final TransactionRegistry registry;
+  private final WriterAccess access;
   private final ProvisionalTransaction transaction;
 
-  OwnSchema(TransactionRegistry registry, ProvisionalTransaction transaction) {
-    this.registry = registry;
+  OwnSchema(ProvisionalTransaction transaction, WriterAccess access) {
+    this.access = access;
     this.transaction = transaction;
   }
 
@@ -25,16 +29,16 @@ public final class OwnSchema {
    * @throws SQLException a fault of this node
    */
   public Analysis analyze(StatementAnalyzer analyzer, String sql)
-      throws TransactionLostException, StatementException, SQLException {
-    return seesOwnDefinitions()
+      throws TransactionLostException, LockWaitException, StatementException, SQLException {
+    return transaction.definesSchema()
         ? inside(writer -> analyzer.analyzeWith(writer, sql))
         : analyzer.analyze(sql);
   }
 
   /** The types of one statement of a text, as {@link #analyze} tells what it does. */
   public DescribedStatement describe(StatementAnalyzer analyzer, String sql, int number)
-      throws TransactionLostException, StatementException, SQLException {
-    if (!seesOwnDefinitions()) {
+      throws TransactionLostException, LockWaitException, StatementException, SQLException {
+    if (!transaction.definesSchema()) {
       return analyzer.describe(sql, number);
     }
     // The writer is not held while types are found.
@@ -43,28 +47,30 @@ public final class OwnSchema {
     }
   }
 
-  private boolean seesOwnDefinitions() {
-    return transaction.definesSchema() && registry.isActive(transaction);
-  }
-
   /** What is asked of the schema that the transaction has made. */
   private interface Question<T> {
     T ask(SqliteWriter writer) throws StatementException, SQLException;
   }
 
   private <T> T inside(Question<T> question)
-      throws TransactionLostException, StatementException, SQLException {
+      throws TransactionLostException, LockWaitException, StatementException, SQLException {
     StatementException[] refused = new StatementException[1];
-    T answer =
-        transaction.onWriter(
-            (runner, script) -> {
-              try {
-                return question.ask(registry.access().connection().writer());
-              } catch (StatementException e) {
-                refused[0] = e;
-                return null;
-              }
-            });
+    T answer;
+    try {
+      answer =
+          transaction.inOwnState(
+              List.of(),
+              () -> {
+                try {
+                  return question.ask(access.connection().writer());
+                } catch (StatementException e) {
+                  refused[0] = e;
+                  return null;
+                }
+              });
+    } catch (Interrupted e) {
+      throw new StatementException(new SqlError("57014", 0, "the statement was cancelled"));
+    }
     if (refused[0] != null) {
       throw refused[0];
     }

@@ -4,21 +4,30 @@ import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult.Cause;
 import dev.lockstep.server.command.CommandResult.Failed;
-import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Script;
-import dev.lockstep.server.execute.StatementRunner;
 import dev.lockstep.server.execute.TransactionLimits;
-import dev.lockstep.sql.RowLock;
+import dev.lockstep.sql.rows.KeyRange;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongPredicate;
 
 /**
- * The steps of an open transaction: what kind they are, and whether there is room for another. The
- * thread that works on the transaction adds them; any thread may ask what kind and how many.
+ * The steps of an open transaction: what kind they are, how they depend on each other, and whether
+ * there is room for another. The thread that works on the transaction adds them; any thread may ask
+ * what kind and how many.
  */
 final class TakenSteps {
+  /** The answer to a step for which open transactions leave no memory. It may be tried again. */
+  static final Failed NO_ROOM =
+      new Failed(
+          Cause.STATEMENT,
+          "53200",
+          "open transactions keep too many large statements in memory at the moment");
+
   /** A script up to this size is not counted with those of others. */
   private static final int SMALL_BYTES = 16 << 10;
 
@@ -28,7 +37,7 @@ final class TakenSteps {
   private final TransactionLimits limits;
   private final LongPredicate takeRoom;
 
-  private volatile List<Step> steps = new ArrayList<>();
+  private volatile List<TakenStep> steps = new ArrayList<>();
   private volatile int count;
   private int bytes;
 
@@ -38,8 +47,11 @@ final class TakenSteps {
   private volatile boolean wrote;
   private volatile boolean onlyPlainReads = true;
   private volatile boolean definesSchema;
-  private boolean hasUnclaimedRows;
-  private boolean mayHaveInserted;
+  private final Set<String> appendedTables = new HashSet<>(0);
+  private int nextStatement;
+  private long validAt;
+  private long processorNanos;
+  private long operations;
 
   /**
    * @param takeRoom takes so many bytes in all of the node's memory for steps, if it has them
@@ -75,42 +87,164 @@ final class TakenSteps {
     long needed = (long) bytes + stepBytes;
     if (needed > roomBytes) {
       if (!takeRoom.test(needed + ROOM_BYTES)) {
-        return ProvisionalTransaction.NO_ROOM;
+        return NO_ROOM;
       }
       roomBytes = needed + ROOM_BYTES;
     }
     return null;
   }
 
-  void add(Step step, int stepBytes) {
-    steps.add(step);
+  /**
+   * @param statementsRun how many statements the script has run with this step
+   * @param cpuNanos the processor time that the step has taken
+   */
+  void add(TakenStep taken, int stepBytes, int statementsRun, long cpuNanos) {
+    steps.add(taken);
     count = steps.size();
     bytes += stepBytes;
-    definesSchema |= Script.containsDefinition(step.statements());
-    onlyPlainReads &= PinnedSnapshot.canRun(step.statements());
-    for (StatementCommand statement : step.statements()) {
-      mayHaveInserted |=
-          statement.kind() == StatementCommand.Kind.CHANGE
-              && StatementRunner.mayInsert(statement.call().sql());
-      wrote |=
-          statement.kind() == StatementCommand.Kind.CHANGE
-              || statement.kind() == StatementCommand.Kind.DEFINITION;
+    nextStatement = statementsRun;
+    processorNanos += cpuNanos;
+    operations += taken.operations;
+    definesSchema |= Script.containsDefinition(taken.step.statements());
+    onlyPlainReads &= taken.isPlainQuery;
+    if (taken.writes()) {
+      wrote = true;
+      appendedTables.addAll(taken.ranges.appendedTables());
     }
   }
 
-  /** A query takes its rows, and so must run on the writer, where the others take theirs. */
-  void noteLocking(RowLock lock) {
+  /**
+   * The steps that must run before another one: the writes with a change in its ranges, and all
+   * that those need.
+   *
+   * @param before how many steps come before it
+   * @param wholeTables tables of which it needs all writes
+   */
+  BitSet neededBy(List<KeyRange> reads, int before, Set<String> wholeTables) {
+    BitSet needs = new BitSet(0);
+    if (!wrote) {
+      return needs;
+    }
+    // A read of everything also sees changes(), which a write sets even if it changes no row.
+    boolean all = reads.contains(KeyRange.EVERYTHING);
+    for (int i = 0; i < before; i++) {
+      TakenStep earlier = steps.get(i);
+      if (all
+          ? earlier.writes()
+          : KeyRange.anyOverlap(earlier.changes, reads) || earlier.changesTable(wholeTables)) {
+        needs.set(i);
+        needs.or(earlier.needs);
+      }
+    }
+    addForChosenRowids(needs, before);
+    return needs;
+  }
+
+  /** A rowid that SQLite chooses depends on all earlier writes to its table. */
+  private void addForChosenRowids(BitSet needs, int before) {
+    Set<String> tables = new HashSet<>(0);
+    while (!needs.isEmpty() && !appendedTables.isEmpty()) {
+      int known = tables.size();
+      needs.stream()
+          .forEach(i -> steps.get(i).changes.forEach(change -> tables.add(change.table())));
+      tables.retainAll(appendedTables);
+      if (tables.size() == known) {
+        return;
+      }
+      for (int i = 0; i < before; i++) {
+        if (steps.get(i).changesTable(tables)) {
+          needs.set(i);
+          needs.or(steps.get(i).needs);
+        }
+      }
+    }
+  }
+
+  /**
+   * The writes to a table that have not got their keys from the leader, with all that they need.
+   */
+  BitSet writesWithoutDrawnKeys(String table) {
+    BitSet writes = new BitSet(0);
+    for (int i = 0; i < steps.size(); i++) {
+      if (!steps.get(i).hasDrawnKeys && steps.get(i).changesTable(Set.of(table))) {
+        writes.set(i);
+        writes.or(steps.get(i).needs);
+      }
+    }
+    addForChosenRowids(writes, steps.size());
+    return writes;
+  }
+
+  /**
+   * The rowids that SQLite has chosen for steps, as far as another step may see them.
+   *
+   * @param needs the steps that it needs; null for all
+   */
+  List<KeyRange> tableEnds(BitSet needs, List<KeyRange> reads) {
+    List<KeyRange> ends = new ArrayList<>(0);
+    for (int i = 0; !appendedTables.isEmpty() && i < steps.size(); i++) {
+      if ((needs == null || needs.get(i)) && KeyRange.anyOverlap(steps.get(i).tableEnds, reads)) {
+        ends.addAll(steps.get(i).tableEnds);
+      }
+    }
+    return ends;
+  }
+
+  /** Whether SQLite may have chosen a rowid in this table for one of the steps. */
+  boolean hasAppendedTo(String table) {
+    return appendedTables.contains(table);
+  }
+
+  /** Whether one of these changes may make a step show something else. */
+  boolean areHitBy(List<KeyRange> changes) {
+    for (int i = 0; !changes.isEmpty() && i < steps.size(); i++) {
+      if (KeyRange.anyOverlap(steps.get(i).reads, changes)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** What all steps have changed. */
+  List<KeyRange> changes() {
+    List<KeyRange> changes = new ArrayList<>();
+    steps.forEach(step -> changes.addAll(step.changes));
+    return changes;
+  }
+
+  /** The latest applied index at which all steps are known to show what they have shown. */
+  long validAt() {
+    return validAt;
+  }
+
+  void setValidAt(long index) {
+    validAt = Math.max(validAt, index);
+  }
+
+  /** The number of the next statement in the script. */
+  int nextStatement() {
+    return nextStatement;
+  }
+
+  /** The processor time of their first runs. */
+  long processorNanos() {
+    return processorNanos;
+  }
+
+  /** SQLite's operations of those that have run on the writer. */
+  long operations() {
+    return operations;
+  }
+
+  /** A step has run again, and taken so many operations. */
+  void ranAgain(TakenStep step, long stepOperations) {
+    operations += stepOperations - step.operations;
+    step.operations = stepOperations;
+  }
+
+  /** A query has locked rows, so the commit goes through the log. */
+  void noteLocking() {
     onlyPlainReads = false;
-    hasUnclaimedRows |= lock.whenTaken() != RowLock.WhenTaken.WAIT;
-  }
-
-  boolean mayHaveInserted() {
-    return mayHaveInserted;
-  }
-
-  /** Whether a query has not waited for its rows, and so has not claimed them before. */
-  boolean hasUnclaimedRows() {
-    return hasUnclaimedRows;
   }
 
   /** Gives their memory back. */
@@ -118,7 +252,7 @@ final class TakenSteps {
     steps = new ArrayList<>();
   }
 
-  List<Step> list() {
+  List<TakenStep> list() {
     return steps;
   }
 

@@ -1,86 +1,65 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.server.lock.LockMode;
+import java.util.Arrays;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
-/** What has happened to transactions on this node since it started. For any thread. */
-public final class TransactionCounters {
-  private final AtomicLong begun = new AtomicLong();
-  private final AtomicLong dryRuns = new AtomicLong();
-  private final AtomicLong failedInTrial = new AtomicLong();
-  private final AtomicLong lent = new AtomicLong();
-  private final AtomicLong deadlocks = new AtomicLong();
-  private final AtomicLong replayed = new AtomicLong();
-  private final AtomicLong reserved = new AtomicLong();
-  private final AtomicLong interrupted = new AtomicLong();
-  private final AtomicLong conflicts = new AtomicLong();
-  private final AtomicLong inPlace = new AtomicLong();
-  private final AtomicLong certified = new AtomicLong();
-  private final AtomicLong refused = new AtomicLong();
+/** What has happened to transactions on this leader since the node started. For any thread. */
+final class TransactionCounters {
+  /** The events, with their keys in a node's status. */
+  enum Event {
+    BEGUN("transactions.begun"),
+    READER_STEP("transactions.readerSteps"),
+    WRITER_STEP("transactions.writerSteps"),
+    REPLAY("transactions.replays"),
+    REPLAYED_STEP("transactions.replayedSteps"),
+    BECAME_LONG("transactions.long"),
+    RESERVATION("transactions.reservations"),
+    INTERRUPTION("transactions.stepsInterrupted"),
+    LOST("transactions.lostBeforeCommit"),
+    LOST_DEADLOCK("transactions.lostInDeadlocks"),
+    MISSED_DEPENDENCY("transactions.missedDependencies"),
+    DRY_RUN("writes.dryRuns"),
+    FAILED_TRIAL("writes.failedInTrial");
 
-  void begun() {
-    begun.incrementAndGet();
+    private final String key;
+
+    Event(String key) {
+      this.key = key;
+    }
   }
 
-  void dryRun() {
-    dryRuns.incrementAndGet();
+  /** What a transaction waits for beside locks. */
+  static final String READ_INDEX = "snapshot";
+
+  static final String LOG_HOLD = "log";
+
+  private final AtomicLongArray events = new AtomicLongArray(Event.values().length);
+  private final Map<String, LongAdder> waits = new TreeMap<>();
+
+  TransactionCounters() {
+    Stream.concat(
+            Arrays.stream(LockMode.values()).map(LockMode::waitType),
+            Stream.of(READ_INDEX, LOG_HOLD))
+        .forEach(type -> waits.put(type, new LongAdder()));
   }
 
-  void failedInTrial() {
-    failedInTrial.incrementAndGet();
+  void count(Event event) {
+    events.incrementAndGet(event.ordinal());
   }
 
-  void lent() {
-    lent.incrementAndGet();
+  void countWait(String type) {
+    waits.get(type).increment();
   }
 
-  void deadlock() {
-    deadlocks.incrementAndGet();
-  }
-
-  void replayed() {
-    replayed.incrementAndGet();
-  }
-
-  void reserved() {
-    reserved.incrementAndGet();
-  }
-
-  void interrupted() {
-    interrupted.incrementAndGet();
-  }
-
-  void conflict() {
-    conflicts.incrementAndGet();
-  }
-
-  public void committedInPlace() {
-    inPlace.incrementAndGet();
-  }
-
-  public void certified(boolean same) {
-    (same ? certified : refused).incrementAndGet();
-  }
-
-  /** All of them, by the name under which a node's status shows them. */
   void describe(Map<String, String> values) {
-    put(values, "writes.dryRuns", dryRuns);
-    put(values, "writes.failedInTrial", failedInTrial);
-    put(values, "transactions.begun", begun);
-    put(values, "transactions.turnsLent", lent);
-    put(values, "transactions.deadlocks", deadlocks);
-    put(values, "transactions.replays", replayed);
-    put(values, "transactions.reservations", reserved);
-    put(values, "transactions.stepsInterrupted", interrupted);
-    put(values, "transactions.lostBeforeCommit", conflicts);
-    put(values, "transactions.committedInPlace", inPlace);
-    put(values, "transactions.certified", certified);
-    put(values, "transactions.lostAtCommit", refused);
-    // Replicas run every read. The key stays for programs that ask for it.
-    values.put("transactions.readsSkipped", "0");
-  }
-
-  private static void put(Map<String, String> values, String name, AtomicLong counter) {
-    values.put(name, String.valueOf(counter.get()));
+    for (Event event : Event.values()) {
+      values.put(event.key, String.valueOf(events.get(event.ordinal())));
+    }
+    waits.forEach((type, count) -> values.put("transactions.waits." + type, count.toString()));
   }
 }

@@ -34,7 +34,8 @@ public record TransactionOptions(
   public static final long PROPOSED_BYTES_MAX = 1L << 30;
 
   public static final TransactionOptions DEFAULT =
-      new TransactionOptions(TransactionLimits.DEFAULT, 50, 1_000, 10_000, 64, 16L << 20);
+      new TransactionOptions(
+          TransactionLimits.DEFAULT, 50, 1_000, BlockingBudget.DEFAULT_MILLIS, 64, 16L << 20);
 
   public TransactionOptions {
     check("totalMillisMax", limits.totalMillisMax(), 1, MILLIS_MAX);

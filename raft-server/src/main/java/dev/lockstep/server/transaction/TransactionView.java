@@ -15,6 +15,7 @@ import dev.lockstep.protocol.SessionId;
  * @param number counts the transactions of the leader; null for a read-only one
  * @param waitsFor the number of the transaction that it waits for, or null
  * @param waitsOn the row or table that both touch, or null
+ * @param waitType the kind of its wait, or null
  */
 public record TransactionView(
     SessionId session,
@@ -26,4 +27,5 @@ public record TransactionView(
     boolean writes,
     Long number,
     Long waitsFor,
-    String waitsOn) {}
+    String waitsOn,
+    String waitType) {}

@@ -4,132 +4,101 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.OperationBudget;
-import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionLimits;
-import dev.lockstep.server.execute.ValueLimit;
-import dev.lockstep.sql.StatementCost.Loops;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
+import dev.lockstep.server.transaction.TransactionCounters.Event;
+import java.util.function.BiPredicate;
 
 /**
- * Runs an autocommit write on the leader, to find out what it takes before the log has it: there
- * nobody could end it any more. Undoes it, unless it may stay in place for the log. It has the turn
- * of a transaction meanwhile, so that those of others wait without a thread. For one thread, but
- * {@link #cancel}.
+ * Runs a long autocommit write on the leader before the log has it: there nobody could end it any
+ * more. It is {@link LongWork} like the steps of a long transaction, but it holds the log from the
+ * start, and waits for no rows. For one thread, except {@link #cancel} and {@link #ended}.
  */
 public final class WriteTrial implements AutoCloseable {
-
-  /** SQLSTATE of a transaction that its own statement has rolled back: not cancelled, but over. */
-  private static final String ROLLED_BACK_BY_STATEMENT = "40002";
-
-  /** Time is limited by whoever runs the trial, and size by what the log takes. */
+  /** Time is limited by the request and the blocking budget, and size by what the log takes. */
   private static final TransactionLimits LIMITS =
       new TransactionLimits(
           Long.MAX_VALUE,
           Long.MAX_VALUE,
-          TransactionLimits.DEFAULT.turnMillisMax(),
+          Long.MAX_VALUE,
           TransactionLimits.DEFAULT.stepsMax(),
           Command.BYTES_MAX,
           TransactionLimits.RESULT_BYTES_MAX);
 
+  private final TransactionContext context;
   private final ExecuteCommand command;
-  private final TransactionRegistry registry;
   private final ProvisionalTransaction transaction;
-
-  /** What the write has come to, if it stays in place; else null. */
-  private CommandResult made;
-
-  /** The SQL error of the write; null if it had none. */
-  private CommandResult.Failed failure;
-
+  private CommandResult result;
   private boolean proposed;
 
   /**
-   * @param mayHang see {@link ProvisionalTransaction#noteMayHang}
+   * @param timeoutMillis the client's query timeout, or 0
    */
   public WriteTrial(
-      TransactionRegistry transactions, ExecuteCommand command, boolean mayHang, ValueLimit limit) {
+      TransactionRegistry transactions, ExecuteCommand command, StepCost cost, int timeoutMillis)
+      throws TransactionLostException {
+    this.context = transactions.context();
     this.command = command;
-    this.registry = transactions;
     this.transaction =
-        transactions.beginTrial(
+        transactions.begin(
             new TransactionStart(
                 command.session(),
                 command.clockMillis(),
                 command.seed(),
                 TransactionMode.QUEUED,
                 command.foreignKeys(),
-                LIMITS,
-                List.of()));
-    transaction.expect(Loops.NONE, limit);
-    if (mayHang) {
-      transaction.noteMayHang();
-    }
+                LIMITS),
+            LIMITS,
+            BlockingBudget.DEFAULT_MILLIS);
+    transaction.beginRequest();
+    transaction.expect(cost);
+    transaction.allow(timeoutMillis);
   }
 
   /**
-   * Waits until no other transaction is in the way.
+   * Runs the write, with the log held. Blocks.
    *
-   * @throws TransactionLostException if that took too long, or this node does not lead any more
-   */
-  public void awaitTurn() throws TransactionLostException {
-    CompletableFuture<TransactionLostException> turn = new CompletableFuture<>();
-    transaction.whenTurn(turn::complete);
-    TransactionLostException lost = turn.join();
-    if (lost != null) {
-      throw lost;
-    }
-  }
-
-  /**
-   * Runs the write, and undoes it unless {@link #isInPlace}.
-   *
-   * @param clockMillis the clock to give the command when it has run
-   * @param format the one that the cluster has agreed on
-   * @return the command to propose, allowed to take what it was seen to need; null if it was
-   *     cancelled, found no memory, or has a {@link #failure}
+   * @return its result, with 57014 if it was cancelled or has kept others waiting for too long
    * @throws TransactionLostException if this node does not lead any more, or has failed
    */
-  public ExecuteCommand run(LongSupplier clockMillis, int format) throws TransactionLostException {
-    long operationsMax = OperationBudget.untried(command);
+  public CommandResult run() throws TransactionLostException {
     try {
-      StepResult result = transaction.step(command.statements());
-      if (result.seen() == null && isCancelled(result)) {
-        return null;
-      }
-      if (result.result() instanceof CommandResult.Failed failed) {
-        failure = failed;
-        registry.counters().failedInTrial();
-        return null;
-      }
-      if (makesIndex(command) && !transaction.hasLimitedValues()) {
-        made = result.result();
-      }
+      result = runWhenFree();
     } catch (TransactionLostException e) {
-      if (!e.sqlState().equals(ROLLED_BACK_BY_STATEMENT)) {
-        throw e;
-      }
-    } finally {
-      operationsMax = Math.max(operationsMax, OperationBudget.afterTrial(transaction.operations()));
-      if (made == null) {
-        close();
+      result =
+          switch (e.sqlState()) {
+            case "25L01" ->
+                failed(
+                    "57014",
+                    "canceling statement: it has kept other writes waiting for "
+                        + transaction.longWork().budget().millis()
+                        + " ms; write less at once, or allow it more time with"
+                        + " Statement.setQueryTimeout");
+            case "25P01" -> failed("57014", "the statement was cancelled");
+            default -> throw e;
+          };
+    }
+    if (result instanceof CommandResult.Failed failed && !failed.sqlState().equals("57014")) {
+      context.counters.count(Event.FAILED_TRIAL);
+    }
+    return result;
+  }
+
+  private CommandResult runWhenFree() throws TransactionLostException {
+    while (true) {
+      try {
+        return transaction.tryOut(command.statements());
+      } catch (LockWaitException wait) {
+        wait.outcome().join();
+        transaction.state().check();
       }
     }
-    return command
-        .tried(clockMillis.getAsLong(), format >= OperationBudget.FORMAT ? operationsMax : 0)
-        .withTriggerDigest(registry.access().schema().triggerDigest());
   }
 
-  /** Why the write has failed in {@link #run}; null if it has not. It would fail in the log too. */
-  public CommandResult.Failed failure() {
-    return failure;
+  private static CommandResult failed(String sqlState, String message) {
+    return new CommandResult.Failed(CommandResult.Cause.STATEMENT, sqlState, message);
   }
 
-  /**
-   * Whether a write creates an index: that takes long on a large table, and comes to the same
-   * whatever the clock and the session are.
-   */
+  /** Whether a write creates an index, which comes to the same whatever clock and session are. */
   public static boolean makesIndex(ExecuteCommand command) {
     String sql = command.statements().get(0).call().sql();
     return command.statements().size() == 1
@@ -141,50 +110,41 @@ public final class WriteTrial implements AutoCloseable {
   }
 
   /**
-   * Whether what was run stays as it is until the log has the write, which is then recorded only.
-   * Reads that must see the newest state would wait while it ran again.
-   */
-  public boolean isInPlace() {
-    return made != null;
-  }
-
-  /**
-   * Gives a write that {@link #isInPlace} to the log. Whoever does calls {@link #ended} when the
-   * proposal has ended, whatever came of it.
+   * Gives the write to the log, after {@link #run} has succeeded. An index stays in place until its
+   * entry is applied. The caller calls {@link #ended} when the proposal has ended.
    *
-   * @param tried what {@link #run} has returned
-   * @throws TransactionLostException if the proposer was not called
+   * @param clockMillis the leader's clock now
+   * @param proposer is given the command as it is in the log; returns whether the log has taken it
    */
-  public void propose(ExecuteCommand tried, ProvisionalTransaction.Proposer proposer)
+  public void propose(long clockMillis, BiPredicate<ExecuteCommand, byte[]> proposer)
       throws TransactionLostException {
-    transaction.propose(
-        tried,
-        made,
-        entry -> {
-          proposed = proposer.propose(entry);
-          return proposed;
-        });
+    long operationsMax =
+        Math.max(
+            OperationBudget.untried(command), OperationBudget.afterTrial(transaction.operations()));
+    ExecuteCommand tried =
+        command
+            .tried(
+                clockMillis, context.replica.format() >= OperationBudget.FORMAT ? operationsMax : 0)
+            .withTriggerDigest(context.writer.schema().triggerDigest());
+    transaction
+        .committer()
+        .propose(
+            tried.encode(),
+            makesIndex(command) ? result : null,
+            entry -> {
+              proposed = proposer.test(tried, entry);
+              return proposed;
+            });
   }
 
-  /** The log has the write, or will not. For any thread; idempotent. */
+  /** The log has applied the write, or will not. Idempotent. */
   public void ended() {
     transaction.committed();
   }
 
-  private static boolean isCancelled(StepResult result) {
-    return result.result() == ProvisionalTransaction.NO_ROOM
-        || result.result() instanceof CommandResult.Failed failed
-            && failed.sqlState().equals("57014");
-  }
-
-  /** Whether transactions wait for the turn that it has. For any thread. */
-  public boolean isWaitedFor() {
-    return transaction.isWaitedFor();
-  }
-
-  /** Ends the write if it runs; may be called again and again, by any thread. */
+  /** Ends the trial. Not to be called once the write is proposed. */
   public void cancel() {
-    transaction.cancel();
+    transaction.rollback();
   }
 
   /** Undoes what the log has not been given. Idempotent; never blocks. */
@@ -193,5 +153,6 @@ public final class WriteTrial implements AutoCloseable {
     if (!proposed) {
       transaction.rollback();
     }
+    transaction.endRequest();
   }
 }

@@ -64,16 +64,6 @@ final class LogHolds implements LogHold.Source {
     this.renewal = renewal;
   }
 
-  /**
-   * Waits until nobody else holds the log, and does. What the calling thread proposes passes.
-   *
-   * @param reason what others wait for
-   */
-  Hold begin(String reason) {
-    free.acquireUninterruptibly();
-    return held(reason);
-  }
-
   private Hold held(String reason) {
     try {
       return new Hold(log.hold(reason));
@@ -88,7 +78,7 @@ final class LogHolds implements LogHold.Source {
     if (!free.tryAcquire()) {
       return null;
     }
-    Hold hold = held("a transaction that takes long: " + textOf(sql));
+    Hold hold = held("a write that takes long: " + textOf(sql));
     boolean begun = false;
     try {
       if (hold.awaitEarlier(session, wanted)) {

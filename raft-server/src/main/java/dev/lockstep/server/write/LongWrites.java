@@ -1,21 +1,20 @@
 package dev.lockstep.server.write;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.OverBudget;
 import dev.lockstep.server.command.ExecuteCommand;
-import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.log.RepeatedTask;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.QueryWatch;
 import dev.lockstep.server.request.Request;
-import dev.lockstep.server.request.RequestOutcome;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.transaction.BlockingBudget;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.WriteTrial;
 import dev.lockstep.sql.StatementCost.Loops;
@@ -42,12 +41,6 @@ final class LongWrites {
   private static final long LOOK_MILLIS = 100;
   private static final long THREAD_IDLE_SECONDS = 10;
 
-  /** How long a write may keep others waiting, unless its client has allowed it more time. */
-  private static final long HOLDS_OTHERS_MILLIS = 10_000;
-
-  /** The same for definitions, and whatever the client has allowed. */
-  private static final long HOLDS_OTHERS_MILLIS_MAX = 600_000;
-
   /** The longest time for which others go first after such a write. */
   private static final long REST_MILLIS_MAX = 10_000;
 
@@ -61,7 +54,7 @@ final class LongWrites {
 
   private final ServedDatabase database;
   private final Proposals proposals;
-  private final LogHolds logHolds;
+
   private final Followers followers;
   private final ThreadPoolExecutor thread;
   private final Set<LongWrite> open = ConcurrentHashMap.newKeySet();
@@ -72,10 +65,10 @@ final class LongWrites {
   /** Whether others may still be applying the last one. Of the one thread. */
   private boolean followersLag;
 
-  LongWrites(ServedDatabase database, Proposals proposals, LogHolds logHolds, Followers followers) {
+  LongWrites(ServedDatabase database, Proposals proposals, Followers followers) {
     this.database = database;
     this.proposals = proposals;
-    this.logHolds = logHolds;
+
     this.followers = followers;
     this.thread =
         new ThreadPoolExecutor(
@@ -150,8 +143,8 @@ final class LongWrites {
 
     private final Plan plan;
 
-    /** Where it has run before, if it stays there until this proposal ends; else null. */
-    private final WriteTrial inPlace;
+    /** The trial whose proposal this is; null if there was none. */
+    private final WriteTrial trial;
 
     /** The request, from when the write came back. */
     private volatile Request returned;
@@ -161,8 +154,8 @@ final class LongWrites {
         PendingWrite.Proposer refusals,
         int trials,
         Plan plan,
-        WriteTrial inPlace) {
-      this.inPlace = inPlace;
+        WriteTrial trial) {
+      this.trial = trial;
       this.plan = plan;
       this.command = command;
       this.refusals = refusals;
@@ -173,27 +166,27 @@ final class LongWrites {
       return command.sequence() == sequence && command.session().equals(session);
     }
 
-    private void leavePlace() {
-      if (inPlace != null) {
-        inPlace.ended();
+    private void endTrial() {
+      if (trial != null) {
+        trial.ended();
       }
     }
 
     @Override
     public ServerMessage ended(ServerMessage answer) {
-      leavePlace();
+      endTrial();
       return answer;
     }
 
     @Override
     public void notDone(Request request, Failure why) {
-      leavePlace();
+      endTrial();
       refusals.notDone(request, why);
     }
 
     @Override
     public void returned(Request request, CommandResult why) {
-      leavePlace();
+      endTrial();
       if (why instanceof OverBudget) {
         returned(request);
       } else {
@@ -236,19 +229,25 @@ final class LongWrites {
     }
 
     private void run(Request request) {
+      rest();
+      awaitFollowers(request);
       Failure failure;
-      ValueLimit limit = new ValueLimit(database.queries().valueBytesMax(plan.largeValues()));
+      int timeoutMillis =
+          request.message() instanceof Execute execute ? execute.timeoutMillis() : 0;
       try (WriteTrial trial =
-          new WriteTrial(database.replica().transactions(), command, plan.mayHang(), limit)) {
-        rest();
-        awaitFollowers(request);
-        if (!request.outcome().run(trial::close)) {
+          new WriteTrial(
+              database.transactions(), command, plan.cost(database.queries()), timeoutMillis)) {
+        if (!request.outcome().run(trial::cancel)) {
           return;
         }
-        trial.awaitTurn();
-        failure = request.outcome().run(trial::cancel) ? tryOut(request, trial) : null;
+        failure = tryOut(request, trial);
       } catch (TransactionLostException e) {
-        failure = Failures.of(e, database.topology());
+        failure =
+            e.sqlState().equals("40002")
+                ? Failures.statement(e.sqlState(), e.getMessage())
+                : Failures.of(e, database.topology());
+      } catch (ProtocolException e) {
+        failure = Failures.entryTooLarge(e.getMessage());
       } catch (RuntimeException e) {
         failure = failed(request, Failures.statement("XX000", "internal error: " + e), e);
       } catch (Error e) {
@@ -269,52 +268,50 @@ final class LongWrites {
 
     /** Returns null if the write was proposed, or the request has ended. */
     private Failure tryOut(Request request, WriteTrial trial) throws TransactionLostException {
-      String text = LogHolds.textOf(command.statements().get(0).call().sql());
       long begun = System.nanoTime();
-      try (LogHolds.Hold hold = logHolds.begin("a write that takes long: " + text)) {
-        if (!hold.awaitEarlier(command.session(), () -> !request.outcome().over())) {
-          return Failures.notLeader(database.topology());
-        }
-        Future<?> watch = watch(request, command, hold, trial);
-        QueryWatch.Query memory = database.queries().begin(request);
-        ExecuteCommand tried;
-        try {
-          tried = trial.run(database::clockMillis, database.replica().format());
-        } finally {
-          memory.end();
-          watch.cancel(false);
-        }
-        Failure ended = request.outcome().stop();
-        if (ended != null) {
-          return ended;
-        }
-        if (tried == null) {
-          return trial.failure() != null
-              ? Failures.failure(trial.failure())
-              : Failures.busy("the write was interrupted");
-        }
-        if (millisSince(begun) > SHORT_MILLIS) {
-          LOG.info("took {} ms before it is logged: {}", millisSince(begun), text);
-          followersLag = true;
-        }
-        propose(request, trial, tried);
-        return null;
+      Future<?> watch = watchForHang(request);
+      QueryWatch.Query memory = database.queries().begin(request);
+      CommandResult result;
+      try {
+        result = trial.run();
       } finally {
+        memory.end();
+        watch.cancel(false);
         long rest = Math.min(millisSince(begun), REST_MILLIS_MAX);
         restsUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(rest);
       }
-    }
-
-    private void propose(Request request, WriteTrial trial, ExecuteCommand tried)
-        throws TransactionLostException {
-      RequestOutcome outcome = request.outcome();
-      if (trial.isInPlace()) {
-        LongWrite next = new LongWrite(tried, refusals, trials + 1, plan, trial);
-        trial.propose(tried, entry -> outcome.claim() && proposals.propose(request, entry, next));
-      } else if (outcome.claim()) {
-        proposals.propose(request, tried, new LongWrite(tried, refusals, trials + 1, plan, null));
+      Failure ended = request.outcome().stop();
+      if (ended != null || result instanceof CommandResult.Failed) {
+        return ended != null ? ended : Failures.failure((CommandResult.Failed) result);
       }
+      if (millisSince(begun) > SHORT_MILLIS) {
+        LOG.info(
+            "took {} ms before it is logged: {}",
+            millisSince(begun),
+            LogHolds.textOf(command.statements().get(0).call().sql()));
+        followersLag = true;
+      }
+      trial.propose(
+          database.clockMillis(),
+          (tried, entry) ->
+              request.outcome().claim()
+                  && proposals.propose(
+                      request, entry, new LongWrite(tried, refusals, trials + 1, plan, trial)));
+      return null;
     }
+  }
+
+  /** Answers a request whose statement SQLite does not end. */
+  private Future<?> watchForHang(Request request) {
+    return RepeatedTask.schedule(
+        database.timer(),
+        LOOK_MILLIS,
+        "the look after a write that takes long",
+        () -> {
+          if (database.transactions().isHanging()) {
+            request.outcome().abandon();
+          }
+        });
   }
 
   /** Who has kept others waiting lets them go on for as long. */
@@ -341,51 +338,12 @@ final class LongWrites {
     while (followersLag
         && !request.outcome().over()
         && database.leads()
-        && millisSince(begun) < HOLDS_OTHERS_MILLIS_MAX) {
+        && millisSince(begun) < BlockingBudget.LONGEST_MILLIS) {
       followersLag = !followers.haveApplied(index);
       if (followersLag) {
         pause(LOOK_MILLIS);
       }
     }
-  }
-
-  private Future<?> watch(
-      Request request, ExecuteCommand command, LogHolds.Hold hold, WriteTrial trial) {
-    long begun = System.nanoTime();
-    long othersMillis = holdsOthersMillis(request, command);
-    return RepeatedTask.schedule(
-        database.timer(),
-        LOOK_MILLIS,
-        "the look after a write that takes long",
-        () -> {
-          if (millisSince(begun) > othersMillis && (hold.isWaitedFor() || trial.isWaitedFor())) {
-            request.outcome().end(heldOthers(othersMillis));
-          }
-          hold.giveUpLate();
-          request.outcome().interruptAgain();
-          if (database.replica().transactions().isHanging()) {
-            request.outcome().abandon();
-          }
-        });
-  }
-
-  private static Failure heldOthers(long millis) {
-    return Failures.statement(
-        "57014",
-        "canceling statement: it has kept other writes waiting for "
-            + millis
-            + " ms; write less at once, or allow it more time with Statement.setQueryTimeout");
-  }
-
-  private static long holdsOthersMillis(Request request, ExecuteCommand command) {
-    boolean defines =
-        command.statements().stream()
-            .anyMatch(statement -> statement.kind() == StatementCommand.Kind.DEFINITION);
-    if (defines) {
-      return HOLDS_OTHERS_MILLIS_MAX;
-    }
-    int allowed = request.message() instanceof Execute execute ? execute.timeoutMillis() : 0;
-    return Math.min(HOLDS_OTHERS_MILLIS_MAX, Math.max(HOLDS_OTHERS_MILLIS, allowed));
   }
 
   private static long millisSince(long nanos) {

@@ -6,8 +6,8 @@ import dev.lockstep.sql.SqlToken;
 import dev.lockstep.sql.SqlTokens;
 import dev.lockstep.sql.StatementAnalyzer;
 import dev.lockstep.sql.StatementException;
-import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
+import dev.lockstep.sql.rows.StatementRanges;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.Set;
@@ -35,17 +35,17 @@ public final class SequenceUses {
   public Predicate<String> ofText(String text) throws SQLException {
     try {
       Set<String> named = new HashSet<>();
-      Set<RowAccess> known = new HashSet<>();
+      Set<StatementRanges> known = new HashSet<>();
       for (AnalyzedStatement statement : analyzer.analyze(text).statements()) {
-        RowAccess access = analyzer.rowAccess(statement);
-        if (access.isKnown()) {
-          known.add(access);
+        StatementRanges ranges = analyzer.ranges(statement.sql());
+        if (!ranges.isOpaque()) {
+          known.add(ranges);
         } else {
           named.addAll(named(statement.sql()));
         }
       }
       return table ->
-          named.contains(table) || known.stream().anyMatch(access -> access.touches(table));
+          named.contains(table) || known.stream().anyMatch(ranges -> ranges.touches(table));
     } catch (StatementException e) {
       return named(text)::contains;
     }

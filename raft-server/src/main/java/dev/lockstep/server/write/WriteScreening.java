@@ -88,7 +88,7 @@ final class WriteScreening {
       // What holds the log comes first, and may change what this write takes.
       return holds.isHeld()
           ? DryRun.Verdict.WRITER_BUSY
-          : DryRun.of(database.replica().transactions(), write, limitOf(plan));
+          : DryRun.of(database.transactions(), write, limitOf(plan));
     } catch (TransactionLostException e) {
       Failure failure = Failures.of(e, database.topology());
       throw new RefusedException(

@@ -6,7 +6,6 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.apply.Replica;
-import dev.lockstep.server.apply.ReplicaListener;
 import dev.lockstep.server.command.CloseSession;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandProposal;
@@ -73,7 +72,7 @@ public final class Writes implements AutoCloseable {
             session -> new RenewSession(database.name(), session, database.clockMillis()).encode());
     this.database = database;
     this.size = size;
-    this.keys = replica.transactions().keys();
+    this.keys = database.transactions().keys();
     this.admission =
         new Admission(database.limits().proposalsMax(), database.limits().proposalBytesMax());
     this.room = new RoomKeeper(database);
@@ -81,21 +80,14 @@ public final class Writes implements AutoCloseable {
     this.lockWaits = new LockWaits(database.timer());
     this.longWrites =
         new LongWrites(
-            database, proposals, holds, new Followers(() -> replica.members().members(), others));
+            database, proposals, new Followers(() -> replica.members().members(), others));
     this.screening = new WriteScreening(database, holds, longWrites);
     this.outcomes = new Outcomes(database, freshness, proposals, room, longWrites);
     this.faultyLeader = new FaultyLeader(database.membership(), database.log(), replica);
     this.stock = new NumberStock(term -> leads(database.log().status(), term), System::nanoTime);
     this.draws = new SequenceDraws(database, stock);
-    replica.transactions().useHolds(new StockedHolds(database, holds, stock, draws));
+    database.transactions().useHolds(new StockedHolds(database, holds, stock, draws));
     replica.addListener(lockWaits);
-    replica.addListener(
-        new ReplicaListener() {
-          @Override
-          public void schemaChanged(long version) {
-            keys.schemaChanged();
-          }
-        });
   }
 
   private static boolean leads(LogStatus status, long term) {

@@ -3,7 +3,8 @@ package dev.lockstep.sql.rows;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * An INSERT of one row that leaves its INTEGER PRIMARY KEY to SQLite, said again with the key as
@@ -13,65 +14,70 @@ public final class KeyedInsert {
   /** Of a batch; a larger one would take much memory, and leaves its keys to SQLite. */
   public static final int ROWS_MAX = 1_000;
 
-  private final Key rowid;
+  /** What {@link #atLeast} has in place of the parameter of {@link #exact}. */
+  private static final Pattern AT_LEAST =
+      Pattern.compile(
+          "\\(SELECT k FROM \\(SELECT \\? AS k\\) WHERE k > (max\\()?"
+              + "\\(SELECT ifnull\\(max\\((?:`[^`]*+`)++\\), 0\\) FROM (?:`[^`]*+`)++\\)"
+              + "(, \\(SELECT [^']{1,120}(?:'[^']*+')++\\)\\))?\\)");
+
+  private final String table;
   private final int parameter;
   private final String greatestKey;
   private final String exact;
   private final String atLeast;
 
-  private KeyedInsert(TableKeys keys, String before, String behind, int parameter) {
-    this.rowid = keys.keys().get(0);
-    String greatest = "(" + rowid.greatest() + ")";
-    if (keys.autoincrement()) {
+  private KeyedInsert(Table into, boolean autoincrement, InsertText.Gap key) {
+    table = into.name;
+    String greatest =
+        "(SELECT ifnull(max(%s), 0) FROM %s)"
+            .formatted(Table.quoted(into.rowidName), Table.quoted(table));
+    if (autoincrement) {
       greatest =
           "max("
               + greatest
               + ", (SELECT ifnull(max(CAST(seq AS INTEGER)), 0) FROM sqlite_sequence"
               + " WHERE lower(name) = '"
-              + keys.name().replace("'", "''")
+              + table.replace("'", "''")
               + "'))";
     }
-    this.parameter = parameter;
-    this.greatestKey = "SELECT " + greatest;
-    this.exact = before + "?" + behind;
-    this.atLeast = before + "(SELECT k FROM (SELECT ? AS k) WHERE k > " + greatest + ")" + behind;
+    parameter = key.parameter();
+    greatestKey = "SELECT " + greatest;
+    exact = key.before() + "?" + key.behind();
+    atLeast =
+        key.before() + "(SELECT k FROM (SELECT ? AS k) WHERE k > " + greatest + ")" + key.behind();
   }
 
   /**
    * Null if the key must be left to SQLite. A statement that resolves conflicts could replace the
    * row of somebody else who has got the same key.
    *
-   * @param row the values of its first row
+   * @param columns those for which the statement has values
    */
-  static KeyedInsert of(SimpleChange insert, TableKeys keys, Map<String, Operand> row) {
-    if (keys.rowid() == null || insert.rows.size() > 1 || insert.resolvesConflicts) {
+  static KeyedInsert of(
+      InsertText insert, List<String> columns, Table table, boolean autoincrement) {
+    if (!table.rowidIsDeclared || insert.rows.size() > 1 || insert.resolvesConflicts) {
       return null;
     }
-    StatementText text = insert.text;
-    if (!row.containsKey(keys.rowid())) {
-      return new KeyedInsert(
-          keys,
-          insert.upToValueOf(keys.rowid()),
-          insert.afterValues(),
-          text.parametersBefore(insert.endOfRows));
+    int place = columns.indexOf(table.rowidName);
+    if (place < 0) {
+      return new KeyedInsert(table, autoincrement, insert.gapFor(table.rowidName));
     }
-    Operand key = row.get(keys.rowid());
-    return key == null || !key.isNull()
-        ? null
-        : new KeyedInsert(
-            keys,
-            text.sql().substring(0, text.start(key.token())),
-            text.sql().substring(text.start(key.token() + 1)),
-            text.parametersBefore(key.token()));
+    InsertText.Value key = insert.rows.get(0).get(place);
+    return key.isNull() && place == columns.lastIndexOf(table.rowidName)
+        ? new KeyedInsert(table, autoincrement, insert.gapAt(key))
+        : null;
   }
 
-  static String quoted(String name) {
-    return "`" + name.replace("`", "``") + "`";
+  /** The {@link #exact} text of an {@link #atLeast} text; null for any other statement. */
+  static String exactFormOf(String sql) {
+    Matcher key = AT_LEAST.matcher(sql);
+    return key.find() ? key.replaceFirst("?") : null;
   }
 
   /** In lower case. */
   public String table() {
-    return rowid.table();
+    return table;
   }
 
   /** A query for the key behind which SQLite would go on. */
@@ -99,14 +105,5 @@ public final class KeyedInsert {
       keyed.add(longer);
     }
     return keyed;
-  }
-
-  /** The rows with so many keys from the first one on. */
-  public Footprint rows(long first, int count) {
-    Footprint rows = new Footprint();
-    for (int i = 0; i < count; i++) {
-      rows.addDrawn(rowid, first + i);
-    }
-    return rows;
   }
 }

@@ -1,69 +1,76 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.SqlNames;
-import dev.lockstep.sql.TableUse;
-import dev.lockstep.sql.rows.RowAccess.Touch;
-import dev.lockstep.sql.rows.SimpleQuery.Source;
-import java.sql.Connection;
-import java.sql.ResultSet;
+import dev.lockstep.sql.NextValueFunction;
+import dev.lockstep.sql.SqlToken;
+import dev.lockstep.sql.SqlTokens;
+import dev.lockstep.sql.rows.InsertText.Value;
+import dev.lockstep.sql.rows.Schema.Row;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
-/**
- * Finds out what statements touch. The compiled program tells the tables; the text of a {@link
- * SimpleQuery} or {@link SimpleChange} narrows them to rows. For one thread at a time, and one
- * state of the schema.
- */
+/** Finds the {@link RowAccess} of a statement in its text and in the definition of its table. */
 public final class RowAccesses {
-  /** Longer texts count as touching everything, and are not looked at. */
+  /** Longer texts are not looked at. */
   public static final int CHARACTERS_MAX = 8_192;
 
-  private final Map<Integer, String> tableOfRoot = new HashMap<>();
-  private final Tables tables;
+  private static final String DEFINITION_WITHOUT_TRIGGERS =
+      "SELECT sql FROM sqlite_schema WHERE type = 'table' AND rootpage > 0 AND lower(name) = ?1"
+          + " AND NOT EXISTS"
+          + " (SELECT 1 FROM sqlite_schema WHERE type = 'trigger' AND lower(tbl_name) = ?1)";
 
-  public RowAccesses(Connection connection) throws SQLException {
-    this.tables = new Tables(connection);
-    try (Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery("SELECT rootpage, tbl_name FROM sqlite_schema")) {
-      while (rows.next()) {
-        tableOfRoot.put(rows.getInt(1), SqlNames.lower(rows.getString(2)));
-      }
-    }
-  }
+  private RowAccesses() {}
 
   /**
-   * @param trees what the statement's program uses
+   * @param sql one statement that compiles
    */
-  public RowAccess of(String sql, TableUse trees, boolean returnsRows) throws SQLException {
-    Map<String, Use> whole = new HashMap<>();
-    trees.reads().forEach(root -> whole.put(tableOfRoot.get(root), Use.READ));
-    trees.writes().forEach(root -> whole.put(tableOfRoot.get(root), Use.DELETE));
-    if (whole.containsKey(null) || SqlNames.lower(sql).contains("sqlite_")) {
-      return RowAccess.UNKNOWN;
+  public static RowAccess of(String sql, boolean returnsRows, Schema schema) throws SQLException {
+    InsertText insert = InsertText.of(sql);
+    List<Row> found =
+        insert == null ? List.of() : schema.query(DEFINITION_WITHOUT_TRIGGERS, insert.table);
+    // With a trigger or ON CONFLICT, an INSERT does more than its text tells.
+    if (found.isEmpty()
+        || insert.table.startsWith("sqlite_")
+        || hasWord(found.get(0).text(0), "CONFLICT")) {
+      return new RowAccess(null, Map.of(), returnsRows);
     }
-    // The counter of an AUTOINCREMENT table goes with its table.
-    whole.remove("sqlite_sequence");
-    RowAccess rows = byRows(StatementText.of(sql), whole.keySet(), returnsRows);
-    if (rows != null) {
-      return rows;
-    }
-    List<Touch> touches = new ArrayList<>();
-    whole.forEach((name, use) -> touches.add(Touch.ofTable(name, use)));
-    return new RowAccess(touches, List.of(), null, Map.of(), returnsRows);
+    Table table = schema.table(insert.table);
+    List<Row> columns =
+        schema.query("SELECT name, ifnull(dflt_value, '') FROM pragma_table_info(?)", table.name);
+    List<String> given =
+        insert.columns == null ? columns.stream().map(row -> row.text(0)).toList() : insert.columns;
+    boolean autoincrement = hasWord(found.get(0).text(0), "AUTOINCREMENT");
+    return new RowAccess(
+        KeyedInsert.of(insert, given, table, autoincrement),
+        numbers(insert, given, table, columns),
+        returnsRows);
   }
 
-  private RowAccess byRows(StatementText text, Set<String> used, boolean returnsRows)
-      throws SQLException {
-    List<Source> sources = SimpleQuery.sourcesOf(text);
-    if (!sources.isEmpty()) {
-      return QueryAccess.of(sources, used, tables);
+  private static Map<String, Long> numbers(
+      InsertText insert, List<String> given, Table table, List<Row> columns) {
+    Map<String, Long> numbers = new HashMap<>();
+    for (List<Value> row : insert.rows) {
+      for (Value value : row) {
+        if (value.sequence() != null) {
+          numbers.merge(value.sequence(), 1L, Long::sum);
+        }
+      }
     }
-    SimpleChange change = SimpleChange.of(text);
-    return change == null ? null : ChangeAccess.of(change, used, tables, returnsRows);
+    for (Row column : columns) {
+      List<SqlToken> tokens = SqlTokens.of(column.text(1));
+      String sequence = NextValueFunction.calledAt(column.text(1), tokens, 0, tokens.size());
+      // SQLite ignores the default of an INTEGER PRIMARY KEY.
+      if (sequence != null
+          && !given.contains(column.text(0))
+          && !column.text(0).equals(table.rowidName)) {
+        numbers.merge(sequence, (long) insert.rows.size(), Long::sum);
+      }
+    }
+    return numbers;
+  }
+
+  private static boolean hasWord(String sql, String word) {
+    return SqlTokens.of(sql).stream().anyMatch(token -> token.isWord(sql, word));
   }
 }

@@ -1,0 +1,27 @@
+package dev.lockstep.server.apply;
+
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** What has become of the commits that a replica has applied since it started. For any thread. */
+final class CommitCounters {
+  private final AtomicLong inPlace = new AtomicLong();
+  private final AtomicLong certified = new AtomicLong();
+  private final AtomicLong refused = new AtomicLong();
+
+  void committedInPlace() {
+    inPlace.incrementAndGet();
+  }
+
+  void certified(boolean same) {
+    (same ? certified : refused).incrementAndGet();
+  }
+
+  void describe(Map<String, String> values) {
+    values.put("transactions.committedInPlace", inPlace.toString());
+    values.put("transactions.certified", certified.toString());
+    values.put("transactions.lostAtCommit", refused.toString());
+    // Replicas run every read. The key stays for programs that ask for it.
+    values.put("transactions.readsSkipped", "0");
+  }
+}

@@ -1,0 +1,195 @@
+package dev.lockstep.server.lock;
+
+import dev.lockstep.sql.rows.KeyRange;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Learns from finished transactions which locks the next ones should take. All its numbers stand at
+ * the top. Transactions that begin with the same SQL, literals aside, share a {@link Profile}.
+ *
+ * <ul>
+ *   <li><b>Update locks.</b> A query takes one if its transaction has recently gone on to change
+ *       what that query read. So two read-modify-write transactions queue, and neither is lost.
+ *   <li><b>No locks</b> are taken by transactions whose profile has not written for long.
+ *   <li><b>Admission control.</b> If a deadlock ends in 40001, fewer transactions of the profiles
+ *       involved may be open at once. Clean commits raise that limit again.
+ * </ul>
+ *
+ * Safe for use by several threads.
+ */
+public final class ContentionPolicy {
+  /** For so many transactions a write, or a change of what a query has read, is remembered. */
+  static final int MEMORY = 256;
+
+  /** A new query takes update locks for so many transactions. */
+  static final int PROBATION = 16;
+
+  /** So many commits without a loss double the limit of a group. */
+  static final int CLEAN_COMMITS = 1_000;
+
+  private static final int PROFILES_MAX = 1_024;
+  private static final int SITES_MAX = 512;
+
+  /**
+   * A table as one query of a profile reads it.
+   *
+   * @param shape the {@link #shapeOf} the query
+   */
+  public record Site(int shape, String table) {}
+
+  /** What is known of the transactions that begin with one text. */
+  public static final class Profile {
+    /** For each site, in how many more transactions it takes update locks. */
+    private final Map<Site, Integer> updateLocksLeft = new ConcurrentHashMap<>();
+
+    private volatile int locksLeft = MEMORY;
+    private volatile boolean recurring;
+    private volatile boolean needsFullReplay;
+    private int open;
+    private Group group;
+
+    public boolean takesLocks() {
+      return locksLeft > 0;
+    }
+
+    public boolean takesUpdateLock(Site site) {
+      return updateLocksLeft.getOrDefault(site, PROBATION) > 0;
+    }
+
+    /**
+     * Whether more than one has begun: then a program sends them, which does not pause for long.
+     */
+    public boolean isRecurring() {
+      return recurring;
+    }
+
+    /** Whether key ranges have once missed a dependency between the steps of such a transaction. */
+    public boolean needsFullReplay() {
+      return needsFullReplay;
+    }
+
+    public void requireFullReplay() {
+      needsFullReplay = true;
+    }
+  }
+
+  /** Profiles whose transactions have lost deadlocks to each other. */
+  private static final class Group {
+    final Set<Profile> members = new HashSet<>();
+    final long id;
+    int limit = Integer.MAX_VALUE;
+    int cleanCommits;
+    long admitted;
+
+    Group(long id) {
+      this.id = id;
+    }
+
+    int open() {
+      return members.stream().mapToInt(profile -> profile.open).sum();
+    }
+  }
+
+  private final Map<Integer, Profile> profiles =
+      new LinkedHashMap<>(64, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Integer, Profile> eldest) {
+          return size() > PROFILES_MAX;
+        }
+      };
+
+  private long groups;
+
+  /** A hash of a text without its numbers and string literals. */
+  public static int shapeOf(String sql) {
+    int hash = 0;
+    boolean inString = false;
+    boolean inName = false;
+    for (int i = 0; i < sql.length(); i++) {
+      char c = sql.charAt(i);
+      boolean digit = c >= '0' && c <= '9';
+      inString ^= c == '\'';
+      inName = !inString && (Character.isLetter(c) || c == '_' || (inName && digit));
+      if (inName || !(inString || digit || c == '\'')) {
+        hash = 31 * hash + c;
+      }
+    }
+    return hash;
+  }
+
+  /** A transaction begins with this text. {@link #ended} must follow. */
+  public synchronized Profile began(String sql) {
+    int shape = shapeOf(sql);
+    Profile profile = profiles.get(shape);
+    if (profile == null) {
+      profile = new Profile();
+      profiles.put(shape, profile);
+    } else {
+      profile.recurring = true;
+    }
+    profile.open++;
+    return profile;
+  }
+
+  /** The lock that a new transaction needs before its first step; null if it needs none. */
+  public synchronized Lock admission(Profile profile) {
+    Group group = profile.group;
+    return group == null
+        ? null
+        : new Lock(
+            LockMode.ADMISSION,
+            KeyRange.wholeTable(group.id + "/" + group.admitted++ % group.limit));
+  }
+
+  /**
+   * Learns from a transaction, whether it has committed or not: else a retry would never learn.
+   *
+   * @param sites for each site of its queries, whether it has tried to change what it read there
+   */
+  public synchronized void learn(Profile profile, boolean wrote, Map<Site, Boolean> sites) {
+    profile.locksLeft = wrote ? MEMORY : Math.max(0, profile.locksLeft - 1);
+    if (profile.updateLocksLeft.size() > SITES_MAX) {
+      profile.updateLocksLeft.clear();
+    }
+    sites.forEach(
+        (site, changed) ->
+            profile.updateLocksLeft.put(
+                site,
+                changed
+                    ? MEMORY
+                    : Math.max(0, profile.updateLocksLeft.getOrDefault(site, PROBATION) - 1)));
+  }
+
+  /** A transaction is over. */
+  public synchronized void ended(Profile profile) {
+    profile.open--;
+    Group group = profile.group;
+    if (group != null && ++group.cleanCommits >= CLEAN_COMMITS) {
+      group.cleanCommits = 0;
+      if (group.limit > group.open()) {
+        group.members.forEach(member -> member.group = null);
+      }
+      group.limit *= 2;
+    }
+  }
+
+  /** A transaction gets 40001 because it has given way to another in a deadlock. */
+  public synchronized void lostDeadlock(Profile loser, Profile winner) {
+    Group group = loser.group != null ? loser.group : new Group(++groups);
+    for (Profile member :
+        winner.group == null ? Set.of(winner) : Set.copyOf(winner.group.members)) {
+      member.group = group;
+      group.members.add(member);
+    }
+    loser.group = group;
+    group.members.add(loser);
+    group.limit = Math.max(1, Math.min(group.limit, group.open()) / 2);
+    group.cleanCommits = 0;
+  }
+}

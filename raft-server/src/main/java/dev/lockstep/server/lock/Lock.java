@@ -1,0 +1,36 @@
+package dev.lockstep.server.lock;
+
+import dev.lockstep.sql.rows.KeyRange;
+
+/**
+ * A lock on a key range.
+ *
+ * @param rowKey for {@link LockMode#ROW}, what identifies the row in its table; else null
+ */
+public record Lock(LockMode mode, KeyRange range, Object rowKey) {
+  public Lock(LockMode mode, KeyRange range) {
+    this(mode, range, null);
+  }
+
+  /** Whether a request for this lock waits for the other one, if another owner has that. */
+  boolean waitsFor(Lock held) {
+    if (!mode.waitsFor(held.mode)) {
+      return false;
+    }
+    if (held.mode == LockMode.ROW) {
+      return rowKey.equals(held.rowKey) && range.table().equals(held.range.table());
+    }
+    // Two reads by different keys could always mean the same row, but seldom do.
+    boolean bothRead = mode == LockMode.UPDATE && held.mode == LockMode.UPDATE;
+    return range.overlaps(held.range) && (!bothRead || range.isComparableWith(held.range));
+  }
+
+  /** For people, without values. */
+  String describe() {
+    return switch (mode) {
+      case WRITER, WRITER_USE -> "the writer";
+      case ADMISSION -> "admission";
+      default -> range.describe();
+    };
+  }
+}

@@ -1,0 +1,355 @@
+package dev.lockstep.server.lock;
+
+import dev.lockstep.server.lock.LockRequest.Conflict;
+import dev.lockstep.server.lock.LockRequest.Outcome;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Grants locks on key ranges to owners, of which it knows nothing else. Requests that have to wait
+ * are served in the order of their arrival.
+ *
+ * <p>Locks are advice: certification in the log decides whether a commit is right. So a lock that
+ * is not {@linkplain LockMode#isPinned pinned} is revoked when its owner has been idle for too
+ * long, or to resolve a deadlock.
+ *
+ * <p>Each waiting request has one edge in the wait-for graph. It is examined again when the owner
+ * at the other end gives up a lock or leaves the queue. Safe for use by several threads; never
+ * blocks.
+ */
+public final class LockManager {
+  private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  /** So long a request waits for a pinned lock at a time, and so long it then keeps its place. */
+  private static final long PINNED_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** A request waits so many times the long idle time for rows whose owner keeps working. */
+  private static final int ROW_WAIT_FACTOR = 4;
+
+  /**
+   * What a request waits for.
+   *
+   * @param resource for people
+   */
+  public record Wait(long blockerId, LockMode mode, String resource, long sinceNanos) {}
+
+  private final LongSupplier nanoTime;
+  private final Alarm alarm;
+  private final long shortIdleNanos;
+  private final long longIdleNanos;
+  private final LockTable table = new LockTable();
+  private final List<LockRequest> queue = new ArrayList<>();
+
+  /** Owners whose waiters are to be examined again. */
+  private final Queue<LockOwner> changed = new ArrayDeque<>();
+
+  private volatile int waiting;
+  private boolean alarmSet;
+  private long revocations;
+  private long deadlocks;
+
+  /**
+   * @param shortIdleMillis how long an owner may be idle before its locks are revoked
+   * @param longIdleMillis the same for an owner that deserves patience
+   */
+  public LockManager(
+      LongSupplier nanoTime, Alarm alarm, long shortIdleMillis, long longIdleMillis) {
+    this.nanoTime = nanoTime;
+    this.alarm = alarm;
+    this.shortIdleNanos = TimeUnit.MILLISECONDS.toNanos(shortIdleMillis);
+    this.longIdleNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(shortIdleMillis, longIdleMillis));
+  }
+
+  /**
+   * Asks for locks, in place of an earlier request of the owner.
+   *
+   * @return null if they are granted; else the request, whose outcome may be known already
+   */
+  public synchronized LockRequest acquire(LockOwner owner, List<Lock> locks) {
+    List<Lock> missing = new ArrayList<>(locks);
+    missing.removeIf(owner.locks::contains);
+    if (missing.isEmpty() || owner.closed) {
+      return null;
+    }
+    LockRequest request = new LockRequest(owner, missing, nanoTime.getAsLong());
+    if (owner.request != null && missing.stream().anyMatch(lock -> lock.mode().isPinned())) {
+      queue.set(queue.indexOf(owner.request), request);
+      changed.add(owner);
+    } else {
+      leaveQueue(owner, Outcome.WITHDRAWN);
+      queue.add(request);
+    }
+    owner.request = request;
+    examine(request);
+    settle();
+    return request.outcome().getNow(null) == Outcome.GRANTED ? null : request;
+  }
+
+  /** Grants locks without waiting. False, and grants none, if another owner has pinned one. */
+  public synchronized boolean acquireAtOnce(LockOwner owner, List<Lock> locks) {
+    for (Lock lock : locks) {
+      if (lock.mode().isPinned() && table.conflict(owner, lock) != null) {
+        return false;
+      }
+    }
+    if (!owner.closed) {
+      locks.forEach(lock -> table.add(owner, lock));
+    }
+    return true;
+  }
+
+  /** The pinned locks that other owners have in a table. */
+  public synchronized List<Lock> pinnedByOthers(LockOwner owner, String tableName) {
+    return table.pinnedByOthers(owner, tableName);
+  }
+
+  /**
+   * The owner stops working, and gives up a request that it is waiting for. Its locks may be
+   * revoked until it is {@linkplain LockOwner#setBusy busy} again.
+   *
+   * @param patient whether it gets the long idle time
+   */
+  public void setIdle(LockOwner owner, BooleanSupplier patient) {
+    owner.setIdle(nanoTime.getAsLong(), patient);
+    if (waiting > 0) {
+      synchronized (this) {
+        if (owner.request != null && owner.request.conflict != null) {
+          leaveQueue(owner, Outcome.WITHDRAWN);
+        }
+        revokeOverdue();
+      }
+    }
+  }
+
+  /** Releases the owner's locks of some modes. */
+  public synchronized void release(LockOwner owner, Predicate<LockMode> modes) {
+    table.remove(owner, lock -> modes.test(lock.mode()));
+    changed.add(owner);
+    settle();
+  }
+
+  /** Releases everything of an owner, which gets no lock from now on. Idempotent. */
+  public synchronized void close(LockOwner owner) {
+    owner.closed = true;
+    leaveQueue(owner, Outcome.WITHDRAWN);
+    release(owner, mode -> true);
+  }
+
+  /** Revokes the locks and ends the waits whose time is over. The alarm calls it. */
+  public synchronized void tick() {
+    alarmSet = false;
+    long now = nanoTime.getAsLong();
+    for (LockRequest request : List.copyOf(queue)) {
+      long waited = now - request.sinceNanos;
+      if (request.conflict == null && waited >= 2 * PINNED_WAIT_NANOS) {
+        leaveQueue(request.owner, Outcome.WITHDRAWN);
+      } else if (waited >= PINNED_WAIT_NANOS
+          && request.conflict != null
+          && request.conflict.wanted().mode().isPinned()) {
+        request.conflict = null;
+        request.outcome().complete(Outcome.ASK_AGAIN);
+      }
+    }
+    revokeOverdue();
+  }
+
+  private void revokeOverdue() {
+    for (LockRequest request : List.copyOf(queue)) {
+      if (request.conflict != null && isRevocable(request, request.conflict)) {
+        examine(request);
+      }
+    }
+    settle();
+  }
+
+  /** Examines the waiters of all owners that have changed, in the order of their arrival. */
+  private void settle() {
+    for (LockOwner owner = changed.poll(); owner != null; owner = changed.poll()) {
+      for (LockRequest request : queue.isEmpty() ? queue : List.copyOf(queue)) {
+        if (request.conflict != null && request.conflict.blocker() == owner) {
+          examine(request);
+        }
+      }
+    }
+    waiting = queue.size();
+    if (waiting > 0 && !alarmSet) {
+      alarmSet = true;
+      alarm.after(TICK_NANOS, this::tick);
+    }
+  }
+
+  /** Grants a request, or gives it an edge in the wait-for graph that closes no cycle. */
+  private void examine(LockRequest request) {
+    while (request.owner.request == request) {
+      request.conflict = findConflict(request);
+      if (request.conflict == null) {
+        request.locks.forEach(lock -> table.add(request.owner, lock));
+        leaveQueue(request.owner, Outcome.GRANTED);
+      } else if (isRevocable(request, request.conflict)) {
+        revocations++;
+        revoke(request);
+      } else {
+        List<LockRequest> cycle = cycleFrom(request);
+        if (cycle.isEmpty() || !resolveDeadlock(cycle)) {
+          return;
+        }
+      }
+    }
+  }
+
+  private Conflict findConflict(LockRequest request) {
+    for (Lock lock : request.locks) {
+      Conflict conflict = table.conflict(request.owner, lock);
+      if (conflict != null) {
+        return conflict;
+      }
+    }
+    for (int i = queue.lastIndexOf(request) - 1; i >= 0; i--) {
+      LockRequest earlier = queue.get(i);
+      boolean passes =
+          request.passed.contains(earlier.owner)
+              || (earlier.conflict != null && earlier.conflict.blocker() == request.owner);
+      Conflict conflict = passes ? null : request.conflictWith(earlier);
+      if (conflict != null) {
+        return conflict;
+      }
+    }
+    return null;
+  }
+
+  private boolean isRevocable(LockRequest request, Conflict conflict) {
+    LockOwner.Idleness idleness = conflict.blocker().idleness;
+    if (idleness == null
+        || !conflict.held()
+        || conflict.isPinned()
+        || conflict.blocker().isIrrevocable()) {
+      return false;
+    }
+    long now = nanoTime.getAsLong();
+    // Losing the writer costs its owner a replay only, and everybody who writes waits for it.
+    boolean writer = conflict.other().mode() == LockMode.WRITER;
+    boolean patient = !writer && shortIdleNanos > 0 && idleness.patient().getAsBoolean();
+    return now - idleness.sinceNanos() >= (patient ? longIdleNanos : shortIdleNanos)
+        || now - request.sinceNanos >= (writer ? 1 : ROW_WAIT_FACTOR) * longIdleNanos;
+  }
+
+  /** Takes from the blocker of a request all revocable locks for which the request waits. */
+  private void revoke(LockRequest request) {
+    LockOwner blocker = request.conflict.blocker();
+    table.remove(
+        blocker,
+        held ->
+            !held.mode().isPinned()
+                && request.locks.stream().anyMatch(wanted -> wanted.waitsFor(held)));
+    blocker.revoked = true;
+    changed.add(blocker);
+  }
+
+  /** The requests that wait for each other, beginning with this one; empty if there is no cycle. */
+  private List<LockRequest> cycleFrom(LockRequest first) {
+    List<LockRequest> path = new ArrayList<>();
+    LockRequest next = first;
+    do {
+      path.add(next);
+      next = next.conflict.blocker().request;
+    } while (next != null && next != first && next.conflict != null && path.size() < queue.size());
+    return next == first ? path : List.of();
+  }
+
+  /**
+   * Breaks the edge of a cycle that does the least harm, and of equal ones the edge to the youngest
+   * owner. Only if all edges are pinned does a request fail: the one that has closed the cycle.
+   *
+   * @return whether the first request is to be examined again
+   */
+  private boolean resolveDeadlock(List<LockRequest> cycle) {
+    LockRequest winner =
+        Collections.min(
+            cycle,
+            Comparator.comparingInt(LockManager::harmOfPassing)
+                .thenComparingLong(request -> -request.conflict.blocker().id()));
+    LockOwner victim = winner.conflict.blocker();
+    if (winner.conflict.isPinned()) {
+      deadlocks++;
+      leaveQueue(cycle.get(0).owner, Outcome.DEADLOCK);
+      return false;
+    }
+    if (winner.conflict.held()) {
+      deadlocks++;
+      victim.yieldedTo = winner.owner;
+      revoke(winner);
+    } else {
+      winner.passed.add(victim);
+      changed.add(victim);
+    }
+    return winner == cycle.get(0);
+  }
+
+  private static int harmOfPassing(LockRequest request) {
+    Conflict conflict = request.conflict;
+    if (!conflict.held()) {
+      return 0;
+    }
+    return conflict.isPinned() ? 3 : conflict.other().mode().guardsResult() ? 2 : 1;
+  }
+
+  private void leaveQueue(LockOwner owner, Outcome outcome) {
+    LockRequest request = owner.request;
+    if (request != null) {
+      queue.remove(queue.lastIndexOf(request));
+      owner.request = null;
+      request.conflict = null;
+      request.outcome().complete(outcome);
+      changed.add(owner);
+    }
+  }
+
+  /** What the owner waits for; null if it does not wait. */
+  public synchronized Wait waitOf(LockOwner owner) {
+    Conflict conflict = owner.request == null ? null : owner.request.conflict;
+    if (conflict == null) {
+      return null;
+    }
+    Lock named = conflict.wanted().range().table() == null ? conflict.other() : conflict.wanted();
+    return new Wait(
+        conflict.blocker().id(),
+        conflict.wanted().mode(),
+        named.describe(),
+        owner.request.sinceNanos);
+  }
+
+  /** Whether a request waits for one of the owner's revocable locks. */
+  public boolean isWaitedFor(LockOwner owner) {
+    if (waiting == 0) {
+      return false;
+    }
+    synchronized (this) {
+      return queue.stream()
+          .map(request -> request.conflict)
+          .anyMatch(
+              conflict -> conflict != null && conflict.blocker() == owner && !conflict.isPinned());
+    }
+  }
+
+  /** The requests that wait. */
+  public synchronized long waiting() {
+    return queue.stream().filter(request -> request.conflict != null).count();
+  }
+
+  /** How often locks were revoked from an idle owner. */
+  public synchronized long revocations() {
+    return revocations;
+  }
+
+  public synchronized long deadlocks() {
+    return deadlocks;
+  }
+}

@@ -1,0 +1,126 @@
+package dev.lockstep.server.lock;
+
+import dev.lockstep.server.lock.LockRequest.Conflict;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The locks that are held, by mode and table. Guarded by the {@link LockManager}. */
+final class LockTable {
+  /** Stands for the table of a range that has all tables. */
+  private static final String ALL_TABLES = "";
+
+  private static final LockMode[] MODES = LockMode.values();
+
+  private record Held(LockOwner owner, Lock lock) {}
+
+  private record Row(String table, Object key) {}
+
+  private final Map<LockMode, Map<String, List<Held>>> ranges = new EnumMap<>(LockMode.class);
+
+  /** Locks of mode {@link LockMode#ROW}, of which one owner may have very many. */
+  private final Map<Row, Held> rows = new HashMap<>();
+
+  LockTable() {
+    for (LockMode mode : MODES) {
+      ranges.put(mode, new HashMap<>());
+    }
+  }
+
+  private static String tableOf(Lock lock) {
+    return lock.range().table() == null ? ALL_TABLES : lock.range().table();
+  }
+
+  void add(LockOwner owner, Lock lock) {
+    if (lock.mode() == LockMode.WRITER_USE || !owner.locks.add(lock)) {
+      return;
+    }
+    Held held = new Held(owner, lock);
+    if (lock.mode() == LockMode.ROW) {
+      rows.put(new Row(tableOf(lock), lock.rowKey()), held);
+    } else {
+      ranges.get(lock.mode()).computeIfAbsent(tableOf(lock), table -> new ArrayList<>()).add(held);
+    }
+  }
+
+  /** Removes those of an owner's locks that the filter accepts. */
+  void remove(LockOwner owner, Predicate<Lock> filter) {
+    Set<List<Held>> cleaned = Collections.newSetFromMap(new IdentityHashMap<>(8));
+    for (Iterator<Lock> each = owner.locks.iterator(); each.hasNext(); ) {
+      Lock lock = each.next();
+      if (!filter.test(lock)) {
+        continue;
+      }
+      each.remove();
+      if (lock.mode() == LockMode.ROW) {
+        rows.remove(new Row(tableOf(lock), lock.rowKey()));
+        continue;
+      }
+      Map<String, List<Held>> tables = ranges.get(lock.mode());
+      List<Held> list = tables.get(tableOf(lock));
+      if (list != null && cleaned.add(list)) {
+        list.removeIf(held -> held.owner == owner && filter.test(held.lock));
+        if (list.isEmpty()) {
+          tables.remove(tableOf(lock));
+        }
+      }
+    }
+  }
+
+  /** A lock of another owner for which a request must wait, or null. */
+  Conflict conflict(LockOwner owner, Lock wanted) {
+    Held found =
+        wanted.mode() == LockMode.ROW ? rows.get(new Row(tableOf(wanted), wanted.rowKey())) : null;
+    if (found != null && found.owner == owner) {
+      return null;
+    }
+    for (int i = 0; found == null && i < MODES.length; i++) {
+      if (wanted.mode().waitsFor(MODES[i])) {
+        found = find(ranges.get(MODES[i]), owner, wanted);
+      }
+    }
+    return found == null ? null : new Conflict(found.owner, wanted, found.lock, true);
+  }
+
+  private static Held find(Map<String, List<Held>> tables, LockOwner owner, Lock wanted) {
+    if (wanted.range().table() != null) {
+      Held found = find(tables.get(tableOf(wanted)), owner, wanted);
+      return found != null ? found : find(tables.get(ALL_TABLES), owner, wanted);
+    }
+    for (List<Held> list : tables.values()) {
+      Held found = find(list, owner, wanted);
+      if (found != null) {
+        return found;
+      }
+    }
+    return null;
+  }
+
+  private static Held find(List<Held> list, LockOwner owner, Lock wanted) {
+    for (int i = 0; list != null && i < list.size(); i++) {
+      Held held = list.get(i);
+      if (held.owner != owner && wanted.waitsFor(held.lock)) {
+        return held;
+      }
+    }
+    return null;
+  }
+
+  /** The pinned locks that other owners have in a table. */
+  List<Lock> pinnedByOthers(LockOwner owner, String table) {
+    return Stream.concat(
+            rows.values().stream(),
+            ranges.get(LockMode.CHANGED_ROW).getOrDefault(table, List.of()).stream())
+        .filter(held -> held.owner != owner && table.equals(tableOf(held.lock)))
+        .map(Held::lock)
+        .toList();
+  }
+}

@@ -1,0 +1,173 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.sql.rows.KeyRange;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+
+/**
+ * The changes of the latest log entries, by which open transactions find out whether their steps
+ * are stale. An entry is added before any reader can see it. Changes that are forgotten hit every
+ * range. Safe for use by several threads.
+ */
+final class AppliedChanges {
+  private static final int ENTRIES_MAX = 4_096;
+  private static final int BYTES_MAX = 16 << 20;
+  private static final List<KeyRange> EVERYTHING = List.of(KeyRange.EVERYTHING);
+
+  /**
+   * What the leader has captured of a transaction that it proposes.
+   *
+   * @param changes are exact unless an entry after {@code validAt} changes one of the reads
+   */
+  record Captured(List<KeyRange> reads, List<KeyRange> changes, long validAt) {}
+
+  private static final class Entry {
+    final long index;
+    final int bytes;
+    final List<StatementCommand> writes;
+
+    /** Null unless it is a commit of this leader whose changes were captured. */
+    final Captured captured;
+
+    /** Null until somebody asks. */
+    volatile List<KeyRange> changes;
+
+    Entry(long index, int bytes, List<StatementCommand> writes, Captured captured) {
+      this.index = index;
+      this.bytes = bytes;
+      this.writes = writes;
+      this.captured = captured;
+    }
+  }
+
+  private final Deque<Entry> entries = new ArrayDeque<>();
+  private long bytes;
+  private long forgottenIndex;
+  private volatile long lastIndex;
+
+  /**
+   * @param captured null unless the command is a commit of this leader
+   */
+  void add(long index, Command command, int entryBytes, Captured captured) {
+    List<StatementCommand> writes = writesOf(command);
+    synchronized (this) {
+      if (writes.isEmpty() || index <= lastIndex) {
+        return;
+      }
+      entries.add(new Entry(index, entryBytes, writes, captured));
+      bytes += entryBytes;
+      lastIndex = index;
+      while (entries.size() > ENTRIES_MAX || bytes > BYTES_MAX) {
+        Entry oldest = entries.remove();
+        bytes -= oldest.bytes;
+        forgottenIndex = oldest.index;
+      }
+    }
+  }
+
+  private static List<StatementCommand> writesOf(Command command) {
+    List<StatementCommand> writes = new ArrayList<>();
+    if (command instanceof ExecuteCommand execute) {
+      writes.addAll(execute.statements());
+    } else if (command instanceof TransactionCommand transaction) {
+      transaction.steps().forEach(step -> writes.addAll(step.statements()));
+    }
+    writes.removeIf(statement -> !StepRanges.writes(statement));
+    return writes;
+  }
+
+  /** Forgets all entries up to this one, which is not added. */
+  synchronized void forget(long index) {
+    entries.clear();
+    bytes = 0;
+    lastIndex = Math.max(lastIndex, index);
+    forgottenIndex = lastIndex;
+  }
+
+  /** The changes of the entries after one index, up to another. */
+  List<KeyRange> between(long after, long last, StepRanges.Source source) throws SQLException {
+    List<Entry> found = entriesBetween(after, last);
+    if (found == null) {
+      return EVERYTHING;
+    }
+    List<KeyRange> changes = new ArrayList<>();
+    for (Entry entry : found) {
+      List<KeyRange> known = entry.changes;
+      if (known == null) {
+        known = isExact(entry, source) ? entry.captured.changes() : coarseChanges(entry, source);
+        // A source that must not block may know the ranges later.
+        entry.changes = known.contains(KeyRange.EVERYTHING) ? null : known;
+      }
+      changes.addAll(known);
+    }
+    return changes;
+  }
+
+  /** Null if some of them are forgotten. */
+  private List<Entry> entriesBetween(long after, long last) {
+    if (after >= Math.min(last, lastIndex)) {
+      return List.of();
+    }
+    List<Entry> found = new ArrayList<>();
+    synchronized (this) {
+      if (after < forgottenIndex) {
+        return null;
+      }
+      for (Iterator<Entry> each = entries.descendingIterator(); each.hasNext(); ) {
+        Entry entry = each.next();
+        if (entry.index <= after) {
+          break;
+        } else if (entry.index <= last) {
+          found.add(entry);
+        }
+      }
+    }
+    Collections.reverse(found);
+    return found;
+  }
+
+  /** Whether it is known that no entry before this commit has changed what its steps have read. */
+  boolean wasUndisturbed(Captured commit, StepRanges.Source source) {
+    List<Entry> later = entriesBetween(commit.validAt(), Long.MAX_VALUE);
+    try {
+      for (int i = 0; later != null && i < later.size(); i++) {
+        if (later.get(i).captured == commit) {
+          return isExact(later.get(i), source);
+        }
+      }
+      return false;
+    } catch (SQLException e) {
+      return false;
+    }
+  }
+
+  private boolean isExact(Entry entry, StepRanges.Source source) throws SQLException {
+    List<Entry> before =
+        entry.captured == null ? null : entriesBetween(entry.captured.validAt(), entry.index - 1);
+    if (before == null) {
+      return false;
+    }
+    for (Entry other : before) {
+      List<KeyRange> known = other.changes;
+      if (KeyRange.anyOverlap(
+          entry.captured.reads(), known != null ? known : coarseChanges(other, source))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static List<KeyRange> coarseChanges(Entry entry, StepRanges.Source source)
+      throws SQLException {
+    return StepRanges.of(entry.writes, source).coarseChanges();
+  }
+}

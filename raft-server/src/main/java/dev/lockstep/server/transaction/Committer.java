@@ -1,0 +1,205 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.apply.ExecutedEntry;
+import dev.lockstep.server.apply.WriterAccess;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.OperationBudget;
+import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.log.Blocking;
+import dev.lockstep.sql.StatementCost.Loops;
+import dev.lockstep.sql.rows.KeyRange;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Takes a transaction that has written from its last step into the log. For the working thread. */
+final class Committer {
+  /** Of a command beside its steps, at most. */
+  private static final int BESIDE_STEPS_BYTES = 1 << 10;
+
+  /** Fewer operations run again in less time than a SQLite commit of their own takes. */
+  private static final int IN_PLACE_OPERATIONS_MIN = 5_000;
+
+  private static final long HOLD_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  private final TransactionContext context;
+  private final TransactionStart start;
+  private final TransactionState state;
+  private final TakenSteps steps;
+  private final TransactionLocks locks;
+  private final LongWork longWork;
+  private final WriterSession session;
+
+  /** Whether the commit must run on exactly the state on which the leader has tried it. */
+  private boolean needsExactState;
+
+  /** Whether a step has run with a lower limit on values than replicas have. */
+  private boolean limitedValues;
+
+  /** The entry of its commit, from when that is proposed; else null. */
+  private volatile byte[] proposed;
+
+  /** Null until then, and for a long transaction. */
+  private volatile AppliedChanges.Captured captured;
+
+  Committer(
+      TransactionContext context,
+      TransactionStart start,
+      TransactionState state,
+      TakenSteps steps,
+      TransactionLocks locks,
+      LongWork longWork,
+      WriterSession session) {
+    this.context = context;
+    this.start = start;
+    this.state = state;
+    this.steps = steps;
+    this.locks = locks;
+    this.longWork = longWork;
+    this.session = session;
+  }
+
+  void note(StepCost cost) {
+    needsExactState |= cost.loops() == Loops.RECURSIVE;
+    limitedValues |= cost.valueLimit().isLower();
+  }
+
+  /** What was captured of its commit, if this is its entry; else null. For any thread. */
+  AppliedChanges.Captured capturedOf(byte[] entry) {
+    return Arrays.equals(entry, proposed) ? captured : null;
+  }
+
+  /** The transaction is over, and its connection may know it for a long time yet. */
+  void forget() {
+    proposed = null;
+    captured = null;
+  }
+
+  void commit(SessionId by, long sequence, Proposer proposer)
+      throws TransactionLostException, LockWaitException, Interrupted, SQLException {
+    locks.lockCommit(steps.changes());
+    session.becomeLongIfCostly();
+    if (needsExactState) {
+      holdLog(List.of());
+    }
+    // Nobody can end a commit once the log has it. So steps that may take another time now, or take
+    // long anyway, first run where they can be interrupted.
+    if (session.isLong()
+        || session.hasOldSchema()
+        || steps.areHitBy(context.changesAfter(steps.validAt()))) {
+      session.run(
+          List.of(),
+          () -> {
+            session.validate();
+            return null;
+          });
+    }
+    List<Step> script = steps.list().stream().map(step -> step.step).toList();
+    boolean hasBudget = context.replica.format() == OperationBudget.FORMAT;
+    TransactionCommand command =
+        new TransactionCommand(
+            context.database,
+            by,
+            sequence,
+            start.clockMillis(),
+            start.seed(),
+            /* seenIndex= */ 0,
+            hasBudget ? OperationBudget.afterSteps(steps.operations()) : 0,
+            start.foreignKeys(),
+            script,
+            session.triggerDigest());
+    if (!session.isLong()) {
+      List<KeyRange> reads = steps.list().stream().flatMap(step -> step.reads.stream()).toList();
+      captured = new AppliedChanges.Captured(reads, steps.changes(), steps.validAt());
+    }
+
+    boolean worthKeeping = session.isLong() || steps.operations() >= IN_PLACE_OPERATIONS_MIN;
+    propose(
+        encode(command),
+        worthKeeping && !steps.definesSchema() ? CommandResult.Done.INSTANCE : null,
+        proposer);
+  }
+
+  /** Waits until no other long work holds the log, and holds it for these statements. */
+  void holdLog(List<StatementCommand> next)
+      throws Interrupted, LockWaitException, TransactionLostException {
+    locks.lockWriter(true);
+    longWork.begin(next);
+    while (context.holds != null && !session.holdLog(next)) {
+      if (longWork.budget().isUsedUp()) {
+        throw state.lose(longWork.budget().exceeded());
+      } else if (state.isUnwanted()) {
+        throw new Interrupted();
+      }
+      Blocking.run(() -> LockSupport.parkNanos(HOLD_RETRY_NANOS));
+    }
+  }
+
+  private byte[] encode(TransactionCommand command) throws TransactionLostException {
+    try {
+      return command.encode(steps.bytes() + BESIDE_STEPS_BYTES);
+    } catch (OutOfMemoryError e) {
+      // Else it would wait for the end of a commit that nobody carries out.
+      throw state.lose(
+          new TransactionLostException(
+              "53200", "this node is short of memory: the transaction is rolled back"));
+    }
+  }
+
+  /**
+   * Gives an entry to the log that does just what the steps have done.
+   *
+   * @param result the entry's result, if the steps are to be committed in place; else null
+   */
+  void propose(byte[] entry, CommandResult result, Proposer proposer)
+      throws TransactionLostException {
+    boolean given = false;
+    proposed = entry;
+    try {
+      state.beginCommit();
+      if (result != null && !limitedValues && start.foreignKeys() && session.holdsAllSteps()) {
+        keepInPlace(entry, result);
+      }
+      given = longWork.propose(() -> proposer.propose(entry));
+      locks.releaseReads();
+    } finally {
+      longWork.release();
+      if (!given) {
+        state.end(null);
+      }
+    }
+  }
+
+  private void keepInPlace(byte[] entry, CommandResult result) {
+    WriterAccess access = context.writer;
+    access.lock().lock();
+    try {
+      // A definition that became no step has left its traces in the connection.
+      if (session.holdsAllSteps()
+          && (steps.definesSchema() || !access.connection().isBeingDefined())) {
+        Script script = session.script();
+        access.keep(new ExecutedEntry(entry, result, script.valuesBefore(), script.values()));
+      }
+    } finally {
+      access.lock().unlock();
+    }
+  }
+
+  /**
+   * Certification has refused the commit. If no entry before it has changed what its steps read,
+   * the ranges have missed a dependency. For any thread.
+   */
+  void refused() {
+    AppliedChanges.Captured known = captured;
+    if (known != null && context.applied.wasUndisturbed(known, context::knownRangesOf)) {
+      session.missedDependency();
+    }
+  }
+}

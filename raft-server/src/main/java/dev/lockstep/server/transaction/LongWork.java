@@ -1,0 +1,263 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.apply.Reservation;
+import dev.lockstep.server.apply.WriterLock;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.log.Blocking;
+import dev.lockstep.server.transaction.TransactionCounters.Event;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Lets work that takes long come to its end beside the writes of others. It climbs a ladder, and
+ * what others wait meanwhile is charged to one {@link BlockingBudget}:
+ *
+ * <ol>
+ *   <li>Others interrupt it three times, and it runs again.
+ *   <li>After a replay it reserves the writer between its requests, for as long as the replay took.
+ *   <li>It holds the log, so that nothing is applied until it commits or its client pauses.
+ * </ol>
+ *
+ * Safe for use by several threads; its monitor is held for moments only.
+ */
+final class LongWork implements WriterLock.Interruptible {
+  /** The next pause between two requests may be so many times as long as the last one. */
+  private static final int PAUSE_MARGIN = 4;
+
+  private final TransactionContext context;
+  private final SessionId session;
+  private final TransactionState state;
+  private final TransactionLocks locks;
+  private final BlockingBudget budget;
+
+  /** Null while the log is free. */
+  private volatile LogHold hold;
+
+  /** The latest hold, which may still be ending; of the working thread. */
+  private LogHold lastHold;
+
+  private volatile Reservation reservation;
+  private volatile boolean mayHang;
+
+  // Guarded by this.
+  private long lookedNanos;
+  private boolean working;
+  private boolean rested;
+  private long restsSinceNanos;
+  private long restsNanosMax;
+  private long pauseNanos;
+
+  LongWork(
+      TransactionContext context,
+      SessionId session,
+      TransactionState state,
+      TransactionLocks locks,
+      long budgetMillis) {
+    this.context = context;
+    this.session = session;
+    this.state = state;
+    this.locks = locks;
+    this.budget = new BlockingBudget(budgetMillis);
+  }
+
+  BlockingBudget budget() {
+    return budget;
+  }
+
+  void noteMayHang() {
+    mayHang = true;
+  }
+
+  @Override
+  public boolean mayHang() {
+    return mayHang;
+  }
+
+  @Override
+  public boolean isOver(long allNanos, long nanos) {
+    return budget.isOver(allNanos, nanos);
+  }
+
+  @Override
+  public void interrupt() {
+    context.writer.interruptRunning();
+  }
+
+  /** Work on the writer begins, with these statements. May block while the log is held. */
+  void begin(List<StatementCommand> statements) {
+    synchronized (this) {
+      long now = context.nanoTime.getAsLong();
+      working = true;
+      pauseNanos = rested ? now - restsSinceNanos : 0;
+      lookedNanos = hold == null ? now : lookedNanos;
+    }
+    if (Script.containsDefinition(statements)) {
+      budget.allow(BlockingBudget.LONGEST_MILLIS);
+    }
+    if (lastHold != null) {
+      lastHold.expect(statements, () -> !state.isUnwanted());
+    }
+  }
+
+  /**
+   * The work has ended. Nobody waits for the next request longer than a replay would take, nor for
+   * a client that has paused longer than that before.
+   */
+  synchronized void end(long replayNanos) {
+    working = false;
+    rested = true;
+    restsSinceNanos = context.nanoTime.getAsLong();
+    long shortPause = TimeUnit.MILLISECONDS.toNanos(context.options.lendAfterMillis());
+    restsNanosMax =
+        pauseNanos < replayNanos
+            ? Math.min(replayNanos, Math.max(shortPause, PAUSE_MARGIN * pauseNanos))
+            : 0;
+  }
+
+  void lockWriter() {
+    context.writer.lock().lockForSteps(reservation);
+  }
+
+  /** Others have interrupted the work, and it is about to run again. */
+  void interrupted() throws TransactionLostException {
+    context.counters.count(Event.INTERRUPTION);
+    budget.interrupted();
+    if (budget.isStarved() && context.replica.lockHolders().contains(session)) {
+      // As a migration has, whose statements its author does not run one by one.
+      budget.allow(BlockingBudget.LONGEST_MILLIS);
+    }
+    if (budget.isStarved() && budget.isUsedUp()) {
+      throw state.lose(budget.exceeded());
+    }
+  }
+
+  /** The steps have just been replayed in so much time. With the writer's lock held. */
+  void replayed(long nanos) {
+    synchronized (this) {
+      if (nanos <= pauseNanos) {
+        // A client that pauses for longer would not use the reservation.
+        return;
+      }
+    }
+    context.counters.count(Event.RESERVATION);
+    reservation = new Reservation(nanos);
+    context.writer.lock().reserve(reservation);
+  }
+
+  boolean holdsLog() {
+    return hold != null;
+  }
+
+  /**
+   * Holds the log, unless another piece of work does. Blocks; not to be called with the writer's
+   * lock.
+   *
+   * @param statements all that the work has run or is about to, the present ones first
+   * @return whether it holds the log now
+   */
+  boolean holdLog(List<StatementCommand> statements) {
+    LogHold.Source source = context.holds;
+    if (hold != null || source == null || budget.isUsedUp()) {
+      return hold != null;
+    }
+    context.counters.countWait(TransactionCounters.LOG_HOLD);
+    state.setWaitType(TransactionCounters.LOG_HOLD);
+    try {
+      Blocking.run(() -> takeHold(source, statements));
+    } finally {
+      state.setWaitType(null);
+    }
+    if (state.isOver()) {
+      release();
+    }
+    return hold != null;
+  }
+
+  private void takeHold(LogHold.Source source, List<StatementCommand> statements) {
+    BooleanSupplier wanted = () -> !state.isUnwanted();
+    LogHold made =
+        source.hold(session, statements.get(0).call().sql(), wanted, this::lookAfterHold);
+    if (made == null) {
+      return;
+    }
+    try {
+      made.setNumbersAside(statements, wanted);
+    } catch (RuntimeException | Error e) {
+      made.close();
+      throw e;
+    }
+    synchronized (this) {
+      lookedNanos = context.nanoTime.getAsLong();
+      hold = made;
+      locks.owner().setIrrevocable(true);
+    }
+    lastHold = made;
+  }
+
+  private void lookAfterHold() {
+    try {
+      look();
+    } catch (RuntimeException | Error e) {
+      // Nobody looks again.
+      release();
+      throw e;
+    }
+  }
+
+  /** Charges the time for which others have waited, and ends what the budget does not cover. */
+  void look() {
+    boolean works;
+    boolean pauses;
+    boolean locksAreWaitedFor = locks.areWaitedFor();
+    synchronized (this) {
+      if (hold == null && !working) {
+        return;
+      }
+      long now = context.nanoTime.getAsLong();
+      boolean waitedFor = locksAreWaitedFor || (hold != null && hold.isWaitedFor());
+      // Whoever waits for the writer's lock charges the budget itself.
+      if (waitedFor && (hold != null || !context.writer.lock().isWaitedFor())) {
+        budget.spend(now - lookedNanos);
+      }
+      lookedNanos = now;
+      works = working && (waitedFor || hold != null);
+      pauses = !working && now - restsSinceNanos >= restsNanosMax;
+    }
+    if (works && budget.isUsedUp()) {
+      state.end(budget.exceeded());
+    } else if (pauses || budget.isUsedUp()) {
+      // The next request may find its steps undone, and a commit goes its way in the log.
+      releaseLog();
+    }
+  }
+
+  /** Proposes ahead of what is kept back, if anything is; gives back what the proposal returns. */
+  boolean propose(BooleanSupplier proposal) {
+    LogHold present = hold;
+    return present == null ? proposal.getAsBoolean() : present.pass(proposal);
+  }
+
+  /** Others need not wait any more. Idempotent; never blocks. */
+  void release() {
+    Reservation present = reservation;
+    if (present != null) {
+      present.end();
+    }
+    releaseLog();
+  }
+
+  private void releaseLog() {
+    LogHold ended;
+    synchronized (this) {
+      ended = hold;
+      hold = null;
+      locks.owner().setIrrevocable(false);
+    }
+    if (ended != null) {
+      ended.close();
+    }
+  }
+}

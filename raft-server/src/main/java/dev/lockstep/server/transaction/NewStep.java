@@ -1,0 +1,27 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.execute.ValueLimit;
+import java.util.List;
+
+/**
+ * A step that is about to run.
+ *
+ * @param bytes what it takes in the log
+ * @param ifFailing whether it becomes a step only if it fails
+ */
+record NewStep(StepRanges ranges, int bytes, boolean ifFailing, LargeResult large, StepCost cost) {
+  List<StatementCommand> statements() {
+    return ranges.statements();
+  }
+
+  /** Whether a result is the step's in the script; else the client is told, and it is no step. */
+  boolean counts(CommandResult result, TransactionLimits limits) {
+    return result != ValueLimit.EXCEEDED
+        && !limits.refuse(result)
+        && !large.sink().hasRefused()
+        && !(ifFailing && result instanceof CommandResult.Executed);
+  }
+}

@@ -1,0 +1,332 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.RowSink;
+import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.lock.ContentionPolicy;
+import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.server.transaction.TransactionCounters.Event;
+import dev.lockstep.sql.QueryRoom;
+import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.SqlFailure;
+import dev.lockstep.sql.StatementCost.Loops;
+import dev.lockstep.sql.rows.KeyRange;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Runs the queries of a transaction that need none of its own writes, on a snapshot.
+ *
+ * <p>The snapshot stays as long as no applied entry changes what a new query reads. Otherwise it
+ * moves to the latest state, and the earlier steps that are hit run again there. If one shows
+ * something else, a transaction that has only read stays on its old snapshot. So every step sees a
+ * state in which all earlier steps show what they have shown.
+ *
+ * <p>For the working thread, except where it says otherwise.
+ */
+final class ReadView {
+  /** So often one query moves the snapshot; under constant change it then runs where it is. */
+  private static final int MOVES_MAX = 2;
+
+  private final TransactionContext context;
+  private final TransactionStart start;
+  private final TransactionState state;
+  private final TakenSteps steps;
+  private final TransactionLocks locks;
+
+  // Guarded by this, and owned by the working thread while it works.
+  private SnapshotReader snapshot;
+  private SnapshotReader candidate;
+  private boolean working;
+
+  /** Whether the snapshot never moves, and no lock is taken. */
+  private volatile boolean frozen;
+
+  ReadView(
+      TransactionContext context,
+      TransactionStart start,
+      TransactionState state,
+      TakenSteps steps,
+      TransactionLocks locks) {
+    this.context = context;
+    this.start = start;
+    this.state = state;
+    this.steps = steps;
+    this.locks = locks;
+  }
+
+  /** The transaction will only read, or has so little hope to write that locks are not worth it. */
+  void freeze() {
+    if (!frozen) {
+      frozen = true;
+      locks.releaseReads();
+    }
+  }
+
+  private interface Work<T> {
+    T run() throws SQLException, TransactionLostException, LockWaitException;
+  }
+
+  /**
+   * Runs a step of plain queries.
+   *
+   * @param reads its ranges, before any lookup
+   * @return null if it has to run on the writer, because stale steps that write must run first
+   */
+  StepResult run(NewStep step, List<KeyRange> reads, TransactionLimits limits, QueryRoom room)
+      throws TransactionLostException, LockWaitException, Interrupted {
+    return work(
+        () -> {
+          List<KeyRange> found = lockAndRefresh(step, reads, room);
+          return found == null ? null : runOnSnapshot(step, found, limits, room);
+        });
+  }
+
+  /** Returns what the step reads, once it has its locks and a snapshot that is fresh enough. */
+  private List<KeyRange> lockAndRefresh(NewStep step, List<KeyRange> unresolved, QueryRoom room)
+      throws SQLException, TransactionLostException, LockWaitException {
+    // Without a snapshot that lasts, only locks keep the reads of a reader together.
+    boolean locking =
+        !steps.onlyPlainReads()
+            || (!frozen && (locks.profile().takesLocks() || context.readers.areScarce()));
+    int shape = locking ? ContentionPolicy.shapeOf(step.statements().get(0).call().sql()) : 0;
+    boolean resolves = locking && step.ranges().needsLookups();
+    if (locking && !resolves) {
+      locks.lockReads(shape, unresolved);
+    }
+    if (snapshot == null && !move(room)) {
+      return null;
+    }
+    for (int moves = 0; ; moves++) {
+      List<KeyRange> reads = resolves ? step.ranges().reads(snapshot.connection()) : unresolved;
+      if (resolves) {
+        locks.lockReads(shape, reads);
+      }
+      if (!locking || moves == MOVES_MAX || !isStale(reads)) {
+        return reads;
+      }
+      if (!move(room)) {
+        return null;
+      }
+      locking = !steps.onlyPlainReads() || !frozen;
+    }
+  }
+
+  private boolean isStale(List<KeyRange> reads) throws SQLException {
+    return KeyRange.anyOverlap(context.changesAfter(snapshot.index()), reads);
+  }
+
+  /**
+   * Moves to the latest state, or stays for good if an earlier step shows something else there.
+   *
+   * @return false if only the writer can tell
+   */
+  private boolean move(QueryRoom room) throws SQLException, TransactionLostException {
+    setCandidate(context.readers.take());
+    List<KeyRange> changes =
+        steps.count() == 0
+            ? List.of()
+            : context.applied.between(steps.validAt(), candidate.index(), context::rangesOf);
+    for (int i = 0; !changes.isEmpty() && i < steps.count(); i++) {
+      TakenStep step = steps.list().get(i);
+      if (!KeyRange.anyOverlap(step.reads, changes)) {
+        continue;
+      }
+      if (!step.isPlainQuery || !step.needs.isEmpty()) {
+        return false;
+      }
+      if (!showsSame(step, candidate, room)) {
+        if (snapshot == null || !steps.onlyPlainReads()) {
+          throw state.lose(locks.conflict());
+        }
+        freeze();
+        return true;
+      }
+      if (step.ranges != null && step.ranges.needsLookups()) {
+        step.reads = step.ranges.reads(candidate.connection());
+      }
+    }
+    steps.setValidAt(candidate.index());
+    takeCandidate();
+    return true;
+  }
+
+  private boolean showsSame(TakenStep step, SnapshotReader reader, QueryRoom room)
+      throws SQLException {
+    context.counters.count(Event.REPLAYED_STEP);
+    Script script = scriptAt(step.firstStatement);
+    StepResult now =
+        reader.run(
+            step.step.statements(),
+            script,
+            TransactionLimits.RESULT_BYTES_MAX,
+            RowSink.NOWHERE,
+            room);
+    boolean same = now.seen().equals(step.step.seen());
+    step.ranAt = same ? reader.index() : step.ranAt;
+    return same;
+  }
+
+  private Script scriptAt(int statement) {
+    Script script =
+        new Script(start.clockMillis(), start.seed(), context.replica.valuesOf(start.session()));
+    script.setStatementsRun(statement);
+    return script;
+  }
+
+  private StepResult runOnSnapshot(
+      NewStep step, List<KeyRange> reads, TransactionLimits limits, QueryRoom room)
+      throws SQLException {
+    context.counters.count(Event.READER_STEP);
+    if (step.cost().loops() != Loops.NONE) {
+      locks.setScanning();
+    }
+    long began = ProcessorTime.nanos();
+    Script script;
+    List<StatementCommand> tried;
+    StepResult result;
+    do {
+      script = scriptAt(steps.nextStatement());
+      tried = step.large().form(step.statements());
+      result = snapshot.run(tried, script, limits.resultBytesMax(), step.large().sink(), room);
+    } while (step.large().turnsOutLarge(tried, result.result()));
+    if (!step.counts(result.result(), limits)) {
+      return new StepResult(result.result(), null);
+    }
+    TakenStep taken =
+        new TakenStep(new Step(tried, result.seen()), steps.nextStatement(), step.ranges(), reads);
+    taken.ranAt = snapshot.index();
+    steps.add(taken, step.bytes(), script.statementsRun(), ProcessorTime.nanos() - began);
+    if (steps.onlyPlainReads() && steps.processorNanos() > BlockingBudget.SHORT_NANOS) {
+      // A report: moving it would cost too much, and its locks would stop writers.
+      freeze();
+    }
+    return result;
+  }
+
+  /** Whether all steps have run on one snapshot, or can still do so. */
+  boolean hasOneSnapshot() {
+    synchronized (this) {
+      if (snapshot != null) {
+        return true;
+      }
+    }
+    return haveRunTogether();
+  }
+
+  private boolean haveRunTogether() {
+    return steps.list().stream().allMatch(step -> step.ranAt == steps.list().get(0).ranAt);
+  }
+
+  /**
+   * Proves that the steps of a transaction that has only read show one committed state. The proof
+   * is SQLite's snapshot, not the analysis of ranges.
+   *
+   * @param fresh whether its snapshots were taken after a read index; else the latest state counts
+   */
+  void certify(boolean fresh, QueryRoom room)
+      throws TransactionLostException, LockWaitException, Interrupted {
+    if (fresh && haveRunTogether()) {
+      return;
+    }
+    work(
+        () -> {
+          if (snapshot == null || !fresh) {
+            setCandidate(context.readers.take());
+            takeCandidate();
+          }
+          for (TakenStep step : steps.list()) {
+            if (step.ranAt != snapshot.index() && !showsSame(step, snapshot, room)) {
+              throw state.lose(locks.conflict());
+            }
+          }
+          return null;
+        });
+  }
+
+  private <T> T work(Work<T> work) throws TransactionLostException, LockWaitException, Interrupted {
+    synchronized (this) {
+      if (state.isUnwanted()) {
+        throw new Interrupted();
+      }
+      working = true;
+      if (snapshot != null) {
+        snapshot.connection().resume();
+      }
+    }
+    try {
+      return work.run();
+    } catch (SQLException e) {
+      if (SqlErrors.classify(e).kind() == SqlFailure.Kind.INTERRUPTED) {
+        throw new Interrupted();
+      }
+      context.replica.readFailed(e);
+      throw state.lose(TransactionLostException.of(ReplicaFault.of(e)));
+    } finally {
+      setCandidate(null);
+      synchronized (this) {
+        working = false;
+      }
+      if (state.isOver() || (!frozen && context.readers.areScarce() && !needsSnapshot())) {
+        dropSnapshot();
+      }
+    }
+  }
+
+  /** Whether it reads without locks, so that a later state would probably show something else. */
+  private boolean needsSnapshot() {
+    return steps.onlyPlainReads() && steps.count() > 1 && haveRunTogether();
+  }
+
+  private void setCandidate(SnapshotReader reader) {
+    SnapshotReader former;
+    synchronized (this) {
+      former = candidate;
+      candidate = reader;
+      if (reader != null && state.isUnwanted()) {
+        reader.interrupt();
+      }
+    }
+    if (former != null) {
+      context.readers.giveBack(former);
+    }
+  }
+
+  private void takeCandidate() {
+    synchronized (this) {
+      SnapshotReader former = snapshot;
+      snapshot = candidate;
+      candidate = former;
+    }
+    setCandidate(null);
+  }
+
+  boolean isFrozen() {
+    return frozen;
+  }
+
+  /** Gives the snapshot back, unless a query is running on it. For any thread. */
+  void dropSnapshot() {
+    SnapshotReader former;
+    synchronized (this) {
+      former = working ? null : snapshot;
+      snapshot = working ? snapshot : null;
+    }
+    if (former != null) {
+      context.readers.giveBack(former);
+    }
+  }
+
+  /** Interrupts the query that is running, if one is. For any thread. */
+  synchronized void interrupt() {
+    if (working) {
+      Stream.of(snapshot, candidate).filter(Objects::nonNull).forEach(SnapshotReader::interrupt);
+    }
+  }
+}

@@ -1,0 +1,175 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.RowSink;
+import dev.lockstep.server.execute.RowidDoubt;
+import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.ScriptRunner;
+import dev.lockstep.server.execute.StatementRefused;
+import dev.lockstep.server.execute.StatementRunner;
+import dev.lockstep.server.execute.StepDigest;
+import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.state.SchemaAccess;
+import dev.lockstep.sql.QueryRoom;
+import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.SqlFailure;
+import dev.lockstep.sql.SqliteReader;
+import dev.lockstep.sql.Stepping;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A read-only connection that runs the queries of a transaction on one committed state. For one
+ * thread at a time, except {@link #interrupt}.
+ */
+final class SnapshotReader implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotReader.class);
+
+  private final Path file;
+  private final SqliteReader reader;
+  private final StepDigest digest = new StepDigest();
+  private StatementRunner statements;
+  private int schemaVersion;
+  private long index;
+
+  /** Since when the pool has kept it; guarded by the pool. */
+  long unusedSinceNanos;
+
+  SnapshotReader(Path file) throws SQLException {
+    this.file = file;
+    this.reader = SqliteReader.open(file);
+  }
+
+  /** A schema that nobody changes here; whether it uses the session is not worth a question. */
+  private static final class Unchanging implements SchemaAccess {
+    @Override
+    public boolean schemaUsesSession() {
+      return true;
+    }
+
+    @Override
+    public String referringToShadowTable() {
+      return null;
+    }
+
+    @Override
+    public void defining() {
+      throw new IllegalStateException("a definition on a reader");
+    }
+
+    @Override
+    public boolean isBeingDefined() {
+      return false;
+    }
+  }
+
+  Path file() {
+    return file;
+  }
+
+  SqliteReader connection() {
+    return reader;
+  }
+
+  /** Pins the last committed state. */
+  void pin() throws SQLException {
+    int version = reader.begin();
+    if (statements == null || version != schemaVersion) {
+      // It remembers the columns of results.
+      statements = new StatementRunner(reader, new Unchanging());
+      schemaVersion = version;
+    }
+    index = Stepping.queryLong(reader.prepare("SELECT applied_index FROM sqlite_lockstep_state"));
+  }
+
+  /** The applied index of the pinned state. */
+  long index() {
+    return index;
+  }
+
+  /**
+   * Runs a step of plain queries.
+   *
+   * @param resultBytesMax bytes of the rows that it may show
+   * @param sink takes those of a result of any size
+   * @throws SQLException SQLITE_INTERRUPT, or a fault of this node
+   */
+  StepResult run(
+      List<StatementCommand> step, Script script, int resultBytesMax, RowSink sink, QueryRoom room)
+      throws SQLException {
+    int before = script.statementsRun();
+    StatementRunner.Run[] run = {statements.begin(script, resultBytesMax, 0)};
+    CommandResult result;
+    try {
+      statements.sendRowsTo(sink);
+      result =
+          reader.within(
+              room,
+              step.stream().map(statement -> statement.call().sql()).toList(),
+              () -> {
+                script.setStatementsRun(before);
+                run[0] = statements.begin(script, resultBytesMax, 0);
+                return runAll(step, run[0]);
+              });
+    } catch (SQLException e) {
+      SqlFailure failure = SqlErrors.classify(e);
+      if (!failure.isStatementError()) {
+        throw e;
+      }
+      result = ScriptRunner.failed(failure.error(), run[0]);
+    } finally {
+      statements.sendRowsTo(RowSink.NOWHERE);
+    }
+    return new StepResult(result, digest.of(result));
+  }
+
+  private CommandResult runAll(List<StatementCommand> step, StatementRunner.Run run)
+      throws SQLException {
+    try {
+      List<StatementResult> results = new ArrayList<>(step.size());
+      for (StatementCommand statement : step) {
+        results.add(statements.run(statement, run));
+      }
+      return new CommandResult.Executed(results);
+    } catch (StatementRefused e) {
+      return ScriptRunner.failed(e, run);
+    } catch (RowidDoubt e) {
+      throw new IllegalStateException("a statement that changes rows on a reader", e);
+    }
+  }
+
+  /** Ends what it runs, now and until its connection resumes. For any thread. */
+  void interrupt() {
+    try {
+      reader.interrupt();
+    } catch (SQLException e) {
+      LOG.warn("a read was not interrupted", e);
+    }
+  }
+
+  /** Lets the pinned state go; false if that has failed. */
+  boolean unpin() {
+    try {
+      reader.end();
+      return true;
+    } catch (SQLException e) {
+      LOG.debug("a reader did not end its transaction", e);
+      return false;
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      reader.close();
+    } catch (SQLException e) {
+      LOG.warn("a reader did not close", e);
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.apply.Replica;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** The pool of connections on which transactions read. Safe for use by several threads. */
+final class SnapshotReaders implements AutoCloseable {
+  /** Transactions that may keep a snapshot between their steps. */
+  private static final int PINS_MAX = 64;
+
+  private static final long UNUSED_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+  private final Replica replica;
+  private final Deque<SnapshotReader> unused = new ArrayDeque<>();
+  private volatile int lent;
+  private boolean closed;
+
+  SnapshotReaders(Replica replica) {
+    this.replica = replica;
+  }
+
+  /** A reader with the last committed state pinned. {@link #giveBack} must follow. */
+  SnapshotReader take() throws SQLException {
+    Path file = replica.currentFile();
+    SnapshotReader reader;
+    synchronized (this) {
+      lent++;
+      reader = unused.poll();
+    }
+    try {
+      if (reader != null && !reader.file().equals(file)) {
+        reader.close();
+        reader = null;
+      }
+      reader = reader == null ? new SnapshotReader(file) : reader;
+      reader.pin();
+      return reader;
+    } catch (SQLException | RuntimeException | Error e) {
+      end(reader, false);
+      throw e;
+    }
+  }
+
+  void giveBack(SnapshotReader reader) {
+    end(reader, reader.unpin());
+  }
+
+  private void end(SnapshotReader reader, boolean reusable) {
+    synchronized (this) {
+      lent--;
+      if (reusable && !closed && unused.size() < PINS_MAX) {
+        reader.unusedSinceNanos = System.nanoTime();
+        unused.push(reader);
+        return;
+      }
+    }
+    if (reader != null) {
+      reader.close();
+    }
+  }
+
+  /**
+   * Whether snapshots should not be kept: they are too many, or keep the WAL from beginning anew.
+   */
+  boolean areScarce() {
+    return lent > PINS_MAX || replica.isWalLong();
+  }
+
+  /** Closes the readers that have not been used for a while. */
+  void sweep() {
+    long now = System.nanoTime();
+    closeUnused(reader -> now - reader.unusedSinceNanos > UNUSED_NANOS_MAX);
+  }
+
+  void closeUnused(Predicate<SnapshotReader> filter) {
+    List<SnapshotReader> found;
+    synchronized (this) {
+      found = unused.stream().filter(filter).toList();
+      unused.removeAll(found);
+    }
+    found.forEach(SnapshotReader::close);
+  }
+
+  @Override
+  public void close() {
+    synchronized (this) {
+      closed = true;
+    }
+    closeUnused(reader -> true);
+  }
+}

@@ -1,0 +1,284 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.server.execute.Dissolved;
+import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.RowSink;
+import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.ScriptRunner;
+import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.lock.ContentionPolicy;
+import dev.lockstep.server.state.SessionValues;
+import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.server.transaction.TransactionCounters.Event;
+import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.rows.ChangeCapture;
+import dev.lockstep.sql.rows.KeyRange;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Runs a new step on the writer: a write, or a query that needs a write of its own transaction.
+ *
+ * <p>A short transaction runs the step first, and then locks exactly the rows that it has changed.
+ * If it has to wait, the run is undone. A long one cannot afford that, so it first locks all that
+ * the step may change. For the working thread, with the writer's lock held.
+ */
+final class StepExecutor {
+  /** A write of more rows makes its transaction long. */
+  private static final int SHORT_ROWS_MAX = 1_024;
+
+  private final TransactionContext context;
+  private final TakenSteps steps;
+  private final TransactionLocks locks;
+  private final WriterSession session;
+  private final DrawnNumbers numbers;
+  private final TransactionLimits limits;
+
+  StepExecutor(
+      TransactionContext context,
+      TakenSteps steps,
+      TransactionLocks locks,
+      WriterSession session,
+      DrawnNumbers numbers,
+      TransactionLimits limits) {
+    this.context = context;
+    this.steps = steps;
+    this.locks = locks;
+    this.session = session;
+    this.numbers = numbers;
+    this.limits = limits;
+  }
+
+  private SqliteWriter writer() {
+    return context.writer.connection().writer();
+  }
+
+  /** Runs the steps that another one needs, and returns their numbers. */
+  BitSet prepare(StepRanges ranges, List<KeyRange> reads)
+      throws SQLException, Interrupted, TransactionLostException {
+    if (session.isLong()) {
+      // All are in place. Nobody asks a long transaction what one of its steps needs.
+      return new BitSet(0);
+    }
+    Set<String> appended = ranges.appendedTables();
+    BitSet needs =
+        steps.neededBy(
+            reads,
+            steps.count(),
+            appended.isEmpty() || !ranges.exposesRowids() ? Set.of() : appended);
+    session.replay(needs);
+    return needs;
+  }
+
+  /** Runs an INSERT with keys that the leader draws. */
+  StepResult runKeyed(NewStep step, KeyedStep keyed, StepRanges withoutKeys)
+      throws SQLException, Dissolved, Interrupted, TransactionLostException, LockWaitException {
+    session.validate();
+    if (!session.isLong()) {
+      // The keys follow the greatest one, and the leader knows only those that it has drawn.
+      session.replay(steps.writesWithoutDrawnKeys(keyed.table()));
+    }
+    List<StatementCommand> drawn =
+        keyed.draw(context.keys, locks.owner(), writer(), session.isLong());
+    StepRanges ranges =
+        keyed.firstKey() == 0 ? withoutKeys : new StepRanges(drawn, step.ranges().ranges());
+    StepResult result =
+        runValidated(new NewStep(ranges, step.bytes(), false, step.large(), step.cost()));
+    if (result.seen() != null) {
+      steps.list().get(steps.count() - 1).hasDrawnKeys = keyed.firstKey() != 0;
+    }
+    return result;
+  }
+
+  StepResult run(NewStep step)
+      throws SQLException, Dissolved, Interrupted, TransactionLostException, LockWaitException {
+    session.validate();
+    return runValidated(step);
+  }
+
+  private StepResult runValidated(NewStep step)
+      throws SQLException, Dissolved, Interrupted, TransactionLostException, LockWaitException {
+    StepRanges ranges = step.ranges();
+    List<KeyRange> reads = ranges.reads();
+    BitSet needs = prepare(ranges, reads);
+    List<KeyRange> observed =
+        ranges.returnsRows() ? steps.tableEnds(session.isLong() ? null : needs, reads) : List.of();
+    if (!session.isLong() && ranges.canCapture()) {
+      return runAndLock(step, reads, needs, observed);
+    }
+    List<KeyRange> changes = ranges.coarseChanges();
+    if (ranges.writes()) {
+      locks.noteIntent(changes);
+      locks.lockWrite(reads, changes, observed);
+    } else {
+      reads = ranges.needsLookups() && !session.isLong() ? ranges.reads(writer()) : reads;
+      locks.lockReads(ContentionPolicy.shapeOf(step.statements().get(0).call().sql()), reads);
+      locks.lockWrite(List.of(), List.of(), observed);
+    }
+    Run run = execute(step);
+    if (run.step == null) {
+      return run.toResult();
+    }
+    TakenStep taken =
+        new TakenStep(run.step, steps.nextStatement(), ranges, concat(reads, observed));
+    taken.changes = changes;
+    if (run.hasCountedRows()) {
+      locks.pinChanges(changes, ranges.appendedTables());
+    }
+    return add(taken, needs, step, run, true);
+  }
+
+  private StepResult runAndLock(
+      NewStep step, List<KeyRange> reads, BitSet needs, List<KeyRange> observed)
+      throws SQLException, Dissolved, Interrupted, LockWaitException {
+    StateConnection connection = context.writer.connection();
+    ChangeCapture capture = writer().capture();
+    StepRanges ranges = step.ranges();
+    boolean inPlace = true;
+    try {
+      capture.begin(ranges.ranges().get(0), ranges.parameterRows());
+      // Without steps under it, a rollback undoes it more cheaply than a savepoint.
+      boolean hasSavepoint = session.holdsAnyStep();
+      if (hasSavepoint) {
+        connection.savepoint();
+      }
+      SessionValues before = session.script().values();
+      Run run = execute(step);
+      TakenStep taken =
+          run.step == null ? null : new TakenStep(run.step, steps.nextStatement(), ranges, reads);
+      boolean succeeded = taken != null && run.result instanceof CommandResult.Executed;
+      if (succeeded) {
+        capture.afterRun();
+        inPlace = !capture.wantsUndo();
+      }
+      if (hasSavepoint && inPlace) {
+        connection.releaseSavepoint();
+      } else if (hasSavepoint) {
+        connection.rollbackToSavepoint();
+        session.script().setValues(before);
+      } else if (!inPlace) {
+        session.beginAnew();
+      }
+      if (taken == null) {
+        return run.toResult();
+      }
+      if (succeeded) {
+        ChangeCapture.Effects effects = capture.finish(!inPlace);
+        taken.renew(effects);
+        if (effects.rowCount() > SHORT_ROWS_MAX) {
+          session.noteCostly();
+        }
+      }
+      lock(taken, ranges.returnsRows() ? concat(observed, taken.tableEnds) : observed);
+      taken.reads = concat(taken.reads, observed);
+      return add(taken, needs, step, run, inPlace);
+    } finally {
+      capture.abort();
+    }
+  }
+
+  private void lock(TakenStep taken, List<KeyRange> observed)
+      throws SQLException, LockWaitException {
+    locks.noteIntent(taken.changes);
+    try {
+      locks.lockWrite(taken.reads, taken.changes, observed);
+    } catch (LockWaitException e) {
+      context.writer.rollback();
+      throw e;
+    }
+    locks.pinChanges(taken.changes, taken.ranges.appendedTables());
+  }
+
+  /**
+   * Runs a query that has its locks, and whose needed steps are in place.
+   *
+   * @param ranges null if the reads are not those of its text
+   */
+  StepResult runLocked(NewStep step, StepRanges ranges, List<KeyRange> reads, BitSet needs)
+      throws SQLException, Dissolved, Interrupted {
+    Run run = execute(step);
+    return run.step == null
+        ? run.toResult()
+        : add(
+            new TakenStep(run.step, steps.nextStatement(), ranges, reads), needs, step, run, true);
+  }
+
+  /**
+   * What the statements have come to.
+   *
+   * @param step null if they are no step of the script; they are undone then
+   */
+  private record Run(
+      CommandResult result, Step step, int statementsRun, long operations, long cpuNanos) {
+    StepResult toResult() {
+      return new StepResult(result, step == null ? null : step.seen());
+    }
+
+    boolean hasCountedRows() {
+      return result instanceof CommandResult.Executed executed
+          && (executed.results().stream()
+              .flatMapToLong(each -> Arrays.stream(each.updateCounts()))
+              .anyMatch(count -> count > 0));
+    }
+  }
+
+  private Run execute(NewStep step) throws SQLException, Dissolved, Interrupted {
+    context.counters.count(Event.WRITER_STEP);
+    ScriptRunner runner = context.writer.runner();
+    Script script = session.script();
+    long began = ProcessorTime.nanos();
+    while (true) {
+      List<StatementCommand> statements = step.large().form(step.statements());
+      script.setStatementsRun(steps.nextStatement());
+      numbers.beforeStep(runner, statements);
+      runner.sendRowsTo(step.large().sink());
+      CommandResult result;
+      try {
+        result =
+            step.cost()
+                .valueLimit()
+                .run(
+                    writer(),
+                    statements,
+                    () -> runner.runStep(statements, script, limits.resultBytesMax()));
+      } finally {
+        runner.sendRowsTo(RowSink.NOWHERE);
+      }
+      boolean lacked = numbers.lacked(runner);
+      if (lacked || !step.large().turnsOutLarge(statements, result)) {
+        Step taken =
+            !lacked && step.counts(result, limits)
+                ? new Step(statements, runner.digestOf(result))
+                : null;
+        return new Run(
+            result,
+            taken,
+            script.statementsRun(),
+            runner.stepOperations(),
+            ProcessorTime.nanos() - began);
+      }
+    }
+  }
+
+  private StepResult add(TakenStep taken, BitSet needs, NewStep step, Run run, boolean inPlace) {
+    taken.needs = needs;
+    taken.operations = run.operations;
+    steps.add(taken, step.bytes(), run.statementsRun, run.cpuNanos);
+    if (inPlace) {
+      session.ranLastStep();
+    }
+    return run.toResult();
+  }
+
+  private static List<KeyRange> concat(List<KeyRange> some, List<KeyRange> others) {
+    return others.isEmpty() ? some : Stream.concat(some.stream(), others.stream()).toList();
+  }
+}

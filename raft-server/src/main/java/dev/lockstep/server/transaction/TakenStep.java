@@ -1,0 +1,68 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.sql.rows.ChangeCapture;
+import dev.lockstep.sql.rows.KeyRange;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+
+/** A step of an open transaction, with what it has read and changed. For the working thread. */
+final class TakenStep {
+  /** What goes into the log. */
+  final Step step;
+
+  /** The number of its first statement in the script, on which {@code random()} depends. */
+  final int firstStatement;
+
+  /** Null if its {@link #reads} are not those of its text, and so cannot be found again. */
+  final StepRanges ranges;
+
+  /** Whether it has only plain queries, which a reader can run. */
+  final boolean isPlainQuery;
+
+  List<KeyRange> reads;
+  List<KeyRange> changes = List.of();
+
+  /** The rowids from those on that SQLite has chosen for it, where they are a declared column. */
+  List<KeyRange> tableEnds = List.of();
+
+  /** The numbers of the earlier steps without which it would show something else. */
+  BitSet needs = new BitSet(0);
+
+  /** The index of the snapshot on which it has last run; -1 if it ran on the writer. */
+  long ranAt = -1;
+
+  /** SQLite's operations in its last run on the writer. */
+  long operations;
+
+  /** Whether the leader has drawn its keys. */
+  boolean hasDrawnKeys;
+
+  TakenStep(Step step, int firstStatement, StepRanges ranges, List<KeyRange> reads) {
+    this.step = step;
+    this.firstStatement = firstStatement;
+    this.ranges = ranges;
+    this.reads = reads;
+    this.isPlainQuery = StepRanges.arePlainQueries(step.statements());
+  }
+
+  /** Takes what a write has read and changed in its latest run. */
+  void renew(ChangeCapture.Effects effects) {
+    changes = effects.changes();
+    tableEnds = effects.tableEnds();
+    reads = new ArrayList<>(effects.reads());
+    if (!tableEnds.isEmpty() && ranges.exposesRowids()) {
+      reads.addAll(tableEnds);
+    }
+  }
+
+  boolean writes() {
+    return step.statements().stream().anyMatch(StepRanges::writes);
+  }
+
+  boolean changesTable(Set<String> tables) {
+    return changes.stream().anyMatch(change -> tables.contains(change.table()));
+  }
+}

@@ -1,0 +1,79 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.apply.WriterAccess;
+import dev.lockstep.server.lock.Alarm;
+import dev.lockstep.server.lock.ContentionPolicy;
+import dev.lockstep.server.lock.LockManager;
+import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.sql.StatementAnalyzer;
+import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.rows.StatementRanges;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/** What all transactions of a database share on its leader. Safe for use by several threads. */
+final class TransactionContext {
+  final String database;
+  final Replica replica;
+  final WriterAccess writer;
+  final StatementAnalyzer analyzer;
+  final TransactionOptions options;
+  final LongSupplier nanoTime;
+  final LockManager locks;
+  final DrawnKeys keys;
+  final SnapshotReaders readers;
+  final ContentionPolicy policy = new ContentionPolicy();
+  final AppliedChanges applied = new AppliedChanges();
+  final TransactionCounters counters = new TransactionCounters();
+
+  /** Null where the log cannot be held. */
+  volatile LogHold.Source holds;
+
+  TransactionContext(
+      String database,
+      Replica replica,
+      StatementAnalyzer analyzer,
+      TransactionOptions options,
+      LongSupplier nanoTime,
+      Alarm alarm) {
+    this.database = database;
+    this.replica = replica;
+    this.writer = replica.access();
+    this.analyzer = analyzer;
+    this.options = options;
+    this.nanoTime = nanoTime;
+    this.locks = new LockManager(nanoTime, alarm, options.lendAfterMillis(), options.turnMillis());
+    this.keys = new DrawnKeys(nanoTime);
+    this.readers = new SnapshotReaders(replica);
+    applied.forget(replica.appliedIndex());
+  }
+
+  /** The ranges of a text under the committed schema. May block on the analysis. */
+  StatementRanges rangesOf(String sql) throws SQLException {
+    return isAnalyzerCurrent() ? analyzer.ranges(sql) : StatementRanges.OPAQUE;
+  }
+
+  /** The same for the holder of the writer's lock, who must not wait for an analysis. */
+  StatementRanges knownRangesOf(String sql) {
+    StatementRanges known = isAnalyzerCurrent() ? analyzer.rangesIfKnown(sql) : null;
+    return known == null ? StatementRanges.OPAQUE : known;
+  }
+
+  /** The analyzer hears of a definition a moment after its commit. */
+  private boolean isAnalyzerCurrent() {
+    return analyzer.schemaVersion() == writer.schema().version();
+  }
+
+  /** The changes of all entries after an index, also of those that are being applied. */
+  List<KeyRange> changesAfter(long index) throws SQLException {
+    return applied.between(index, Long.MAX_VALUE, this::rangesOf);
+  }
+
+  /** Undoes what is open on the writer after a fault, and says what the client is told. */
+  TransactionLostException writerFailed(ReplicaFault fault) {
+    writer.failed(fault);
+    return TransactionLostException.of(fault);
+  }
+}

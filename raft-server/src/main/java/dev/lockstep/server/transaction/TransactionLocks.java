@@ -1,0 +1,303 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.lock.ContentionPolicy.Profile;
+import dev.lockstep.server.lock.ContentionPolicy.Site;
+import dev.lockstep.server.lock.Lock;
+import dev.lockstep.server.lock.LockManager;
+import dev.lockstep.server.lock.LockMode;
+import dev.lockstep.server.lock.LockOwner;
+import dev.lockstep.server.lock.LockRequest;
+import dev.lockstep.server.transaction.TransactionCounters.Event;
+import dev.lockstep.sql.RowLock;
+import dev.lockstep.sql.rows.KeyRange;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Turns what a transaction reads and changes into locks. For the working thread, except where it
+ * says otherwise.
+ */
+final class TransactionLocks {
+  /** Beyond so many ranges, a transaction locks their tables. */
+  private static final int RANGES_MAX = 1_024;
+
+  /** Changed rows of one transaction that count as locked for FOR UPDATE. */
+  private static final int CHANGED_ROWS_MAX = 10_000;
+
+  private static final Lock WRITER = new Lock(LockMode.WRITER, KeyRange.EVERYTHING);
+  private static final Lock WRITER_USE = new Lock(LockMode.WRITER_USE, KeyRange.EVERYTHING);
+
+  private record Read(Site site, KeyRange range) {}
+
+  private final TransactionContext context;
+  private final LockManager manager;
+  private final LockOwner owner;
+  private final boolean optimistic;
+
+  /** What its queries have read, until it is known to have changed that. */
+  private final List<Read> reads = new ArrayList<>();
+
+  private final Map<Site, Boolean> sites = new ConcurrentHashMap<>();
+  private volatile Profile profile;
+  private volatile boolean wrote;
+  private boolean left;
+  private Lock admission;
+  private boolean resuming;
+  private int ranges;
+  private int changedRows;
+
+  TransactionLocks(TransactionContext context, long id, TransactionMode mode) {
+    this.context = context;
+    this.manager = context.locks;
+    this.owner = new LockOwner(id);
+    this.optimistic = mode == TransactionMode.OPTIMISTIC;
+  }
+
+  /** For any thread. */
+  LockOwner owner() {
+    return owner;
+  }
+
+  /** Null before its first step. */
+  Profile profile() {
+    return profile;
+  }
+
+  /** Steps that another leader has run get their locks without waiting. */
+  void setResuming(boolean now) {
+    resuming = now;
+  }
+
+  /** Before each step: the first one names the profile, and may have to wait for admission. */
+  void admit(String sql) throws LockWaitException {
+    synchronized (this) {
+      if (profile == null) {
+        profile = context.policy.began(sql);
+        owner.setTag(profile);
+        admission = context.policy.admission(profile);
+        if (left) {
+          context.policy.ended(profile);
+        }
+      }
+    }
+    if (admission != null) {
+      acquire(List.of(admission));
+      admission = null;
+    }
+  }
+
+  /**
+   * Locks what a query reads.
+   *
+   * @param shape the {@link ContentionPolicy#shapeOf} the query
+   */
+  void lockReads(int shape, List<KeyRange> read) throws LockWaitException {
+    List<Lock> locks = new ArrayList<>(read.size());
+    for (KeyRange range : read) {
+      if (isLockable(range)) {
+        Site site = new Site(shape, range.table());
+        locks.add(
+            lock(
+                profile.takesUpdateLock(site) && profile.takesLocks()
+                    ? LockMode.UPDATE
+                    : LockMode.SHARED,
+                range));
+      }
+    }
+    acquire(locks);
+    for (KeyRange range : read) {
+      if (isLockable(range) && reads.size() < RANGES_MAX) {
+        Site site = new Site(shape, range.table());
+        reads.add(new Read(site, range));
+        sites.putIfAbsent(site, false);
+      }
+    }
+  }
+
+  /** An open range would lock a whole table for a few rows. */
+  private static boolean isLockable(KeyRange read) {
+    return !read.isOpen() && read.table() != null;
+  }
+
+  /** The transaction tries to make these changes, whatever comes of that. */
+  void noteIntent(List<KeyRange> changes) {
+    wrote = true;
+    for (Iterator<Read> each = reads.iterator(); each.hasNext(); ) {
+      Read read = each.next();
+      if (KeyRange.anyOverlap(changes, List.of(read.range))) {
+        sites.put(read.site, true);
+        each.remove();
+      }
+    }
+  }
+
+  /** The transaction was lost, and has ended, when it was about to make these changes. */
+  void learnFromLoss(List<KeyRange> changes) {
+    noteIntent(changes);
+    context.policy.learn(profile, true, sites);
+  }
+
+  /**
+   * Locks what a write reads and changes.
+   *
+   * @param observed table ends whose rowids the client is about to see
+   */
+  void lockWrite(List<KeyRange> read, List<KeyRange> changes, List<KeyRange> observed)
+      throws LockWaitException {
+    List<Lock> locks = new ArrayList<>(read.size() + changes.size());
+    for (KeyRange range : read) {
+      if (isLockable(range) || changes.contains(KeyRange.EVERYTHING)) {
+        locks.add(lock(LockMode.STABLE, range));
+      }
+    }
+    changes.forEach(range -> locks.add(lock(LockMode.CHANGE, range)));
+    observed.forEach(range -> locks.add(lock(LockMode.UPDATE, range)));
+    acquire(locks);
+  }
+
+  /**
+   * Lets changed rows count as locked for FOR UPDATE.
+   *
+   * @param appendedTables where a change without a key is a new row, which nobody else can see
+   */
+  void pinChanges(List<KeyRange> changes, Set<String> appendedTables) {
+    List<Lock> locks = new ArrayList<>(changes.size());
+    for (KeyRange change : changes) {
+      boolean named =
+          change.table() != null && (change.isOneRow() || !appendedTables.contains(change.table()));
+      if (named && changedRows++ < CHANGED_ROWS_MAX) {
+        locks.add(new Lock(LockMode.CHANGED_ROW, change));
+      }
+    }
+    manager.acquireAtOnce(owner, locks);
+  }
+
+  /**
+   * Locks the rows of FOR UPDATE, and what the query has read to find them.
+   *
+   * @throws RowTakenException if it must not wait, and another transaction has a row
+   */
+  void lockRows(List<Lock> rows, List<KeyRange> read, RowLock.WhenTaken whenTaken)
+      throws LockWaitException, RowTakenException {
+    boolean waits = whenTaken == RowLock.WhenTaken.WAIT;
+    List<Lock> locks = new ArrayList<>(rows);
+    for (int i = 0; !optimistic && i < read.size(); i++) {
+      if (isLockable(read.get(i))) {
+        locks.add(lock(LockMode.UPDATE, read.get(i)));
+      }
+    }
+    if (waits && !resuming) {
+      await(manager.acquire(owner, locks));
+    } else if (!manager.acquireAtOnce(owner, locks)) {
+      throw new RowTakenException(waits);
+    }
+    ranges += locks.size() - rows.size();
+  }
+
+  List<Lock> pinnedByOthers(String table) {
+    return manager.pinnedByOthers(owner, table);
+  }
+
+  /** Waits until no long transaction has the writer, and keeps it if this is a long one. */
+  void lockWriter(boolean isLong) throws LockWaitException {
+    acquire(List.of(isLong ? WRITER : WRITER_USE));
+  }
+
+  /** Waits until no open transaction has read what the commit changes. */
+  void lockCommit(List<KeyRange> changes) throws LockWaitException {
+    boolean escalates = changes.size() > RANGES_MAX;
+    List<Lock> locks =
+        changes.stream()
+            .map(range -> new Lock(LockMode.COMMIT, escalates ? range.toTable() : range))
+            .distinct()
+            .toList();
+    if (optimistic) {
+      manager.acquireAtOnce(owner, locks);
+    } else {
+      await(manager.acquire(owner, locks));
+    }
+  }
+
+  /** The commit has its place in the log: whoever commits from now on comes after its reads. */
+  void releaseReads() {
+    manager.release(
+        owner, mode -> mode != LockMode.COMMIT && mode != LockMode.WRITER && !mode.isPinned());
+  }
+
+  private Lock lock(LockMode mode, KeyRange range) {
+    return new Lock(mode, ranges > RANGES_MAX ? range.toTable() : range);
+  }
+
+  private void acquire(List<Lock> locks) throws LockWaitException {
+    if (optimistic || locks.isEmpty()) {
+      return;
+    }
+    if (resuming) {
+      manager.acquireAtOnce(owner, locks);
+    } else {
+      await(manager.acquire(owner, locks));
+    }
+    ranges += locks.get(0).range().table() == null ? 0 : locks.size();
+  }
+
+  private void await(LockRequest request) throws LockWaitException {
+    if (request != null) {
+      LockManager.Wait wait = manager.waitOf(owner);
+      if (wait != null) {
+        context.counters.countWait(wait.mode().waitType());
+      }
+      if (wait != null && wait.mode().isPinned()) {
+        // That wait lasts as long as another client likes.
+        owner.setIdle(context.nanoTime.getAsLong(), this::isRecurring);
+      }
+      throw new LockWaitException(request);
+    }
+  }
+
+  /** Others may revoke its locks if it stays idle. */
+  void setIdle() {
+    manager.setIdle(owner, this::isRecurring);
+  }
+
+  /** The same while it runs a query that may take long, and has nothing to lose but its locks. */
+  void setScanning() {
+    owner.setIdle(context.nanoTime.getAsLong(), () -> wrote && isRecurring());
+  }
+
+  private boolean isRecurring() {
+    return profile != null && profile.isRecurring();
+  }
+
+  /** Whether a request waits for one of its revocable locks. For any thread. */
+  boolean areWaitedFor() {
+    return manager.isWaitedFor(owner);
+  }
+
+  /** A step shows something else than before: returns the 40001, and learns from it. */
+  TransactionLostException conflict() {
+    context.counters.count(Event.LOST);
+    LockOwner winner = owner.yieldedTo();
+    if (winner != null) {
+      context.counters.count(Event.LOST_DEADLOCK);
+      context.policy.lostDeadlock(profile, (Profile) winner.tag());
+    }
+    return new TransactionLostException(
+        "40001", "could not serialize access: what the transaction read has changed");
+  }
+
+  /** Releases all locks. Called once, by any thread. */
+  void close() {
+    manager.close(owner);
+    synchronized (this) {
+      left = true;
+      if (profile != null) {
+        context.policy.learn(profile, wrote, sites);
+        context.policy.ended(profile);
+      }
+    }
+  }
+}

@@ -1,0 +1,415 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.apply.WriterAccess;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.Dissolved;
+import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.OperationBudget;
+import dev.lockstep.server.execute.SchemaStamp;
+import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.ScriptRunner;
+import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.server.transaction.TransactionCounters.Event;
+import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.SqlFailure;
+import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.rows.KeyRange;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A transaction's use of the writing connection, which it shares with the applying thread and with
+ * other transactions. Each of those undoes what the transaction has left there. So before new work,
+ * the session replays the earlier steps that the work needs.
+ *
+ * <p>A <i>long</i> transaction needs all its steps, and keeps the writer as far as {@link LongWork}
+ * allows. For the working thread.
+ */
+final class WriterSession {
+  /** A transaction with more steps, or with a replay of more operations, is long. */
+  private static final int SHORT_STEPS_MAX = 128;
+
+  private static final int SHORT_OPERATIONS_MAX = 50_000;
+
+  /** SQLite takes at least so long for an operation. Readers count time in their place. */
+  private static final int NANOS_PER_OPERATION = 10;
+
+  /** Work on the writer. It begins with {@link #validate}, and then {@link #replay}s. */
+  interface Work<T> {
+    T run()
+        throws SQLException, Dissolved, Interrupted, TransactionLostException, LockWaitException;
+  }
+
+  private final TransactionContext context;
+  private final WriterAccess access;
+  private final TransactionStart start;
+  private final TransactionState state;
+  private final TakenSteps steps;
+  private final TransactionLocks locks;
+  private final LongWork longWork;
+
+  /** The steps that have run in the open SQLite transaction, in their order. */
+  private final BitSet ran = new BitSet();
+
+  private Script script;
+  private boolean isLong;
+
+  /** Whether a replay or a write has been large. */
+  private boolean costly;
+
+  /** The schema under which the ranges of the steps were found, and they have last run. */
+  private SchemaStamp schema;
+
+  /** Time that the work in the open SQLite transaction has taken. */
+  private long replayNanos;
+
+  WriterSession(
+      TransactionContext context,
+      TransactionStart start,
+      TransactionState state,
+      TakenSteps steps,
+      TransactionLocks locks,
+      LongWork longWork) {
+    this.context = context;
+    this.access = context.writer;
+    this.start = start;
+    this.state = state;
+    this.steps = steps;
+    this.locks = locks;
+    this.longWork = longWork;
+    this.schema = access.schema();
+  }
+
+  boolean isLong() {
+    return isLong;
+  }
+
+  void becomeLong() {
+    if (!isLong) {
+      isLong = true;
+      context.counters.count(Event.BECAME_LONG);
+    }
+  }
+
+  /** Whether its steps can be run again at little cost. */
+  boolean isCheap() {
+    return steps.count() < SHORT_STEPS_MAX
+        && steps.operations() <= SHORT_OPERATIONS_MAX
+        && !longWork.holdsLog();
+  }
+
+  /** Makes a transaction long that has become too large or too slow to be undone all the time. */
+  void becomeLongIfCostly() {
+    if (costly
+        || steps.count() >= SHORT_STEPS_MAX
+        || steps.processorNanos() > BlockingBudget.SHORT_NANOS) {
+      becomeLong();
+    }
+  }
+
+  void noteCostly() {
+    costly = true;
+  }
+
+  /** Whether a definition has been applied since the steps last ran. */
+  boolean hasOldSchema() {
+    return !schema.equals(access.schema());
+  }
+
+  int triggerDigest() {
+    return schema.triggerDigest();
+  }
+
+  Script script() {
+    return script;
+  }
+
+  /** Whether the open SQLite transaction holds all steps and nothing else. */
+  boolean holdsAllSteps() {
+    return access.isOpenFor(this) && ran.cardinality() == steps.count();
+  }
+
+  boolean holdsAnyStep() {
+    return !ran.isEmpty();
+  }
+
+  /** The step that was added last has run here. */
+  void ranLastStep() {
+    ran.set(steps.count() - 1);
+  }
+
+  /**
+   * Runs work with the writer's lock, and again if others interrupt it.
+   *
+   * @param statements what the work runs
+   * @throws Interrupted if it was cancelled; nothing of it is left
+   */
+  <T> T run(List<StatementCommand> statements, Work<T> work)
+      throws TransactionLostException, LockWaitException, Interrupted {
+    locks.lockWriter(isLong);
+    longWork.begin(statements);
+    try {
+      boolean triedHold = false;
+      while (true) {
+        if (!triedHold
+            && longWork.budget().isStarved()
+            && replayNanos > BlockingBudget.SHORT_NANOS
+            && !holdsAllSteps()) {
+          triedHold = true;
+          holdLog(statements);
+        }
+        try {
+          return runLocked(work);
+        } catch (Interrupted e) {
+          state.check();
+          if (state.isUnwanted()) {
+            throw e;
+          }
+          longWork.interrupted();
+          becomeLong();
+          locks.lockWriter(true);
+          triedHold = false;
+        }
+      }
+    } finally {
+      longWork.end(replayNanos);
+    }
+  }
+
+  /** As {@link LongWork#holdLog}, before these statements. */
+  boolean holdLog(List<StatementCommand> next) {
+    List<StatementCommand> all = new ArrayList<>(next);
+    steps.list().forEach(step -> all.addAll(step.step.statements()));
+    return longWork.holdLog(all);
+  }
+
+  private <T> T runLocked(Work<T> work)
+      throws TransactionLostException, LockWaitException, Interrupted {
+    try {
+      if (steps.count() > 0 && !isLong) {
+        // Analyses their texts now, so that nobody waits for that with the writer's lock held.
+        context.changesAfter(steps.validAt());
+      }
+    } catch (SQLException e) {
+      throw state.lose(TransactionLostException.of(ReplicaFault.of(e)));
+    }
+    longWork.lockWriter();
+    try {
+      state.check();
+      if (access.connection() == null) {
+        throw state.lose(new TransactionLostException("57P01", "this node stops"));
+      }
+      return undoneOnFailure(work);
+    } catch (SQLException e) {
+      throw state.lose(context.writerFailed(ReplicaFault.of(e)));
+    } catch (ReplicaFault e) {
+      throw state.lose(context.writerFailed(e));
+    } catch (OutOfMemoryError e) {
+      throw state.lose(context.writerFailed(new ReplicaFault("this node is short of memory", e)));
+    } catch (RuntimeException e) {
+      access.rollbackAfter(e);
+      throw e;
+    } finally {
+      access.lock().unlock();
+      if (state.isOver()) {
+        // It ended while nobody else could roll it back.
+        access.abandon(this);
+      }
+    }
+  }
+
+  private <T> T undoneOnFailure(Work<T> work)
+      throws SQLException, TransactionLostException, LockWaitException, Interrupted {
+    try {
+      return interruptibly(work);
+    } catch (Interrupted e) {
+      access.rollback();
+      throw e;
+    } catch (Dissolved e) {
+      access.rollback();
+      throw state.lose(
+          new TransactionLostException(
+              "40002", e.result().message() + "; this statement has rolled back the transaction"));
+    }
+  }
+
+  private <T> T interruptibly(Work<T> work)
+      throws SQLException, Dissolved, TransactionLostException, LockWaitException, Interrupted {
+    long began = System.nanoTime();
+    access.start(longWork);
+    try {
+      if (state.isUnwanted()) {
+        // That came before there was anything to interrupt.
+        throw new Interrupted();
+      }
+      return work.run();
+    } catch (SQLException e) {
+      if (SqlErrors.classify(e).kind() == SqlFailure.Kind.INTERRUPTED) {
+        throw new Interrupted();
+      }
+      throw e;
+    } finally {
+      access.finish();
+      replayNanos += System.nanoTime() - began;
+    }
+  }
+
+  /** Undoes everything, and begins on the committed state. */
+  void beginAnew() throws SQLException {
+    access.begin(this, start.foreignKeys());
+    ran.clear();
+    replayNanos = 0;
+    script =
+        new Script(start.clockMillis(), start.seed(), context.replica.valuesOf(start.session()));
+  }
+
+  /**
+   * Makes sure that all steps show on the latest state what they have shown.
+   *
+   * @throws TransactionLostException 40001 if one does not
+   */
+  void validate() throws SQLException, Interrupted, TransactionLostException {
+    long latest = context.replica.appliedIndex();
+    if (steps.count() > 0 && hasOldSchema()) {
+      // The ranges of the steps may not be right any more.
+      becomeLong();
+    }
+    if (!access.isOpenFor(this)) {
+      beginAnew();
+    }
+    if (isLong) {
+      long began = System.nanoTime();
+      if (replay(allSteps()) && !isCheap()) {
+        longWork.replayed(System.nanoTime() - began);
+      }
+    } else if (steps.count() > 0 && steps.validAt() < latest) {
+      List<KeyRange> changes =
+          context.applied.between(steps.validAt(), latest, context::knownRangesOf);
+      if (steps.areHitBy(changes)) {
+        renew(changes);
+      }
+    }
+    steps.setValidAt(latest);
+    schema = access.schema();
+  }
+
+  BitSet allSteps() {
+    BitSet all = new BitSet(steps.count());
+    all.set(0, steps.count());
+    return all;
+  }
+
+  /**
+   * Runs all writes again, with the queries that are hit or need one. A write may now change other
+   * rows than before, so ranges and dependencies are found anew.
+   */
+  private void renew(List<KeyRange> changes)
+      throws SQLException, Interrupted, TransactionLostException {
+    context.counters.count(Event.REPLAY);
+    if (!ran.isEmpty()) {
+      beginAnew();
+    }
+    SqliteWriter writer = access.connection().writer();
+    for (int i = 0; i < steps.count(); i++) {
+      TakenStep step = steps.list().get(i);
+      boolean hit = KeyRange.anyOverlap(step.reads, changes);
+      if (step.isPlainQuery && !hit && steps.neededBy(step.reads, i, Set.of()).isEmpty()) {
+        continue;
+      }
+      boolean captures = step.ranges != null && step.ranges.canCapture();
+      try {
+        if (captures) {
+          writer.capture().begin(step.ranges.ranges().get(0), step.ranges.parameterRows());
+        } else if (step.ranges != null && step.ranges.needsLookups()) {
+          step.reads = step.ranges.reads(writer);
+        }
+        if (runAgain(i, step) instanceof CommandResult.Executed && captures) {
+          writer.capture().afterRun();
+          step.renew(writer.capture().finish(false));
+        }
+      } finally {
+        writer.capture().abort();
+      }
+      step.needs.or(steps.neededBy(step.reads, i, Set.of()));
+    }
+  }
+
+  /**
+   * Puts these steps in place, after {@link #validate}. Others that are there stay: they are the
+   * transaction's own.
+   *
+   * @return whether any had to run
+   */
+  boolean replay(BitSet needed) throws SQLException, Interrupted, TransactionLostException {
+    BitSet missing = (BitSet) needed.clone();
+    missing.andNot(ran);
+    if (missing.isEmpty()) {
+      return false;
+    }
+    if (missing.nextSetBit(0) < ran.length()) {
+      beginAnew();
+      missing = needed;
+    }
+    context.counters.count(Event.REPLAY);
+    long operations = 0;
+    for (int i = missing.nextSetBit(0); i >= 0; i = missing.nextSetBit(i + 1)) {
+      TakenStep step = steps.list().get(i);
+      runAgain(i, step);
+      operations += step.operations;
+    }
+    if (operations > SHORT_OPERATIONS_MAX) {
+      costly = true;
+    }
+    return true;
+  }
+
+  private CommandResult runAgain(int number, TakenStep step)
+      throws SQLException, Interrupted, TransactionLostException {
+    context.counters.count(Event.REPLAYED_STEP);
+    SqliteWriter writer = access.connection().writer();
+    ScriptRunner runner = access.runner();
+    if (writer.isStopRequested()) {
+      throw new Interrupted();
+    }
+    script.setStatementsRun(step.firstStatement);
+    // On what others have written since, the step may take far longer, or never end.
+    writer.limitOperations(
+        OperationBudget.forReplay(
+            Math.max(steps.operations(), steps.processorNanos() / NANOS_PER_OPERATION)));
+    try {
+      CommandResult result = runner.runStep(step.step.statements(), script);
+      if (runner.digestOf(result).equals(step.step.seen())) {
+        steps.ranAgain(step, runner.stepOperations());
+        ran.set(number);
+        return result;
+      }
+    } catch (Dissolved e) {
+      // It has not done that before.
+    } catch (Interrupted e) {
+      if (!writer.isOverLimit()) {
+        throw e;
+      }
+    } finally {
+      writer.limitOperations(Long.MAX_VALUE);
+    }
+    access.rollback();
+    throw conflict();
+  }
+
+  private TransactionLostException conflict() {
+    if (steps.validAt() == context.replica.appliedIndex()) {
+      missedDependency();
+    }
+    return state.lose(locks.conflict());
+  }
+
+  /** A step has shown something else although nobody has changed what it reads. */
+  void missedDependency() {
+    context.counters.count(Event.MISSED_DEPENDENCY);
+    locks.profile().requireFullReplay();
+  }
+}

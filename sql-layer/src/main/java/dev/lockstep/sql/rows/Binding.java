@@ -1,0 +1,163 @@
+package dev.lockstep.sql.rows;
+
+import dev.lockstep.sql.rows.Scan.Between;
+import dev.lockstep.sql.rows.Scan.Condition;
+import dev.lockstep.sql.rows.Scan.Equal;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Makes the ranges of a {@link Scan} from the values of parameters and of cells. */
+final class Binding {
+  /** More rows of parameters than this give one range for each scan, their hull. */
+  static final int ROWS_MAX = 128;
+
+  /** Of one scan with one row of parameters; beyond it, lists of values give way to their hull. */
+  private static final int RANGES_MAX = 256;
+
+  private static final List<Object> NO_CELL = List.of(Values.UNKNOWN);
+
+  private final Scan scan;
+  private final Object[] parameters;
+  private final Map<Term.Cell, List<Object>> cells;
+  private boolean open;
+
+  private Binding(Scan scan, Object[] parameters, Map<Term.Cell, List<Object>> cells) {
+    this.scan = scan;
+    this.parameters = parameters;
+    this.cells = cells;
+    this.open = scan.open;
+  }
+
+  /** Adds the ranges of a scan for all rows of parameters, without looking at the database. */
+  static void bind(Scan scan, List<Object[]> parameterRows, boolean read, List<KeyRange> ranges) {
+    int first = ranges.size();
+    for (Object[] parameters : parameterRows) {
+      new Binding(scan, parameters, Map.of()).addTo(ranges, read);
+      while (parameterRows.size() > ROWS_MAX && ranges.size() > first + 1) {
+        ranges.set(first, ranges.get(first).hull(ranges.remove(ranges.size() - 1), scan.table));
+      }
+    }
+    if (parameterRows.size() > 1 && ranges.size() > first + 1) {
+      List<KeyRange> added = ranges.subList(first, ranges.size());
+      Set<KeyRange> distinct = new LinkedHashSet<>(added);
+      added.clear();
+      ranges.addAll(distinct);
+    }
+  }
+
+  /**
+   * The reads of a scan for one row of parameters, with the values of those cells that are known.
+   */
+  static List<KeyRange> bind(Scan scan, Object[] parameters, Map<Term.Cell, List<Object>> cells) {
+    List<KeyRange> ranges = new ArrayList<>();
+    new Binding(scan, parameters, cells).addTo(ranges, true);
+    return ranges;
+  }
+
+  private void addTo(List<KeyRange> ranges, boolean read) {
+    Interval[] box = new Interval[scan.table.axes.size()];
+    List<Interval[]> boxes = null;
+    for (Condition condition : scan.conditions) {
+      int axis = condition.axis();
+      Interval interval;
+      if (condition instanceof Between between) {
+        interval = between(between);
+      } else if (((Equal) condition).terms().size() == 1 && cells.isEmpty()) {
+        Object value = value(((Equal) condition).terms().get(0), Values.UNKNOWN, axis);
+        if (value == null && skipsNull(axis)) {
+          return;
+        }
+        interval = Interval.point(value);
+      } else {
+        Set<Object> values = values(((Equal) condition).terms(), axis, skipsNull(axis));
+        if (values.isEmpty()) {
+          return;
+        }
+        int count = boxes == null ? 1 : boxes.size();
+        if (values.size() > 1
+            && !values.contains(Values.UNKNOWN)
+            && count * values.size() <= RANGES_MAX) {
+          boxes = product(boxes == null ? List.<Interval[]>of(box) : boxes, axis, values);
+          continue;
+        }
+        interval = hull(values);
+      }
+      box[axis] = interval;
+      for (int i = 0; boxes != null && i < boxes.size(); i++) {
+        boxes.get(i)[axis] = interval;
+      }
+    }
+    for (int i = 0; i < (boxes == null ? 1 : boxes.size()); i++) {
+      ranges.add(
+          KeyRange.of(scan.table, boxes == null ? box : boxes.get(i), scan.columns, read && open));
+    }
+  }
+
+  private boolean skipsNull(int axis) {
+    return scan.skipsNull || scan.table.isRowid(axis);
+  }
+
+  private static List<Interval[]> product(List<Interval[]> boxes, int axis, Set<Object> values) {
+    List<Interval[]> product = new ArrayList<>();
+    for (Interval[] box : boxes) {
+      for (Object value : values) {
+        Interval[] copy = box.clone();
+        copy[axis] = Interval.point(value);
+        product.add(copy);
+      }
+    }
+    return product;
+  }
+
+  private Interval between(Between between) {
+    Interval low = hull(values(between.low(), between.axis(), false));
+    Interval high = hull(values(between.high(), between.axis(), false));
+    if (low == null && high == null) {
+      return null;
+    }
+    return new Interval(
+        low == null ? null : low.low(),
+        low != null && between.lowExcluded(),
+        high == null ? Values.UNKNOWN : high.high(),
+        high != null && between.highExcluded());
+  }
+
+  /** Null if there are no values, or one is unknown. */
+  private static Interval hull(Set<Object> values) {
+    Interval hull = null;
+    for (Object value : values) {
+      if (value == Values.UNKNOWN) {
+        return null;
+      }
+      hull = hull == null ? Interval.point(value) : Interval.hull(hull, Interval.point(value));
+    }
+    return hull;
+  }
+
+  private Set<Object> values(List<Term> terms, int axis, boolean withoutNull) {
+    Set<Object> values = new LinkedHashSet<>(4);
+    for (Term term : terms) {
+      for (Object cell :
+          term.origin() instanceof Term.Cell of ? cells.getOrDefault(of, NO_CELL) : NO_CELL) {
+        Object value = value(term, cell, axis);
+        if (value != null || !withoutNull) {
+          values.add(value);
+        }
+      }
+    }
+    return values;
+  }
+
+  private Object value(Term term, Object cell, int axis) {
+    Object value = term.value(parameters, cell);
+    // A parameter that is hard to compare makes the range wide, but it must still be locked.
+    open |=
+        value == Values.UNKNOWN
+            && cell == Values.UNKNOWN
+            && !(term.origin() instanceof Term.Parameter || term.origin() instanceof Term.Literal);
+    return Values.canonical(value, scan.table.axes.get(axis).collation());
+  }
+}

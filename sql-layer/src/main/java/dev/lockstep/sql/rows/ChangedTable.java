@@ -1,0 +1,250 @@
+package dev.lockstep.sql.rows;
+
+import dev.lockstep.sql.ScriptConnection;
+import dev.lockstep.sql.rows.Write.Kind;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.sqlite.SQLiteUpdateListener.Type;
+
+/** What {@link ChangeCapture} learns of one table during one statement. */
+final class ChangedTable {
+  /** With more changed rows than this, the coarse form is used. */
+  private static final int ROWS_MAX = 128;
+
+  /** A row that the hook has named. Its points are null if it has none, or they were not read. */
+  private static final class Row {
+    boolean inserted;
+    boolean deleted;
+
+    /** Whether the hook named it first for an update or a delete. */
+    boolean existed;
+
+    Interval[] before;
+    Interval[] after;
+  }
+
+  /** A write with its coarse form. */
+  private record Coarse(Write write, List<KeyRange> ranges, boolean choosesRowid) {}
+
+  private final Table table;
+  private final List<Coarse> writes = new ArrayList<>(1);
+  private final Map<Long, Row> rows = new LinkedHashMap<>();
+
+  /** The columns that updates set. */
+  private final long updated;
+
+  /** Whether the coarse form names each row by all its indexed values, so that no row is read. */
+  private final boolean coarseIsExact;
+
+  private boolean choosesRowid;
+  private boolean tooManyRows;
+  private boolean rowChangedTwice;
+  private long leastInserted = Long.MAX_VALUE;
+
+  ChangedTable(Table table, StatementRanges statement, List<Object[]> parameterRows) {
+    this.table = table;
+    updated = statement.updatedColumns(table);
+    for (Write write : statement.writes) {
+      if (write.table() == table) {
+        List<KeyRange> ranges = new ArrayList<>(1);
+        Binding.bind(write.rows(), parameterRows, false, ranges);
+        writes.add(new Coarse(write, ranges, write.mayChooseRowid(parameterRows)));
+        choosesRowid |= write.mayChooseRowid(parameterRows);
+      }
+    }
+    List<KeyRange> first = writes.get(0).ranges();
+    coarseIsExact =
+        statement.writes.size() == 1
+            && first.size() == parameterRows.size()
+            && first.stream().allMatch(this::isExact);
+  }
+
+  /** A rowid that is no column does not matter to anybody who has a unique key. */
+  private boolean isExact(KeyRange range) {
+    for (int axis = 0; axis < table.axes.size(); axis++) {
+      Interval interval = range.interval(axis);
+      boolean dispensable =
+          table.isRowid(axis) && (choosesRowid || (!table.rowidIsDeclared && range.isOneRow()));
+      if (!dispensable && (interval == null || !interval.isPoint())) {
+        return false;
+      }
+    }
+    return !choosesRowid || writes.get(0).write().newRowids().size() == 1;
+  }
+
+  String name() {
+    return table.name;
+  }
+
+  boolean needsHook() {
+    return table.rowidName != null && (choosesRowid || !coarseIsExact);
+  }
+
+  /** Called by the hook, which must not use the connection. */
+  void add(Type type, long rowid) {
+    if (type == Type.INSERT) {
+      leastInserted = Math.min(leastInserted, rowid);
+    }
+    Row row = rows.get(rowid);
+    rowChangedTwice |= row != null;
+    if (row == null) {
+      tooManyRows |= rows.size() == ROWS_MAX;
+      if (tooManyRows) {
+        return;
+      }
+      row = new Row();
+      row.existed = type != Type.INSERT;
+      rows.put(rowid, row);
+    }
+    row.inserted |= type == Type.INSERT;
+    row.deleted |= type == Type.DELETE;
+  }
+
+  private boolean knowsRows() {
+    return table.rowidName != null && !coarseIsExact && !tooManyRows;
+  }
+
+  void readNewValues(ScriptConnection connection) throws SQLException {
+    if (knowsRows()) {
+      for (Map.Entry<Long, Row> row : rows.entrySet()) {
+        if (row.getValue().inserted || !row.getValue().deleted) {
+          row.getValue().after = point(row.getKey(), connection);
+        }
+      }
+    }
+  }
+
+  boolean needsOldValues() {
+    return knowsRows() && rows.values().stream().anyMatch(this::hadOtherValues);
+  }
+
+  private boolean hadOtherValues(Row row) {
+    boolean moved = (updated & table.indexed) != 0;
+    return row.existed && table.axes.size() > 1 && (moved || row.inserted || row.after == null);
+  }
+
+  void readOldValues(ScriptConnection connection) throws SQLException {
+    if (knowsRows()) {
+      for (Map.Entry<Long, Row> row : rows.entrySet()) {
+        if (hadOtherValues(row.getValue())) {
+          row.getValue().before = point(row.getKey(), connection);
+        }
+      }
+    }
+  }
+
+  private Interval[] point(Long rowid, ScriptConnection connection) throws SQLException {
+    return table.axes.size() == 1
+        ? new Interval[] {Interval.point(rowid)}
+        : Lookups.point(table, table.pointQuery(), new Object[] {rowid}, connection);
+  }
+
+  /** The checks of a unique key that have passed were those for the keys of the new rows. */
+  List<KeyRange> narrow(Scan scan, List<KeyRange> reads) {
+    boolean allKnown =
+        knowsRows()
+            && !rowChangedTwice
+            && writes.stream().allMatch(coarse -> coarse.write().hooked());
+    if (!scan.checksUniqueness
+        || scan.open
+        || !allKnown
+        || reads.stream().allMatch(KeyRange::isOneRow) && reads.size() <= rows.size()) {
+      return reads;
+    }
+    List<KeyRange> keys = new ArrayList<>();
+    for (Row row : rows.values()) {
+      Interval[] key = new Interval[table.axes.size()];
+      boolean hasNull = row.after == null;
+      for (int i = 0; !hasNull && i < scan.conditions.size(); i++) {
+        int axis = scan.conditions.get(i).axis();
+        key[axis] = row.after[axis];
+        hasNull = key[axis] != null && key[axis].low() == null;
+      }
+      if (!hasNull) {
+        keys.add(KeyRange.of(table, key, scan.columns, false));
+      }
+    }
+    return keys;
+  }
+
+  void addTo(Collection<KeyRange> reads, Collection<KeyRange> changes, List<KeyRange> tableEnds) {
+    for (Coarse coarse : writes) {
+      if (!knowsRows() || !coarse.write().hooked()) {
+        addCoarse(coarse, reads, changes);
+      }
+    }
+    if (knowsRows()) {
+      rows.forEach((rowid, row) -> addRow(rowid, row, reads, changes));
+    }
+    if (choosesRowid && table.rowidIsDeclared && leastInserted != Long.MAX_VALUE) {
+      tableEnds.add(
+          range(
+              withRowid(new Interval[table.axes.size()], Interval.from(leastInserted)), Table.ALL));
+    }
+  }
+
+  private void addCoarse(Coarse coarse, Collection<KeyRange> reads, Collection<KeyRange> changes) {
+    for (KeyRange range : coarse.ranges()) {
+      if (coarse.choosesRowid() && coarse.write().hooked() && leastInserted != Long.MAX_VALUE) {
+        changes.add(
+            range(withRowid(range.intervals(table), Interval.from(leastInserted)), Table.ALL));
+      } else {
+        changes.add(range);
+      }
+      // The other writes have read their rows, but REPLACE may store one without a look.
+      if (coarse.write().kind() == Kind.INSERT && !coarse.choosesRowid() && range.isOneRow()) {
+        reads.add(range);
+      }
+    }
+  }
+
+  private void addRow(
+      Long rowid, Row row, Collection<KeyRange> reads, Collection<KeyRange> changes) {
+    long columns = row.inserted || row.deleted ? Table.ALL : updated;
+    if (row.existed) {
+      Interval[] before = row.before != null ? row.before : presumedBefore(rowid, row);
+      changes.add(range(before, columns));
+      reads.add(range(before, columns | table.indexed | Table.EXISTS));
+    }
+    if (row.after != null && row.inserted && choosesRowid) {
+      changes.add(range(withRowid(row.after.clone(), Interval.from(rowid)), columns));
+    } else if (row.after != null) {
+      changes.add(range(row.after, columns));
+      if (row.inserted) {
+        reads.add(range(row.after, columns));
+      }
+    }
+  }
+
+  /** Where a row was whose old values were not read. */
+  private Interval[] presumedBefore(Long rowid, Row row) {
+    if (row.after != null && !row.inserted) {
+      Interval[] before = row.after.clone();
+      for (int axis = 0; axis < before.length; axis++) {
+        before[axis] = table.isAmong(axis, updated) ? null : before[axis];
+      }
+      return before;
+    }
+    Interval[] before =
+        writes.stream()
+            .filter(coarse -> coarse.write().kind() != Kind.INSERT)
+            .flatMap(coarse -> coarse.ranges().stream())
+            .reduce((a, b) -> a.hull(b, table))
+            .orElse(KeyRange.wholeTable(table.name))
+            .intervals(table);
+    return withRowid(before, Interval.point(rowid));
+  }
+
+  private static Interval[] withRowid(Interval[] intervals, Interval rowids) {
+    intervals[0] = rowids;
+    return intervals;
+  }
+
+  private KeyRange range(Interval[] intervals, long columns) {
+    return KeyRange.of(table, intervals, columns, false);
+  }
+}

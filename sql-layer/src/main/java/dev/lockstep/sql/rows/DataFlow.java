@@ -1,0 +1,298 @@
+package dev.lockstep.sql.rows;
+
+import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.rows.ControlFlow.NotUnderstoodException;
+import dev.lockstep.sql.rows.Schema.Tree;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Constant propagation by reaching definitions: what a register may hold at an instruction, and on
+ * which rows a cursor may stand. Values are followed through copies, temporary tables (IN lists,
+ * materialized subqueries) and the arguments of triggers.
+ */
+final class DataFlow {
+  private static final int CONVERSIONS_MAX = 4;
+  private static final int NESTING_MAX = 3;
+
+  /** A register before an instruction, and the affinities that its value gets afterwards. */
+  private record Use(int register, Instruction op, String affinities) {}
+
+  private final List<Instruction> code;
+  private final ControlFlow control;
+  private final Schema schema;
+  private final List<Instruction> calls;
+  private final List<Integer> subprograms;
+
+  /** The instructions that open a cursor, by the start of their program and its number. */
+  private final Map<List<Integer>, List<Instruction>> opensByCursor;
+
+  private int nesting;
+
+  DataFlow(List<Instruction> code, ControlFlow control, Schema schema) {
+    this.code = code;
+    this.control = control;
+    this.schema = schema;
+    opensByCursor =
+        code.stream()
+            .filter(op -> op.has('o'))
+            .collect(Collectors.groupingBy(op -> List.of(op.start(), op.p1())));
+    calls = code.stream().filter(op -> op.is("Program")).toList();
+    subprograms = code.stream().map(Instruction::start).distinct().skip(1).toList();
+  }
+
+  /** The b-tree that a cursor has open; null for a temporary or virtual table. */
+  Tree tree(int cursor, Instruction op) throws SQLException {
+    List<Instruction> opens = opensByCursor.getOrDefault(List.of(op.start(), cursor), List.of());
+    if (opens.size() > 1) {
+      opens = control.reaching(op, open -> open.has('o') && open.p1() == cursor);
+    }
+    if (opens.stream().noneMatch(Instruction::opensTree)) {
+      return null;
+    }
+    int root = opens.get(0).p2();
+    if (opens.stream().anyMatch(open -> !open.opensTree() || open.p2() != root)) {
+      throw new NotUnderstoodException(op);
+    }
+    return schema.tree(root);
+  }
+
+  /** The instructions that may have found the row on which a cursor stands. */
+  List<Instruction> seeks(int cursor, Instruction op) {
+    List<Instruction> seeks = new ArrayList<>();
+    for (Instruction move : control.reaching(op, earlier -> moves(earlier, cursor))) {
+      if (move.is("DeferredSeek")) {
+        seeks.addAll(seeks(move.p1(), move));
+      } else {
+        seeks.add(move);
+      }
+    }
+    return seeks;
+  }
+
+  private static boolean moves(Instruction op, int cursor) {
+    return op.is("DeferredSeek") ? op.p3() == cursor : op.has('m') && op.p1() == cursor;
+  }
+
+  List<Instruction> definitions(int register, Instruction op) {
+    return control.reaching(op, earlier -> earlier.writes(register));
+  }
+
+  /** The MakeRecord whose result the register holds; null if it may hold something else. */
+  Instruction record(int register, Instruction op) {
+    List<Instruction> found = definitions(register, op);
+    boolean made = found.size() == 1 && found.get(0).is("MakeRecord");
+    return made && found.get(0).p3() == register ? found.get(0) : null;
+  }
+
+  /** The values of one field of a record, which may be null. */
+  List<Term> field(Instruction record, int field) throws SQLException {
+    return record == null || field >= record.p2()
+        ? List.of(Term.UNKNOWN)
+        : values(record.p1() + field, record, affinity(record.p4(), field));
+  }
+
+  /**
+   * All that a register may hold before an instruction; never empty.
+   *
+   * @param affinity that the instruction applies to it
+   */
+  List<Term> values(int register, Instruction op, char affinity) throws SQLException {
+    if (nesting == NESTING_MAX) {
+      return List.of(Term.UNKNOWN);
+    }
+    nesting++;
+    Search search = new Search(op);
+    search.follow(register, op, prepend(affinity, ""));
+    while (!search.pending.isEmpty()) {
+      Use use = search.pending.poll();
+      for (Instruction definition : definitions(use.register(), use.op())) {
+        search.visit(definition, use.register(), use.affinities());
+      }
+    }
+    nesting--;
+    return search.terms.isEmpty() ? List.of(Term.UNKNOWN) : List.copyOf(search.terms);
+  }
+
+  private static char affinity(String affinities, int field) {
+    return affinities == null || field >= affinities.length()
+        ? Values.BLOB
+        : affinities.charAt(field);
+  }
+
+  private static String prepend(char affinity, String later) {
+    // INTEGER and FLEXNUM convert as NUMERIC does, as far as comparisons can tell.
+    char first = affinity == 'D' || affinity == 'F' ? Values.NUMERIC : affinity;
+    return first <= Values.BLOB || later.indexOf(first) == 0 ? later : first + later;
+  }
+
+  /** The search for the values of one register. */
+  private final class Search {
+    final Instruction user;
+    final Set<Term> terms = new LinkedHashSet<>();
+    final Set<Use> seen = new HashSet<>();
+    final ArrayDeque<Use> pending = new ArrayDeque<>();
+
+    Search(Instruction user) {
+      this.user = user;
+    }
+
+    void follow(int register, Instruction op, String affinities) {
+      Use use = new Use(register, op, affinities);
+      if (affinities.length() > CONVERSIONS_MAX) {
+        terms.add(Term.UNKNOWN);
+      } else if (seen.add(use)) {
+        pending.add(use);
+      }
+    }
+
+    void add(Term term, String affinities) {
+      Term converted = term;
+      for (int i = 0; i < affinities.length() && !term.equals(Term.NULL); i++) {
+        converted = new Term.Converted(converted, affinities.charAt(i));
+      }
+      terms.add(converted);
+    }
+
+    void visit(Instruction op, int register, String later) throws SQLException {
+      switch (op.opcode()) {
+        case "Variable" -> add(new Term.Parameter(op.p1() - 1), later);
+        case "Integer", "Int64", "Real", "String8" -> add(literal(op), later);
+        case "Null", "SoftNull" -> add(Term.NULL, later);
+        case "Copy", "SCopy", "IntCopy", "Move" -> follow(op.p1() + register - op.p2(), op, later);
+        case "MustBeInt" -> follow(register, op, prepend(Values.NUMERIC, later));
+        case "Cast" -> follow(register, op, prepend(Character.toLowerCase((char) op.p2()), later));
+        case "Affinity", "MakeRecord", "TypeCheck" -> convert(op, register, later);
+        case "Column" -> column(op, op.p2(), later);
+        case "Rowid", "IdxRowid" -> column(op, Table.ROWID, later);
+        case "RowSetRead" ->
+            control.all("RowSetAdd", op.p1(), op).forEach(add -> follow(add.p2(), add, later));
+        case "IfNullRow" -> {
+          add(Term.NULL, later);
+          follow(register, op, later);
+        }
+        case "AggStep", "AggFinal" -> aggregate(op, register, later);
+        case "Add", "Subtract" -> add(sum(op), later);
+        case "NewRowid" -> newRowid(op, register, later);
+        case "Param" -> argument(op, later);
+        default -> add(new Term.Computed(!op.calls("nextval") && !op.calls("random")), "");
+      }
+    }
+
+    private void convert(Instruction op, int register, String later) throws SQLException {
+      if (op.is("MakeRecord") && register == op.p3()) {
+        add(Term.UNKNOWN, "");
+        return;
+      }
+      String affinities =
+          op.is("TypeCheck")
+              ? schema.table(SqlNames.lower(op.p4())).strictAffinities.toString()
+              : op.p4();
+      follow(register, op, prepend(affinity(affinities, register - op.p1()), later));
+    }
+
+    /** The least or greatest of some values is one of them. */
+    private void aggregate(Instruction op, int register, String later) {
+      if (!op.calls("min") && !op.calls("max")) {
+        add(Term.UNKNOWN, "");
+        return;
+      }
+      follow(register, op, later);
+      if (op.is("AggStep")) {
+        follow(op.p2(), op, later);
+      }
+    }
+
+    private void newRowid(Instruction op, int register, String later) throws SQLException {
+      Instruction test = code.get(op.at() - 1);
+      boolean ifNull = test.is("NotNull") && test.p1() == register;
+      for (Term given : ifNull ? values(register, test, Values.NUMERIC) : List.of(Term.NULL)) {
+        // To a trigger, the rowid of the row that has fired it is a value like any other.
+        boolean own = op.start() == user.start() && later.indexOf(Values.TEXT) < 0;
+        add(new Term.NewRowid(given), own ? "" : prepend(Values.NUMERIC, later));
+      }
+    }
+
+    /** EXPLAIN lists subprograms in the order of their first calls, and names none. */
+    private void argument(Instruction op, String later) {
+      if (calls.size() == subprograms.size()) {
+        Instruction call = calls.get(subprograms.indexOf(op.start()));
+        follow(call.p1() + op.p1(), call, later);
+      } else {
+        add(Term.UNKNOWN, "");
+      }
+    }
+
+    private void column(Instruction op, int field, String later) throws SQLException {
+      if (!control.all("NullRow", op.p1(), op).isEmpty()) {
+        add(Term.NULL, later);
+      }
+      Tree tree = tree(op.p1(), op);
+      if (tree == null) {
+        temporaryColumn(op, field, later);
+        return;
+      }
+      int column = field == Table.ROWID ? field : tree.fields().get(field).column();
+      for (Instruction seek : seeks(op.p1(), op)) {
+        add(column == Table.EXPRESSION ? Term.UNKNOWN : new Term.Cell(seek.at(), column), later);
+      }
+    }
+
+    private void temporaryColumn(Instruction op, int field, String later) {
+      int cursor = op.p1();
+      List<Instruction> inserts = new ArrayList<>(control.all("Insert", cursor, op));
+      inserts.addAll(control.all("IdxInsert", cursor, op));
+      if (inserts.isEmpty()
+          || code.stream()
+              .anyMatch(dup -> dup.is("OpenDup") && (dup.p1() == cursor || dup.p2() == cursor))) {
+        add(Term.UNKNOWN, "");
+      }
+      for (Instruction insert : inserts) {
+        Instruction record = record(insert.p2(), insert);
+        if (field == Table.ROWID && insert.is("Insert")) {
+          follow(insert.p3(), insert, later);
+        } else if (record != null && field >= 0 && field < record.p2()) {
+          follow(record.p1() + field, record, prepend(affinity(record.p4(), field), later));
+        } else {
+          add(Term.UNKNOWN, "");
+        }
+      }
+    }
+  }
+
+  private Term sum(Instruction op) throws SQLException {
+    List<Term> left = values(op.p2(), op, Values.BLOB);
+    List<Term> right = values(op.p1(), op, Values.BLOB);
+    return isConstant(left) && isConstant(right)
+        ? new Term.Sum(left.get(0), op.is("Add") ? 1 : -1, right.get(0))
+        : Term.UNKNOWN;
+  }
+
+  /** Whether it is one value throughout an execution. */
+  static boolean isConstant(List<Term> terms) {
+    Term origin = terms.isEmpty() ? null : terms.get(0).origin();
+    return terms.size() == 1
+        && (origin instanceof Term.Parameter
+            || origin instanceof Term.Literal
+            || origin instanceof Term.Sum);
+  }
+
+  private static Term literal(Instruction op) {
+    long bits = ((long) op.p3() << Integer.SIZE) | Integer.toUnsignedLong(op.p1());
+    return switch (op.opcode()) {
+      case "Integer" -> new Term.Literal((long) op.p1());
+      case "Int64" -> new Term.Literal(op.p4() == null ? bits : Long.parseLong(op.p4()));
+      case "Real" ->
+          op.p4() == null ? new Term.Literal(Double.longBitsToDouble(bits)) : Term.UNKNOWN;
+      // With P3 it is a bound of LIKE, which is a text in one pass and a blob in the other.
+      default -> op.p3() == 0 && op.p4() != null ? new Term.Literal(op.p4()) : Term.UNKNOWN;
+    };
+  }
+}

@@ -1,0 +1,139 @@
+package dev.lockstep.sql.rows;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One line of EXPLAIN. The programs of triggers and foreign-key actions follow the main program,
+ * each with its own addresses, registers and cursors.
+ *
+ * <p>Source: sqlite.org/opcode.html. The opcodes are not a stable interface: {@code
+ * RangesPropertyTest} is the check when SQLite is upgraded.
+ *
+ * @param at its place in the whole listing
+ * @param start the place of the first instruction of its program
+ * @param traits what the opcode does, in the letters of {@link #TRAITS}; null if it is unknown
+ */
+record Instruction(
+    int at, int start, String opcode, int p1, int p2, int p3, String p4, int p5, String traits) {
+
+  /**
+   * The known opcodes. 1, 2, 3: writes the register that this operand names. j: may jump to P2. e:
+   * is never followed by the next instruction. r: may read any register that an operand names. o:
+   * opens the cursor P1. m: moves the cursor P1 to a row that it finds.
+   */
+  private static final Map<String, String> TRAITS = new HashMap<>();
+
+  static {
+    define("", "Transaction Noop Explain Trace Abortable ReleaseReg Permutation Compare FkCheck");
+    define("", "FkCounter ResultRow Close ColumnsUsed SeekHit FinishSeek ResetCount TableLock");
+    define("", "CursorHint CursorLock CursorUnlock ResetSorter ClrSubtype SetSubtype FilterAdd");
+    define("", "SeekEnd IdxDelete Delete Insert IdxInsert SorterInsert NullRow RowCell Clear");
+    define("", "TypeCheck Affinity RealAffinity DeferredSeek RowSetAdd Move MemMax HaltIfNull");
+    define("1", "CollSeq AddImm SoftNull AggFinal Cast");
+    define("2", "Integer Int64 Real String8 String Blob Variable Null BeginSubrtn Param Rowid");
+    define("2", "IdxRowid NewRowid Sequence Count RowData SorterData GetSubtype VInitIn");
+    define("2r", "Copy SCopy IntCopy Not BitNot IsTrue ZeroOrNull OffsetLimit");
+    define("3", "Column VColumn Offset MakeRecord AggStep AggStep1 AggInverse AggValue");
+    define("3r", "Add Subtract Multiply Divide Remainder Concat BitAnd BitOr ShiftLeft");
+    define("3r", "ShiftRight And Or Function PureFunc");
+    define("o", "OpenRead OpenWrite ReopenIdx OpenEphemeral OpenAutoindex OpenDup OpenPseudo");
+    define("o", "SorterOpen VOpen");
+    define("j", "Once ElseEq IfNotOpen IfNoHope IfEmpty Sort SorterSort SorterNext Next Prev");
+    define("j", "IdxGT IdxGE IdxLT IdxLE RowSetTest Program FkIfZero Filter SeekScan");
+    define("j", "SequenceTest SorterCompare VFilter VNext");
+    define("jr", "If IfNot IsNull NotNull IsType Eq Ne Lt Le Gt Ge");
+    define("j1", "IfPos IfNotZero DecrJumpZero MustBeInt");
+    define("j3", "IfNullRow RowSetRead");
+    define("jm", "Rewind Last SeekGE SeekGT SeekLE SeekLT SeekRowid NotExists Found NotFound");
+    define("jm", "NoConflict");
+    define("je", "Init Goto Gosub Jump InitCoroutine");
+    define("e", "Halt Return Yield EndCoroutine");
+  }
+
+  private static void define(String traits, String opcodes) {
+    for (String opcode : opcodes.split(" ", -1)) {
+      TRAITS.put(opcode, traits);
+    }
+  }
+
+  static List<Instruction> explain(Connection connection, String sql) throws SQLException {
+    List<Instruction> code = new ArrayList<>();
+    try (PreparedStatement statement = connection.prepareStatement("EXPLAIN " + sql);
+        ResultSet row = statement.executeQuery()) {
+      while (row.next()) {
+        String opcode = row.getString(2);
+        code.add(
+            new Instruction(
+                code.size(),
+                code.size() - row.getInt(1),
+                opcode,
+                row.getInt(3),
+                row.getInt(4),
+                row.getInt(5),
+                row.getString(6),
+                row.getInt(7),
+                TRAITS.get(opcode)));
+      }
+    }
+    return code;
+  }
+
+  boolean is(String name) {
+    return opcode.equals(name);
+  }
+
+  boolean has(char trait) {
+    return traits.indexOf(trait) >= 0;
+  }
+
+  /** Whether it opens a b-tree of a database: P2 is the root page, and P3 the database. */
+  boolean opensTree() {
+    return is("OpenRead") || is("OpenWrite") || is("ReopenIdx");
+  }
+
+  boolean calls(String function) {
+    return (opcode.startsWith("Agg") || is("Function"))
+        && p4 != null
+        && p4.startsWith(function + "(");
+  }
+
+  /** The place to which it may jump. */
+  int target() {
+    return start + p2;
+  }
+
+  /** Whether it may give the register another value. */
+  boolean writes(int register) {
+    return switch (opcode) {
+      case "Null" -> register >= p2 && register <= Math.max(p2, p3);
+      case "Copy" -> isAmong(register, p2, p3 + 1);
+      case "Move" -> isAmong(register, p2, p3);
+      case "Affinity", "TypeCheck" -> isAmong(register, p1, p2);
+      case "MakeRecord" -> register == p3 || (p4 != null && isAmong(register, p1, p2));
+      default ->
+          (register == p1 && has('1'))
+              || (register == p2 && has('2'))
+              || (register == p3 && has('3'));
+    };
+  }
+
+  /** Whether it may compute something from a register that holds a column of a new row. */
+  boolean reads(int register) {
+    return switch (opcode) {
+      case "Copy" -> isAmong(register, p1, p3 + 1);
+      case "Program" -> register >= p1;
+      default -> has('r') && (register == p1 || register == p3 || (register == p2 && !has('j')));
+    };
+  }
+
+  private static boolean isAmong(int register, int first, int count) {
+    return register >= first && register < first + count;
+  }
+}

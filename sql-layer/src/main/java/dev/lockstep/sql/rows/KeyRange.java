@@ -1,0 +1,193 @@
+package dev.lockstep.sql.rows;
+
+import dev.lockstep.sql.ScriptConnection;
+import dev.lockstep.sql.SqlNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Some columns of some rows of a table: what a statement reads, or what it changes. The rows are a
+ * box, with an interval for each of some indexed columns. A write can affect a statement only if
+ * one of its changes {@link #overlaps} one of that statement's reads. Immutable.
+ *
+ * <p>Beside the table's columns there is a pseudo-column, "the row exists". Every read has it, and
+ * so has an inserted or deleted row, but an update has only the columns that it sets.
+ */
+public final class KeyRange {
+  /** All tables, and the schema. */
+  public static final KeyRange EVERYTHING = new KeyRange(null, null, null, Table.ALL, false);
+
+  private final String table;
+
+  /** Null, like the intervals, if the range has all rows. */
+  private final Table layout;
+
+  /** For each of the layout's axes; null where any value is inside. */
+  private final Interval[] intervals;
+
+  private final long columns;
+  private final boolean open;
+
+  private KeyRange(String table, Table layout, Interval[] intervals, long columns, boolean open) {
+    this.table = table;
+    this.layout = layout;
+    this.intervals = intervals;
+    this.columns = columns;
+    this.open = open;
+  }
+
+  /** Keeps the array, which nobody may change afterwards. */
+  static KeyRange of(Table table, Interval[] intervals, long columns, boolean open) {
+    for (Interval interval : intervals) {
+      if (interval != null) {
+        return new KeyRange(table.name, table, intervals, columns, open);
+      }
+    }
+    return new KeyRange(table.name, null, null, columns, open);
+  }
+
+  /** All rows and all columns. */
+  public static KeyRange wholeTable(String table) {
+    return new KeyRange(SqlNames.lower(table), null, null, Table.ALL, false);
+  }
+
+  /** In lower case; null for {@link #EVERYTHING}. */
+  public String table() {
+    return table;
+  }
+
+  /** Whether some column of some row may be in both. Symmetric. */
+  public boolean overlaps(KeyRange other) {
+    if (table == null || other.table == null) {
+      return true;
+    }
+    if ((columns & other.columns) == 0 || !table.equals(other.table)) {
+      return false;
+    }
+    if (layout == null || other.layout == null || !layout.hasAxesOf(other.layout)) {
+      return true;
+    }
+    for (int axis = 0; axis < intervals.length; axis++) {
+      Interval own = intervals[axis];
+      if (own != null && other.intervals[axis] != null && !own.meets(other.intervals[axis])) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /**
+   * Whether this is a read whose key comes from other rows or from functions and was not resolved,
+   * so that it is wider than what was really read. A scan of a whole table is not open.
+   */
+  public boolean isOpen() {
+    return open;
+  }
+
+  /** Whether it has a value for each column of a unique key, and so at most one row. */
+  public boolean isOneRow() {
+    return layout != null && layout.namesOneRow(intervals);
+  }
+
+  /** False if both name their rows by keys, but by keys without a common column. */
+  public boolean isComparableWith(KeyRange other) {
+    if (layout == null || other.layout == null || !layout.hasAxesOf(other.layout)) {
+      return true;
+    }
+    for (int axis = 0; axis < intervals.length; axis++) {
+      if (intervals[axis] != null && other.intervals[axis] != null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether a range of one list overlaps a range of the other. */
+  public static boolean anyOverlap(List<KeyRange> some, List<KeyRange> others) {
+    for (int i = 0; i < some.size(); i++) {
+      for (int j = 0; j < others.size(); j++) {
+        if (some.get(i).overlaps(others.get(j))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** The same columns in all rows. */
+  public KeyRange toTable() {
+    return layout == null && !open ? this : new KeyRange(table, null, null, columns, false);
+  }
+
+  /** For people, without values. */
+  public String describe() {
+    if (table == null) {
+      return "the database";
+    }
+    return (layout == null ? "table " : isOneRow() ? "a row of " : "rows of ") + table;
+  }
+
+  /**
+   * Evaluates an expression for the rows in this range of one table.
+   *
+   * @param rowsMax more rows are left out
+   */
+  public List<Object> select(String expression, int rowsMax, ScriptConnection on)
+      throws SQLException {
+    return Lookups.select(
+        expression,
+        this,
+        layout != null && layout.canBeSelected() ? layout : null,
+        "",
+        rowsMax,
+        on);
+  }
+
+  /** Null where any value is inside. */
+  Interval interval(int axis) {
+    return layout == null ? null : intervals[axis];
+  }
+
+  /** A copy of the intervals. */
+  Interval[] intervals(Table of) {
+    return layout == null ? new Interval[of.axes.size()] : intervals.clone();
+  }
+
+  /** A range that contains this and another one of the same table. */
+  KeyRange hull(KeyRange other, Table of) {
+    Interval[] hull = new Interval[of.axes.size()];
+    Arrays.setAll(hull, axis -> Interval.hull(interval(axis), other.interval(axis)));
+    return of(of, hull, columns | other.columns, open || other.open);
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof KeyRange range
+        && columns == range.columns
+        && open == range.open
+        && Objects.equals(table, range.table)
+        && Arrays.equals(intervals, range.intervals)
+        && (layout == null || layout.hasAxesOf(range.layout));
+  }
+
+  @Override
+  public int hashCode() {
+    return (Objects.hashCode(table) * 31 + Arrays.hashCode(intervals)) * 31
+        + Long.hashCode(columns);
+  }
+
+  /** With values, for tests and debugging: {@code orders(customer=7 day=[3..5])}. */
+  @Override
+  public String toString() {
+    List<String> parts = new ArrayList<>();
+    for (int axis = 0; layout != null && axis < intervals.length; axis++) {
+      if (intervals[axis] != null) {
+        parts.add(layout.nameOf(layout.axes.get(axis).column()) + "=" + intervals[axis]);
+      }
+    }
+    return table == null ? "*" : table + "(" + String.join(" ", parts) + ")" + (open ? "?" : "");
+  }
+}

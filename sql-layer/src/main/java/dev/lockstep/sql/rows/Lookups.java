@@ -1,0 +1,204 @@
+package dev.lockstep.sql.rows;
+
+import dev.lockstep.sql.ScriptConnection;
+import dev.lockstep.sql.Stepping;
+import dev.lockstep.sql.rows.Scan.Between;
+import dev.lockstep.sql.rows.Scan.Condition;
+import java.nio.ByteBuffer;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Resolves open ranges for one row of parameters: where a key comes from the rows of another scan,
+ * as in a join or a cascade, it reads these rows. It also finds where a LIMIT ends a range.
+ */
+final class Lookups {
+  /** A source with more rows leaves the ranges that depend on it open. */
+  private static final int ROWS_MAX = 64;
+
+  /** A greater LIMIT is not worth a second pass over the rows. */
+  private static final int LIMIT_MAX = 256;
+
+  private final StatementRanges statement;
+  private final Object[] parameters;
+  private final ScriptConnection connection;
+  private final Map<Scan, List<KeyRange>> resolved = new HashMap<>();
+  private final Map<Term.Cell, List<Object>> cells = new HashMap<>();
+
+  Lookups(StatementRanges statement, Object[] parameters, ScriptConnection connection) {
+    this.statement = statement;
+    this.parameters = parameters;
+    this.connection = connection;
+  }
+
+  List<KeyRange> ranges(Scan scan) throws SQLException {
+    if (!resolved.containsKey(scan)) {
+      // A scan that depends on itself, as in a recursive query, finds its unresolved ranges here.
+      resolved.put(scan, Binding.bind(scan, parameters, Map.of()));
+      for (Term.Cell cell : scan.cells()) {
+        List<Object> values = cells.containsKey(cell) ? null : lookUp(cell);
+        if (values != null) {
+          cells.put(cell, values);
+        }
+      }
+      List<KeyRange> ranges = Binding.bind(scan, parameters, cells);
+      resolved.put(
+          scan,
+          scan.limit == null || ranges.isEmpty()
+              ? ranges
+              : List.of(upToLimit(scan, ranges.get(0))));
+    }
+    return resolved.get(scan);
+  }
+
+  /** The range of a query with a LIMIT ends with the last row that the query takes. */
+  private KeyRange upToLimit(Scan scan, KeyRange range) throws SQLException {
+    Scan.Limit limit = scan.limit;
+    Table table = scan.table;
+    if (!(limit.count().value(parameters, null) instanceof Long count)
+        || count < 1
+        || count > LIMIT_MAX) {
+      return range;
+    }
+    Table.Axis axis = table.axes.get(limit.axis());
+    String order =
+        " ORDER BY " + table.expression(limit.axis()) + (limit.ascending() ? "" : " DESC");
+    List<Object> values = select(scan, range, axis.column(), order, count.intValue());
+    Object last =
+        values == null || values.size() < count
+            ? Values.UNKNOWN
+            : Values.canonical(values.get(values.size() - 1), axis.collation());
+    if (last == Values.UNKNOWN) {
+      return range;
+    }
+    Interval[] box = range.intervals(table);
+    Interval all = box[limit.axis()] == null ? Interval.from(null) : box[limit.axis()];
+    box[limit.axis()] =
+        limit.ascending()
+            ? new Interval(all.low(), all.lowExcluded(), last, false)
+            : new Interval(last, false, all.high(), all.highExcluded());
+    return KeyRange.of(table, box, scan.columns, false);
+  }
+
+  /** Null if the values cannot be told. */
+  private List<Object> lookUp(Term.Cell cell) throws SQLException {
+    List<Scan> sources = statement.sourcesOf(cell);
+    List<Object> values = new ArrayList<>();
+    for (Scan source : sources) {
+      List<KeyRange> ranges = ranges(source);
+      for (KeyRange range : ranges) {
+        List<Object> more =
+            ranges.size() > ROWS_MAX
+                ? null
+                : select(source, range, cell.column(), "", ROWS_MAX + 1);
+        if (more == null || values.size() + more.size() > ROWS_MAX) {
+          return null;
+        }
+        values.addAll(more);
+      }
+    }
+    return sources.isEmpty() ? null : values;
+  }
+
+  /** A column of the first rows in the range of a scan; null if the range lacks part of the key. */
+  private List<Object> select(Scan scan, KeyRange range, int column, String order, int rowsMax)
+      throws SQLException {
+    Table table = scan.table;
+    if (range.isOpen()
+        || !table.canBeSelected()
+        || !scan.conditions.stream().allMatch(c -> isKnown(c, range.interval(c.axis())))) {
+      return null;
+    }
+    return select(Table.quoted(table.nameOf(column)), range, table, order, rowsMax, connection);
+  }
+
+  /**
+   * An expression of the first rows in a range.
+   *
+   * @param table null if the range has all rows
+   */
+  static List<Object> select(
+      String expression,
+      KeyRange range,
+      Table table,
+      String order,
+      int rowsMax,
+      ScriptConnection connection)
+      throws SQLException {
+    StringBuilder sql = new StringBuilder("SELECT ").append(expression);
+    sql.append(" FROM main.").append(Table.quoted(range.table())).append(" WHERE 1");
+    List<Object> arguments = new ArrayList<>();
+    for (int axis = 0; table != null && axis < table.axes.size(); axis++) {
+      if (range.interval(axis) != null) {
+        addCondition(table.expression(axis), range.interval(axis), sql, arguments);
+      }
+    }
+    arguments.replaceAll(value -> value instanceof ByteBuffer blob ? blob.array() : value);
+    List<Object> values = new ArrayList<>();
+    PreparedStatement query = connection.prepare(sql.append(order).toString());
+    try {
+      boolean onRow = Stepping.start(query, arguments.toArray());
+      while (onRow) {
+        values.add(Stepping.value(query, 0));
+        onRow = values.size() < rowsMax && Stepping.next(query);
+      }
+      return values;
+    } finally {
+      Stepping.reset(query);
+    }
+  }
+
+  private static boolean isKnown(Condition condition, Interval interval) {
+    return interval != null
+        && (!(condition instanceof Between between)
+            || ((between.low().isEmpty() || interval.low() != null || interval.lowExcluded())
+                && (between.high().isEmpty() || interval.high() != Values.UNKNOWN)));
+  }
+
+  private static void addCondition(
+      String column, Interval interval, StringBuilder sql, List<Object> arguments) {
+    if (interval.isPoint()) {
+      sql.append(" AND ").append(column).append(" IS ?");
+      arguments.add(interval.low());
+      return;
+    }
+    if (interval.low() != null) {
+      sql.append(" AND ").append(column).append(interval.lowExcluded() ? " > ?" : " >= ?");
+      arguments.add(interval.low());
+    }
+    if (interval.high() != Values.UNKNOWN) {
+      boolean withNull = interval.low() == null && !interval.lowExcluded();
+      sql.append(" AND (").append(column).append(interval.highExcluded() ? " < ?" : " <= ?");
+      sql.append(withNull ? " OR " + column + " IS NULL)" : ")");
+      arguments.add(interval.high());
+    }
+  }
+
+  /**
+   * The point of a row on all axes; null if there is no such row.
+   *
+   * @param sql from {@link Table#pointQuery}
+   */
+  static Interval[] point(Table table, String sql, Object[] key, ScriptConnection connection)
+      throws SQLException {
+    Interval[] point = new Interval[table.axes.size()];
+    PreparedStatement query = connection.prepare(sql);
+    try {
+      if (!Stepping.start(query, key)) {
+        return null;
+      }
+      for (int axis = 0; axis < point.length; axis++) {
+        point[axis] =
+            Interval.point(
+                Values.canonical(Stepping.value(query, axis), table.axes.get(axis).collation()));
+      }
+      return point;
+    } finally {
+      Stepping.reset(query);
+    }
+  }
+}

@@ -1,0 +1,288 @@
+package dev.lockstep.sql.rows;
+
+import dev.lockstep.sql.rows.ControlFlow.NotUnderstoodException;
+import dev.lockstep.sql.rows.Scan.Equal;
+import dev.lockstep.sql.rows.Schema.Field;
+import dev.lockstep.sql.rows.Schema.Tree;
+import dev.lockstep.sql.rows.Write.Kind;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds what a compiled statement reads and writes: its {@link Scan}s with their columns, and its
+ * {@link Write}s.
+ */
+final class RangeFinder {
+  /** OPFLAG_NCHANGE, in P2 of Delete. Without it the update hook is not called. */
+  private static final int COUNTS = 0x01;
+
+  /** OPFLAG_ISUPDATE, in P5 of Insert. */
+  private static final int UPDATES = 0x04;
+
+  private final List<Instruction> code;
+  private final Schema schema;
+  private final ControlFlow control;
+  private final DataFlow data;
+  private final ScanFinder scans;
+  private final List<Write> writes = new ArrayList<>();
+
+  /** The Column instructions whose value an update only stores again. */
+  private final Set<Instruction> copies = new HashSet<>();
+
+  /** For each table, the columns that any of the statement's updates sets. */
+  private final Map<Table, Long> updated = new HashMap<>();
+
+  /** The last Delete that is the first half of an update. */
+  private Instruction removal;
+
+  RangeFinder(List<Instruction> code, Schema schema, boolean ordered) {
+    this.code = code;
+    this.schema = schema;
+    control = new ControlFlow(code);
+    data = new DataFlow(code, control, schema);
+    scans = new ScanFinder(code, control, data, ordered);
+  }
+
+  StatementRanges find() throws SQLException {
+    findScans();
+    for (Instruction op : code) {
+      switch (op.opcode()) {
+        case "Insert", "IdxInsert" -> store(op, treeOf(op));
+        case "Delete" -> delete(op, treeOf(op));
+        case "NotExists" -> overwrite(op, treeOf(op));
+        case "Clear" -> clear(op);
+        default -> {}
+      }
+    }
+    findColumns();
+    scans.scans.values().forEach(scan -> scans.replaceFixedCells(scan, updated));
+    for (Write write : writes) {
+      scans.replaceFixedCells(write.rows(), updated);
+      if (write.kind() != Kind.INSERT) {
+        long set = updated.getOrDefault(write.table(), 0L);
+        write.rows().conditions.removeIf(c -> write.table().isAmong(c.axis(), set));
+      }
+    }
+    return new StatementRanges(List.copyOf(scans.scans.values()), writes, sources(), updated);
+  }
+
+  /** Of the cursor P1; null unless it is a b-tree of the user's. */
+  private Tree treeOf(Instruction op) throws SQLException {
+    Tree tree = data.tree(op.p1(), op);
+    return tree == null || tree.table().name.equals(StatementRanges.COUNTERS) ? null : tree;
+  }
+
+  private void findScans() throws SQLException {
+    int skipUntil = 0;
+    for (Instruction op : code) {
+      if (op.is("FkIfZero") && op.p1() == 0) {
+        // This code only discounts violations of foreign keys that the statement itself has caused.
+        skipUntil = op.target();
+      } else if (op.at() >= skipUntil && (op.has('m') || op.is("Count")) && treeOf(op) != null) {
+        scans.add(op, treeOf(op));
+      }
+    }
+  }
+
+  private void findColumns() throws SQLException {
+    for (Instruction op : code) {
+      if (op.is("Column") && !copies.contains(op)) {
+        Tree tree = treeOf(op);
+        if (tree != null) {
+          read(op.p1(), op, Table.bit(tree.fields().get(op.p2()).column()));
+        }
+      } else if (op.is("RowData") || op.is("RowCell")) {
+        read(op.is("RowData") ? op.p1() : op.p2(), op, Table.ALL);
+      }
+    }
+  }
+
+  private void read(int cursor, Instruction op, long columns) {
+    scans.scansAt(cursor, op).forEach(scan -> scan.columns |= columns);
+  }
+
+  private void clear(Instruction op) throws SQLException {
+    Tree tree = schema.tree(op.p1());
+    if (tree.holdsRows()) {
+      scans.scans.put(op.at(), new Scan(tree.table(), Table.ALL));
+      writes.add(new Write(Kind.DELETE, new Scan(tree.table(), Table.ALL), false, List.of()));
+    }
+  }
+
+  private void delete(Instruction op, Tree tree) {
+    if (tree == null || !tree.holdsRows()) {
+      return;
+    }
+    if (op.p4() == null) {
+      removal = op;
+    } else {
+      change(Kind.DELETE, scans.scansAt(op.p1(), op), op, Table.ALL, (op.p2() & COUNTS) != 0);
+    }
+  }
+
+  /** REPLACE may remove only the index entries of a row whose rowid is in the way. */
+  private void overwrite(Instruction seek, Tree tree) {
+    if (tree != null && seek.target() > seek.at()) {
+      List<Instruction> ifFound = code.subList(seek.at(), seek.target());
+      if (ifFound.stream().anyMatch(op -> op.is("IdxDelete"))
+          && ifFound.stream()
+              .noneMatch(op -> (op.is("Insert") || op.is("Delete")) && op.p1() == seek.p1())) {
+        change(Kind.DELETE, scans.scansOf(seek.at()), seek, Table.ALL, false);
+      }
+    }
+  }
+
+  /** Adds a change of the rows of some scans. */
+  private void change(Kind kind, List<Scan> found, Instruction op, long columns, boolean hooked) {
+    if (found.isEmpty()) {
+      throw new NotUnderstoodException(op);
+    }
+    for (Scan scan : found) {
+      Table table = scan.table;
+      // A change is known by the indexed values of its row, so it depends on earlier changes of
+      // them. If it moves the row, then whoever finds it there depends on all earlier changes.
+      scan.columns |=
+          (columns & table.indexed & ~Table.EXISTS) == 0 ? columns | table.indexed : Table.ALL;
+      scan.columns |= (columns & table.checked) == 0 ? 0 : table.checked;
+      Scan rows = new Scan(table, columns);
+      rows.conditions.addAll(scan.conditions);
+      rows.skipsNull = scan.skipsNull;
+      writes.add(new Write(kind, rows, hooked && table.rowidName != null, List.of()));
+    }
+  }
+
+  private void store(Instruction op, Tree tree) throws SQLException {
+    if (tree == null || !tree.holdsRows()) {
+      return;
+    }
+    Table table = tree.table();
+    Instruction record = data.record(op.p2(), op);
+    Instruction removed =
+        removal != null && removal.start() == op.start() && removal.p1() == op.p1()
+            ? removal
+            : null;
+    removal = removed == null ? removal : null;
+    if (record != null && keepsKey(op, tree, record)) {
+      long set = setColumns(op, tree, record);
+      updated.merge(table, set, (a, b) -> a | b);
+      change(Kind.UPDATE, scans.scansAt(op.p1(), op), op, set, true);
+      return;
+    }
+    if (removed != null) {
+      change(Kind.DELETE, scans.scansAt(op.p1(), removed), op, Table.ALL, false);
+    } else if (table.hasRowid && (op.p5() & UPDATES) != 0) {
+      throw new NotUnderstoodException(op);
+    }
+    // For a row that gets another rowid, the hook reports an update of the new one.
+    insert(op, tree, record, removed == null && record != null && table.rowidName != null);
+  }
+
+  private void insert(Instruction op, Tree tree, Instruction record, boolean hooked)
+      throws SQLException {
+    Table table = tree.table();
+    Scan row = new Scan(table, Table.ALL);
+    List<Term.NewRowid> newRowids = new ArrayList<>();
+    List<Integer> stored = tree.fields().stream().map(Field::column).toList();
+    for (int axis = 0; axis < table.axes.size(); axis++) {
+      int field = stored.indexOf(table.axes.get(axis).column());
+      if (table.isRowid(axis)) {
+        List<Term> rowids = data.values(op.p3(), op, Values.NUMERIC);
+        row.conditions.add(new Equal(axis, rowids));
+        rowids.stream()
+            .filter(Term.NewRowid.class::isInstance)
+            .forEach(term -> newRowids.add((Term.NewRowid) term));
+      } else if (field >= 0) {
+        row.conditions.add(new Equal(axis, data.field(record, field)));
+      }
+    }
+    writes.add(new Write(Kind.INSERT, row, hooked, newRowids));
+  }
+
+  /** Whether it stores the row on which its cursor stands again, under the same key. */
+  private boolean keepsKey(Instruction store, Tree tree, Instruction record) {
+    if (tree.isKeyedByRowid()) {
+      // SQLite checks the type of a rowid that an UPDATE sets.
+      return (store.p5() & UPDATES) != 0 && control.all("MustBeInt", store.p3(), store).isEmpty();
+    }
+    for (int field = 0; field < tree.uniqueFields(); field++) {
+      if (!isKept(store, field, record.p1() + field, record, new HashSet<>())) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private long setColumns(Instruction store, Tree tree, Instruction record) {
+    long set = 0;
+    for (int field = 0; field < record.p2(); field++) {
+      int register = record.p1() + field;
+      Set<Instruction> path = new HashSet<>();
+      if (!isKept(store, field, register, record, path)) {
+        set |= Table.bit(tree.fields().get(field).column());
+        continue;
+      }
+      for (Instruction load : path) {
+        if (load.is("Column")
+            && code.stream()
+                .noneMatch(
+                    op ->
+                        op.start() == load.start() && op.reads(load.p3()) && !path.contains(op))) {
+          copies.add(load);
+        }
+      }
+    }
+    // An update that changes nothing is a common way to lock a row.
+    return set == 0 ? ~Table.EXISTS : set | tree.table().virtual;
+  }
+
+  /**
+   * Whether a register holds the old value of a field. Collects the instructions that bring it
+   * there.
+   */
+  private boolean isKept(
+      Instruction store, int field, int register, Instruction use, Set<Instruction> path) {
+    List<Instruction> definitions = data.definitions(register, use);
+    for (Instruction op : definitions) {
+      boolean kept =
+          !path.add(op)
+              || switch (op.opcode()) {
+                case "Column" -> op.p1() == store.p1() && op.p2() == field;
+                case "Affinity", "TypeCheck", "MakeRecord" ->
+                    isKept(store, field, register, op, path);
+                case "SCopy" -> isKept(store, field, op.p1(), op, path);
+                default -> false;
+              };
+      if (!kept) {
+        return false;
+      }
+    }
+    return !definitions.isEmpty();
+  }
+
+  /** For each seek, the scans whose rows can be looked up to learn the values of its cells. */
+  private Map<Integer, List<Scan>> sources() {
+    for (Scan scan : scans.scans.values()) {
+      boolean inserted =
+          writes.stream()
+              .anyMatch(write -> write.kind() == Kind.INSERT && write.table() == scan.table);
+      scan.canBeLookedUp &=
+          !inserted && (scan.constrained() & updated.getOrDefault(scan.table, 0L)) == 0;
+      if (!writes.isEmpty() || !scan.canBeLookedUp || scan.open || !scan.hasConstantKey()) {
+        scan.limit = null;
+      }
+    }
+    Map<Integer, List<Scan>> sources = new HashMap<>();
+    for (Instruction op : code) {
+      List<Scan> found = op.has('m') ? scans.scansOf(op.at()) : List.of();
+      if (!found.isEmpty() && found.stream().allMatch(scan -> scan.canBeLookedUp)) {
+        sources.put(op.at(), found);
+      }
+    }
+    return sources;
+  }
+}

@@ -1,0 +1,380 @@
+package dev.lockstep.sql.rows;
+
+import dev.lockstep.sql.rows.Scan.Between;
+import dev.lockstep.sql.rows.Scan.Equal;
+import dev.lockstep.sql.rows.Schema.Field;
+import dev.lockstep.sql.rows.Schema.Tree;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Finds the rows that each seek of a compiled statement can reach. */
+final class ScanFinder {
+  /** OE_Abort, in P2 of Halt. */
+  private static final int ABORT = 2;
+
+  private static final Field ROWID = new Field(Table.ROWID, 0, false);
+  private static final Set<String> END_TESTS = Set.of("IdxGT", "IdxGE", "IdxLT", "IdxLE");
+  private static final Set<String> LOOKUPS =
+      Set.of("SeekRowid", "NotExists", "Found", "NotFound", "NoConflict");
+
+  private final List<Instruction> code;
+  private final ControlFlow control;
+  private final DataFlow data;
+
+  /** Whether the text has an ORDER BY. If not, the plan decides which rows a LIMIT lets through. */
+  private final boolean ordered;
+
+  /** By the place of their seek. */
+  final Map<Integer, Scan> scans = new LinkedHashMap<>();
+
+  /** The seeks that only fetch a row again, each with the seeks that have found it before. */
+  private final Map<Integer, Set<Integer>> refetches = new HashMap<>();
+
+  ScanFinder(List<Instruction> code, ControlFlow control, DataFlow data, boolean ordered) {
+    this.ordered = ordered;
+    this.code = code;
+    this.control = control;
+    this.data = data;
+  }
+
+  /** The scans to which the rows of a seek belong. */
+  List<Scan> scansOf(int seek) {
+    List<Scan> found = new ArrayList<>();
+    collect(seek, new HashSet<>(), found);
+    return found;
+  }
+
+  private void collect(int seek, Set<Integer> seen, List<Scan> found) {
+    if (seen.add(seek)) {
+      if (scans.containsKey(seek)) {
+        found.add(scans.get(seek));
+      }
+      refetches.getOrDefault(seek, Set.of()).forEach(earlier -> collect(earlier, seen, found));
+    }
+  }
+
+  /** The scans to which the row belongs on which a cursor stands. */
+  List<Scan> scansAt(int cursor, Instruction op) {
+    return data.seeks(cursor, op).stream()
+        .flatMap(seek -> scansOf(seek.at()).stream())
+        .distinct()
+        .toList();
+  }
+
+  void add(Instruction seek, Tree tree) throws SQLException {
+    Scan scan = new Scan(tree.table(), Table.EXISTS | tree.implied());
+    scan.canBeLookedUp = tree.implied() == 0;
+    if (LOOKUPS.contains(seek.opcode())) {
+      if (!lookup(seek, tree, scan)) {
+        return;
+      }
+    } else if (tree.isKeyedByRowid()) {
+      rowidRange(seek, scan);
+    } else if (!seek.is("Count")) {
+      indexRange(seek, tree, scan);
+    }
+    scan.columns |= scan.constrained();
+    // With bound values SQLite may choose another index, which gives the rows in another order.
+    boolean onlyTests =
+        seek.is("Count") || (LOOKUPS.contains(seek.opcode()) && !seek.is("SeekRowid"));
+    if (onlyTests || namesOneRow(scan, tree)) {
+      scan.limit = null;
+    } else {
+      scan.columns |= tree.table().indexed;
+    }
+    scans.put(seek.at(), scan);
+  }
+
+  /**
+   * Replaces each cell that an equality with constants fixes, as the key of a deleted parent in its
+   * cascade, by these constants.
+   *
+   * @param updated the columns that the statement sets, by table
+   */
+  void replaceFixedCells(Scan scan, Map<Table, Long> updated) {
+    scan.conditions.replaceAll(
+        condition ->
+            condition instanceof Equal equal
+                ? new Equal(
+                    equal.axis(),
+                    equal.terms().stream()
+                        .flatMap(term -> fixed(term, updated).stream())
+                        .distinct()
+                        .toList())
+                : condition);
+  }
+
+  private List<Term> fixed(Term term, Map<Table, Long> updated) {
+    // Values that compare as equal, such as 1 and 1.0, stay equal only under a numeric affinity.
+    boolean numeric =
+        term instanceof Term.Converted converted && converted.affinity() == Values.NUMERIC;
+    if (!((numeric ? ((Term.Converted) term).term() : term) instanceof Term.Cell cell)) {
+      return List.of(term);
+    }
+    List<Scan> sources = scansOf(cell.seek());
+    if (sources.size() == 1
+        && (updated.getOrDefault(sources.get(0).table, 0L) & Table.bit(cell.column())) == 0) {
+      int axis = sources.get(0).table.axes.indexOf(new Table.Axis(cell.column(), "binary"));
+      for (Scan.Condition condition : sources.get(0).conditions) {
+        if (condition.axis() == axis
+            && condition instanceof Equal equal
+            && DataFlow.isConstant(equal.terms())) {
+          return List.of(
+              numeric
+                  ? new Term.Converted(equal.terms().get(0), Values.NUMERIC)
+                  : equal.terms().get(0));
+        }
+      }
+    }
+    return List.of(term);
+  }
+
+  private static boolean namesOneRow(Scan scan, Tree tree) {
+    int keyFields = tree.isKeyedByRowid() ? 1 : tree.uniqueFields();
+    return keyFields > 0
+        && scan.conditions.size() >= keyFields
+        && scan.conditions.stream()
+            .allMatch(c -> c instanceof Equal equal && DataFlow.isConstant(equal.terms()));
+  }
+
+  /** A search for one key. Returns false if it finds no rows of its own. */
+  private boolean lookup(Instruction seek, Tree tree, Scan scan) throws SQLException {
+    List<List<Term>> key = key(seek, tree);
+    if (tree.holdsRows() && isRefetch(seek, tree, key)) {
+      return false;
+    }
+    scan.skipsNull = seek.is("NoConflict");
+    scan.checksUniqueness = (seek.is("NoConflict") || seek.is("NotExists")) && failsOnRow(seek);
+    boolean inserts =
+        seek.is("NoConflict")
+            || control.all("Insert", seek.p1(), seek).stream().anyMatch(op -> op.p3() == seek.p3());
+    for (int i = 0; i < key.size(); i++) {
+      Field field = tree.isKeyedByRowid() ? ROWID : tree.fields().get(i);
+      List<Term> terms = key.get(i);
+      if (inserts && field.column() == Table.ROWID) {
+        // No row is in the way of a rowid that SQLite chooses.
+        terms = terms.stream().filter(term -> !(term instanceof Term.NewRowid)).toList();
+      }
+      addEqual(scan, field, terms);
+    }
+    return true;
+  }
+
+  private List<List<Term>> key(Instruction seek, Tree tree) throws SQLException {
+    if (tree.isKeyedByRowid()) {
+      return List.of(data.values(seek.p3(), seek, Values.NUMERIC));
+    }
+    List<List<Term>> key = new ArrayList<>();
+    // Without a count in P4, the key is a record.
+    Instruction record = keyLength(seek) == 0 ? data.record(seek.p3(), seek) : null;
+    int length = record == null ? keyLength(seek) : record.p2();
+    for (int i = 0; i < length; i++) {
+      key.add(
+          record == null ? data.values(seek.p3() + i, seek, Values.BLOB) : data.field(record, i));
+    }
+    return key.isEmpty() ? List.of(List.of(Term.UNKNOWN)) : key;
+  }
+
+  /** Whether the key is the rowid or primary key of a row of this table that was found before. */
+  private boolean isRefetch(Instruction seek, Tree tree, List<List<Term>> key) throws SQLException {
+    if (!tree.isKeyedByRowid() && (!seek.is("NotFound") || key.size() != tree.uniqueFields())) {
+      return false;
+    }
+    Set<Integer> sources = null;
+    for (int i = 0; i < key.size(); i++) {
+      int column = tree.isKeyedByRowid() ? Table.ROWID : tree.fields().get(i).column();
+      Set<Integer> seeks = new HashSet<>();
+      for (Term term : key.get(i)) {
+        if (term.origin() instanceof Term.Cell cell
+            && cell.column() == column
+            && tableOf(cell) == tree.table()) {
+          seeks.add(cell.seek());
+        } else if (!term.equals(Term.NULL)) {
+          return false;
+        }
+      }
+      if (sources != null && !sources.equals(seeks)) {
+        return false;
+      }
+      sources = seeks;
+    }
+    refetches.put(seek.at(), sources);
+    return true;
+  }
+
+  private Table tableOf(Term.Cell cell) throws SQLException {
+    Instruction seek = code.get(cell.seek());
+    return data.tree(seek.p1(), seek).table();
+  }
+
+  /** Whether the code for a row that is in the way ends with an error and does nothing else. */
+  private boolean failsOnRow(Instruction seek) {
+    Instruction last = code.get(Math.max(seek.target() - 1, seek.at()));
+    return last.is("Halt")
+        && last.p1() != 0
+        && last.p2() == ABORT
+        && code.subList(seek.at() + 1, last.at()).stream()
+            .allMatch(op -> Set.of("IdxRowid", "Column", "Eq", "Ne").contains(op.opcode()));
+  }
+
+  private static void addEqual(Scan scan, Field field, List<Term> terms) {
+    if (field.axis() < 0) {
+      scan.open = true;
+    } else {
+      scan.conditions.add(new Equal(field.axis(), terms));
+    }
+  }
+
+  private static int keyLength(Instruction op) {
+    return op.p4() == null || op.is("Rewind") || op.is("Last") ? 0 : Integer.parseInt(op.p4());
+  }
+
+  private static boolean ascends(Instruction seek) {
+    return seek.is("Rewind") || seek.opcode().startsWith("SeekG");
+  }
+
+  /** A loop over rowids ends where its first two instructions compare the rowid and leave. */
+  private void rowidRange(Instruction seek, Scan scan) throws SQLException {
+    List<Term> first =
+        seek.opcode().startsWith("Seek") ? data.values(seek.p3(), seek, Values.NUMERIC) : List.of();
+    List<Term> last = List.of();
+    boolean lastExcluded = false;
+    Instruction step = stepOf(seek);
+    if (step != null) {
+      Instruction rowid = code.get(step.target());
+      Instruction test = code.get(step.target() + 1);
+      if (rowid.is("Rowid")
+          && rowid.p1() == seek.p1()
+          && rowid.at() > seek.at()
+          && (ascends(seek) ? Set.of("Ge", "Gt") : Set.of("Le", "Lt")).contains(test.opcode())
+          && test.p3() == rowid.p2()
+          && test.target() > step.at()) {
+        last = data.values(test.p1(), test, Values.NUMERIC);
+        lastExcluded = test.opcode().endsWith("e");
+      }
+    }
+    addBetween(scan, 0, ascends(seek), first, seek.opcode().endsWith("T"), last, lastExcluded);
+    if (step != null) {
+      addLimit(scan, ROWID, seek, step.target() + (last.isEmpty() ? 0 : 2));
+    }
+  }
+
+  /** The Next or Prev that continues the loop of a seek; null if there is none. */
+  private Instruction stepOf(Instruction seek) {
+    return control.all(ascends(seek) ? "Next" : "Prev", seek.p1(), seek).stream()
+        .filter(
+            op ->
+                op.target() > seek.at()
+                    && data.seeks(seek.p1(), code.get(op.target())).contains(seek))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
+   * Notes the LIMIT of a loop that counts every row of its range, or that takes only the first one,
+   * as for {@code min()}.
+   *
+   * @param body the place of the loop's first instruction behind the test for its end
+   */
+  private void addLimit(Scan scan, Field order, Instruction seek, int body) throws SQLException {
+    Instruction step = stepOf(seek);
+    if (step == null || order.axis() < 0 || body >= step.at()) {
+      return;
+    }
+    Instruction exit = code.get(step.at() - 1);
+    if (exit.target() <= step.at()
+        || code.subList(body, exit.at()).stream().anyMatch(op -> op.has('j') || op.has('e'))) {
+      return;
+    }
+    boolean ascending = ascends(seek) != order.descending();
+    if (exit.is("Goto")
+        && (code.get(exit.at() - 1).calls("min") || code.get(exit.at() - 1).calls("max"))) {
+      scan.limit = new Scan.Limit(order.axis(), ascending, new Term.Literal(1L));
+    } else if (exit.is("DecrJumpZero") && ordered) {
+      List<Term> count = data.values(exit.p1(), seek, Values.BLOB);
+      scan.limit =
+          DataFlow.isConstant(count) ? new Scan.Limit(order.axis(), ascending, count.get(0)) : null;
+    }
+  }
+
+  /**
+   * A loop over an index starts at the key of its seek and ends at the key of a test. Both keys are
+   * in the same registers: those that are not written in between are the prefix of equal values.
+   */
+  private void indexRange(Instruction seek, Tree tree, Scan scan) throws SQLException {
+    Instruction end = endTest(seek);
+    if (end != null && code.get(end.at() - 1).opcode().matches("If|IfNot")) {
+      // NULLS FIRST or NULLS LAST against the order of the index: two passes with other tests.
+      return;
+    }
+    int startLength = keyLength(seek);
+    int endLength = end == null ? 0 : keyLength(end);
+    int field = 0;
+    for (;
+        field < Math.min(startLength, endLength) && isSameInBothKeys(field, seek, end);
+        field++) {
+      addEqual(scan, tree.fields().get(field), data.values(seek.p3() + field, seek, Values.BLOB));
+    }
+    if (field < tree.fields().size() && Math.max(startLength, endLength) <= field + 1) {
+      addLimit(scan, tree.fields().get(field), seek, (end == null ? seek : end).at() + 1);
+    }
+    if (field == Math.max(startLength, endLength)) {
+      return;
+    }
+    Field bounded = tree.fields().get(field);
+    if (bounded.axis() < 0) {
+      scan.open = true;
+      return;
+    }
+    addBetween(
+        scan,
+        bounded.axis(),
+        ascends(seek) != bounded.descending(),
+        field < startLength ? data.values(seek.p3() + field, seek, Values.BLOB) : List.of(),
+        startLength == field + 1 && seek.opcode().endsWith("T"),
+        field < endLength ? data.values(end.p3() + field, end, Values.BLOB) : List.of(),
+        endLength == field + 1 && end.opcode().endsWith("E"));
+  }
+
+  /** The test that ends the loop of a seek before the first row is used; null if there is none. */
+  private Instruction endTest(Instruction seek) {
+    for (Instruction op : code.subList(seek.at() + 1, code.size())) {
+      if (op.start() != seek.start()) {
+        break;
+      } else if (op.p1() == seek.p1() && END_TESTS.contains(op.opcode())) {
+        return op;
+      } else if (op.p1() == seek.p1()
+          && (op.has('m') || op.opcode().matches("Column|IdxRowid|DeferredSeek|Next|Prev"))) {
+        break;
+      }
+    }
+    return null;
+  }
+
+  private boolean isSameInBothKeys(int field, Instruction seek, Instruction end) {
+    return seek.p3() == end.p3()
+        && code.subList(seek.at(), end.at()).stream().noneMatch(op -> op.writes(seek.p3() + field));
+  }
+
+  private static void addBetween(
+      Scan scan,
+      int axis,
+      boolean ascending,
+      List<Term> first,
+      boolean firstExcluded,
+      List<Term> last,
+      boolean lastExcluded) {
+    if (!first.isEmpty() || !last.isEmpty()) {
+      scan.conditions.add(
+          ascending
+              ? new Between(axis, first, firstExcluded, last, lastExcluded)
+              : new Between(axis, last, lastExcluded, first, firstExcluded));
+    }
+  }
+}

@@ -1,0 +1,229 @@
+package dev.lockstep.sql.rows;
+
+import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.SqlToken;
+import dev.lockstep.sql.SqlTokens;
+import dev.lockstep.sql.rows.Table.Axis;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The tables and indexes of one schema version, each read when needed. For one thread at a time.
+ */
+public final class Schema {
+  /**
+   * One field of the records of a b-tree.
+   *
+   * @param axis -1 if the field has none
+   */
+  record Field(int column, int axis, boolean descending) {}
+
+  /**
+   * The b-tree of a table or an index.
+   *
+   * @param holdsRows whether it is the table itself
+   * @param uniqueFields how many leading fields are a unique key; 0 if none are
+   * @param implied the columns in the expressions and the WHERE clause of an index
+   */
+  record Tree(Table table, boolean holdsRows, List<Field> fields, int uniqueFields, long implied) {
+    boolean isKeyedByRowid() {
+      return holdsRows && table.hasRowid;
+    }
+  }
+
+  private static final int VIRTUAL = 2;
+
+  private final Connection connection;
+  private final Map<Integer, String> tableOfRoot = new HashMap<>();
+  private final Map<String, Integer> roots = new HashMap<>();
+  private final Map<String, Table> tables = new HashMap<>();
+  private final Map<Integer, Tree> trees = new HashMap<>();
+
+  public Schema(Connection connection) throws SQLException {
+    this.connection = connection;
+    for (Row row : query("SELECT rootpage, tbl_name, name FROM sqlite_schema WHERE rootpage > 0")) {
+      tableOfRoot.put(row.number(0), row.text(1));
+      roots.put(row.text(2), row.number(0));
+    }
+  }
+
+  Connection connection() {
+    return connection;
+  }
+
+  /** The table to which a b-tree belongs. */
+  String tableOf(int root) {
+    return tableOfRoot.getOrDefault(root, "sqlite_schema");
+  }
+
+  Tree tree(int root) throws SQLException {
+    table(tableOf(root));
+    return trees.get(root);
+  }
+
+  /** The ordinary table with this name in lower case. */
+  Table table(String name) throws SQLException {
+    Table table = tables.get(name);
+    if (table == null) {
+      table = read(name);
+      tables.put(name, table);
+    }
+    return table;
+  }
+
+  private Table read(String name) throws SQLException {
+    Table table = new Table(name);
+    List<Row> indexes =
+        query(
+            "SELECT name, \"unique\", partial, origin = 'pk',"
+                + " (SELECT sql FROM sqlite_schema s WHERE s.name = i.name AND type = 'index')"
+                + " FROM pragma_index_list(?) i ORDER BY origin <> 'pk', name",
+            name);
+    boolean primaryIndex = !indexes.isEmpty() && indexes.get(0).number(3) != 0;
+    // The primary key of a table WITHOUT ROWID is the table's own b-tree.
+    table.hasRowid = !primaryIndex || roots.containsKey(indexes.get(0).text(0));
+    List<Field> stored = readColumns(table, primaryIndex);
+    if (table.hasRowid) {
+      table.axes.add(new Axis(Table.ROWID, "binary"));
+      table.uniqueKeys.add(new int[] {0});
+      trees.put(roots.get(name), new Tree(table, true, stored, 0, 0));
+    }
+    for (Row index : indexes) {
+      readIndex(table, index);
+    }
+    String definition = "SELECT sql FROM sqlite_schema WHERE type = 'table' AND lower(name) = ?";
+    table.checked = checkedColumns(query(definition, name).get(0).text(0), table);
+    return table;
+  }
+
+  /** Returns the fields of the table's records, if it has a rowid. */
+  private List<Field> readColumns(Table table, boolean primaryIndex) throws SQLException {
+    List<Field> stored = new ArrayList<>();
+    for (Row row : query("SELECT name, pk, hidden, type FROM pragma_table_xinfo(?)", table.name)) {
+      int column = table.columns.size();
+      table.columns.add(row.text(0));
+      if (row.number(1) != 0 && !primaryIndex) {
+        table.rowidIsDeclared = true;
+        table.rowidName = row.text(0);
+        column = Table.ROWID;
+      }
+      if (row.number(2) == VIRTUAL) {
+        table.virtual |= Table.bit(column);
+      } else {
+        stored.add(new Field(column, -1, false));
+        table.strictAffinities.append(
+            switch (row.text(3)) {
+              case "int", "integer" -> Values.NUMERIC;
+              case "real" -> Values.REAL;
+              case "text" -> Values.TEXT;
+              default -> Values.BLOB;
+            });
+      }
+    }
+    if (table.hasRowid && !table.rowidIsDeclared) {
+      Stream<String> names = Stream.of("rowid", "_rowid_", "oid");
+      table.rowidName =
+          names.filter(name -> !table.columns.contains(name)).findFirst().orElse(null);
+    }
+    return stored;
+  }
+
+  private void readIndex(Table table, Row index) throws SQLException {
+    List<Field> fields = new ArrayList<>();
+    int keyFields = 0;
+    boolean computed = index.number(2) != 0;
+    for (Row row :
+        query("SELECT cid, coll, \"desc\", \"key\" FROM pragma_index_xinfo(?)", index.text(0))) {
+      int column = row.number(0);
+      if (column >= 0 && table.columns.get(column).equals(table.rowidName)) {
+        column = Table.ROWID;
+      }
+      Axis axis = new Axis(column, column == Table.ROWID ? "binary" : row.text(1));
+      computed |= column == Table.EXPRESSION;
+      if (row.number(3) != 0) {
+        keyFields++;
+        table.indexed |= Table.bit(column);
+        if (column != Table.EXPRESSION && !table.axes.contains(axis)) {
+          table.axes.add(axis);
+        }
+      }
+      fields.add(new Field(column, table.axes.indexOf(axis), row.number(2) != 0));
+    }
+    long implied = computed ? columnsNamedIn(index.text(4), table) : 0;
+    table.indexed |= implied;
+    boolean unique = index.number(1) != 0 && !computed;
+    if (unique) {
+      table.uniqueKeys.add(fields.stream().limit(keyFields).mapToInt(Field::axis).toArray());
+    }
+    boolean holdsRows = !roots.containsKey(index.text(0));
+    trees.put(
+        roots.get(holdsRows ? table.name : index.text(0)),
+        new Tree(table, holdsRows, fields, unique ? keyFields : 0, implied));
+  }
+
+  /** Never empty, so that it also tells that the index is partial or has expressions. */
+  private static long columnsNamedIn(String definition, Table table) {
+    long named = Table.EXISTS;
+    for (SqlToken token : SqlTokens.of(definition)) {
+      named |= Table.bit(table.columns.indexOf(token.unquoted(definition)));
+    }
+    return named;
+  }
+
+  private static long checkedColumns(String definition, Table table) {
+    long checked = 0;
+    boolean inCheck = false;
+    int depth = 0;
+    for (SqlToken token : SqlTokens.of(definition)) {
+      if (token.isWord(definition, "CHECK")) {
+        inCheck = true;
+        depth = 0;
+      } else if (token.isSymbol(definition, '(')) {
+        depth++;
+      } else if (token.isSymbol(definition, ')')) {
+        depth--;
+        inCheck &= depth > 0;
+      } else if (inCheck) {
+        checked |= Table.bit(table.columns.indexOf(token.unquoted(definition)));
+      }
+    }
+    return checked;
+  }
+
+  /** A row of a query about the schema. Its texts are given in lower case. */
+  record Row(List<Object> values) {
+    int number(int column) {
+      return ((Number) values.get(column)).intValue();
+    }
+
+    String text(int column) {
+      return SqlNames.lower((String) values.get(column));
+    }
+  }
+
+  List<Row> query(String sql, String... arguments) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (int i = 0; i < arguments.length; i++) {
+        statement.setString(i + 1, arguments[i]);
+      }
+      List<Row> rows = new ArrayList<>();
+      try (ResultSet result = statement.executeQuery()) {
+        while (result.next()) {
+          List<Object> values = new ArrayList<>();
+          for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+            values.add(result.getObject(i));
+          }
+          rows.add(new Row(values));
+        }
+      }
+      return rows;
+    }
+  }
+}

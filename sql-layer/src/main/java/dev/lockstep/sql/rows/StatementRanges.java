@@ -1,0 +1,333 @@
+package dev.lockstep.sql.rows;
+
+import dev.lockstep.sql.ScriptConnection;
+import dev.lockstep.sql.SqlTokens;
+import dev.lockstep.sql.rows.ControlFlow.NotUnderstoodException;
+import dev.lockstep.sql.rows.Write.Kind;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What one statement reads and may change, under one schema, as {@link KeyRange}s for given
+ * parameters. It is found in the program that SQLite has compiled, so it includes views, triggers
+ * and the checks of keys. When in doubt, a range is wider. Immutable.
+ *
+ * <p>Rows of parameters are those of a batch; values are Long, Double, String, byte[] or null.
+ */
+public final class StatementRanges {
+  /** Of a statement that may read and change anything. */
+  public static final StatementRanges OPAQUE =
+      new StatementRanges(List.of(), List.of(), Map.of(), Map.of());
+
+  /** The table of AUTOINCREMENT. A counter there goes with the table that it counts for. */
+  static final String COUNTERS = "sqlite_sequence";
+
+  private static final Logger LOG = LoggerFactory.getLogger(StatementRanges.class);
+  private static final List<Object[]> NO_PARAMETERS = List.<Object[]>of(new Object[0]);
+  private static final List<String> FUNCTIONS_OF_THE_SESSION =
+      List.of("last_insert_rowid", "changes", "total_changes", "lockstep_lock", "lockstep_unlock");
+  private static final List<String> TABLE_FUNCTIONS =
+      List.of("json_each", "json_tree", "jsonb_each", "jsonb_tree");
+
+  final List<Scan> scans;
+  final List<Write> writes;
+
+  /** By the place of a seek, the scans to look up for the values of its cells. */
+  private final Map<Integer, List<Scan>> sources;
+
+  /** For each table, the columns that the statement's updates set. */
+  private final Map<Table, Long> updated;
+
+  /** The scans that lookups may narrow. */
+  private final Set<Scan> resolvable;
+
+  private final Set<String> appendedTables;
+
+  StatementRanges(
+      List<Scan> scans,
+      List<Write> writes,
+      Map<Integer, List<Scan>> sources,
+      Map<Table, Long> updated) {
+    this.scans = scans;
+    this.writes = List.copyOf(writes);
+    this.sources = Map.copyOf(sources);
+    this.updated = Map.copyOf(updated);
+    resolvable =
+        scans.stream()
+            .filter(
+                scan ->
+                    scan.limit != null
+                        || scan.cells().stream().anyMatch(cell -> !sourcesOf(cell).isEmpty()))
+            .collect(Collectors.toUnmodifiableSet());
+    appendedTables =
+        writes.stream()
+            .filter(write -> !write.newRowids().isEmpty())
+            .map(write -> write.table().name)
+            .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /**
+   * Analyses a query, an INSERT, an UPDATE or a DELETE.
+   *
+   * @throws SQLException also if it does not compile
+   */
+  public static StatementRanges of(String sql, Schema schema) throws SQLException {
+    String exact = KeyedInsert.exactFormOf(sql);
+    List<Instruction> code = Instruction.explain(schema.connection(), exact == null ? sql : exact);
+    if (isOpaque(code, schema)) {
+      return OPAQUE;
+    }
+    try {
+      boolean ordered = SqlTokens.of(sql).stream().anyMatch(token -> token.isWord(sql, "ORDER"));
+      StatementRanges ranges = new RangeFinder(code, schema, ordered).find();
+      if (exact != null) {
+        ranges.allowGreaterRowid();
+      }
+      return ranges;
+    } catch (NotUnderstoodException e) {
+      return wholeTables(code, schema);
+    } catch (RuntimeException e) {
+      // Ranges are advice: the statement can run without narrow ones.
+      LOG.warn("Cannot find the key ranges of a statement, which counts as using whole tables", e);
+      return wholeTables(code, schema);
+    }
+  }
+
+  /** For {@link KeyedInsert#atLeast}, which was analysed as {@link KeyedInsert#exact}. */
+  private void allowGreaterRowid() {
+    for (Write write : writes) {
+      if (!write.newRowids().isEmpty()
+          && write.rows().conditions.get(0) instanceof Scan.Equal key) {
+        write.rows().conditions.set(0, new Scan.Between(0, key.terms(), false, List.of(), false));
+      }
+    }
+  }
+
+  private static boolean isOpaque(List<Instruction> code, Schema schema) throws SQLException {
+    // An INSERT with AUTOINCREMENT opens the counters twice: to read its own, and to write it.
+    long counterUses =
+        -2
+            * code.stream()
+                .filter(
+                    op ->
+                        op.is("OpenWrite")
+                            && op.p3() == 0
+                            && schema.tableOf(op.p2()).equals(COUNTERS))
+                .count();
+    Set<String> virtualTables = new HashSet<>();
+    for (Instruction op : code) {
+      if (op.opensTree()) {
+        String table = schema.tableOf(op.p2());
+        counterUses += table.equals(COUNTERS) ? 1 : 0;
+        if (op.p3() != 0 || (table.startsWith("sqlite_") && !table.equals(COUNTERS))) {
+          return true;
+        }
+      } else if (op.is("VOpen")) {
+        virtualTables.add(op.p4());
+      } else if (op.is("VUpdate")
+          || (op.is("Clear") && schema.tableOf(op.p1()).startsWith("sqlite_"))
+          || FUNCTIONS_OF_THE_SESSION.stream().anyMatch(op::calls)) {
+        return true;
+      }
+    }
+    // EXPLAIN names a virtual table by its address, so it is compared with those of known ones.
+    for (int i = 0; i < TABLE_FUNCTIONS.size() && !virtualTables.isEmpty(); i++) {
+      Instruction.explain(
+              schema.connection(), "SELECT 1 FROM temp." + TABLE_FUNCTIONS.get(i) + "('1')")
+          .forEach(op -> virtualTables.remove(op.p4()));
+    }
+    return counterUses != 0 || !virtualTables.isEmpty();
+  }
+
+  private static StatementRanges wholeTables(List<Instruction> code, Schema schema)
+      throws SQLException {
+    Map<String, Scan> scans = new HashMap<>();
+    Map<String, Write> writes = new HashMap<>();
+    for (Instruction op : code) {
+      String name =
+          op.opensTree()
+              ? schema.tableOf(op.p2())
+              : op.is("Clear") ? schema.tableOf(op.p1()) : COUNTERS;
+      if (!name.equals(COUNTERS)) {
+        Scan all = new Scan(schema.table(name), Table.ALL);
+        scans.put(name, all);
+        if (op.is("OpenWrite") || op.is("Clear")) {
+          boolean appends =
+              all.table.hasRowid && code.stream().anyMatch(other -> other.is("NewRowid"));
+          writes.put(
+              name,
+              new Write(
+                  Kind.INSERT,
+                  all,
+                  false,
+                  appends ? List.of(new Term.NewRowid(Term.NULL)) : List.of()));
+        }
+      }
+    }
+    return new StatementRanges(
+        List.copyOf(scans.values()), List.copyOf(writes.values()), Map.of(), Map.of());
+  }
+
+  /**
+   * Whether it depends on more than rows of ordinary tables, or changes more: the schema, PRAGMAs,
+   * savepoints, stored virtual tables, {@code last_insert_rowid()} and its kin. Its reads and
+   * changes are then {@link KeyRange#EVERYTHING}.
+   */
+  public boolean isOpaque() {
+    return this == OPAQUE;
+  }
+
+  /** What it reads, as far as that is known without the database. Open parts are unconstrained. */
+  public List<KeyRange> reads(List<Object[]> parameterRows) {
+    if (isOpaque()) {
+      return List.of(KeyRange.EVERYTHING);
+    }
+    List<KeyRange> reads = new ArrayList<>(scans.size());
+    for (Scan scan : scans) {
+      Binding.bind(scan, orNone(parameterRows), true, reads);
+    }
+    return reads;
+  }
+
+  /**
+   * What it reads in the state that a connection has before it runs. Open ranges of joins,
+   * correlated subqueries and cascades are resolved where their keys come from few rows, and the
+   * range of {@code ORDER BY … LIMIT} ends with its last row. This prepares other statements on the
+   * connection, but only if {@link #needsLookups}.
+   */
+  public List<KeyRange> reads(List<Object[]> parameterRows, ScriptConnection on)
+      throws SQLException {
+    if (!needsLookups()) {
+      return reads(parameterRows);
+    }
+    return readsByScan(orNone(parameterRows), on).stream()
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
+  }
+
+  /** Whether a connection can tell more of its reads than the parameters do. */
+  public boolean needsLookups() {
+    return !resolvable.isEmpty();
+  }
+
+  /** The reads of each of its scans. */
+  List<List<KeyRange>> readsByScan(List<Object[]> parameterRows, ScriptConnection on)
+      throws SQLException {
+    boolean resolves = needsLookups() && parameterRows.size() <= Binding.ROWS_MAX;
+    List<Lookups> lookups =
+        resolves
+            ? parameterRows.stream().map(row -> new Lookups(this, row, on)).toList()
+            : List.of();
+    List<List<KeyRange>> reads = new ArrayList<>(scans.size());
+    for (Scan scan : scans) {
+      List<KeyRange> ranges = new ArrayList<>(1);
+      if (resolves && resolvable.contains(scan)) {
+        for (Lookups row : lookups) {
+          ranges.addAll(row.ranges(scan));
+        }
+      } else {
+        Binding.bind(scan, parameterRows, true, ranges);
+      }
+      reads.add(ranges);
+    }
+    return reads;
+  }
+
+  /** What it may change, known without running it; empty for a query. */
+  public List<KeyRange> coarseChanges(List<Object[]> parameterRows) {
+    if (isOpaque()) {
+      return List.of(KeyRange.EVERYTHING);
+    }
+    List<KeyRange> changes = new ArrayList<>(writes.size());
+    for (Write write : writes) {
+      Binding.bind(write.rows(), orNone(parameterRows), false, changes);
+    }
+    return changes;
+  }
+
+  /** Whether it may read or change a table, given in lower case. */
+  public boolean touches(String table) {
+    return isOpaque()
+        || scans.stream().anyMatch(scan -> scan.table.name.equals(table))
+        || writes.stream().anyMatch(write -> write.table().name.equals(table));
+  }
+
+  /** The tables in which SQLite may choose a rowid for it, with some parameters. */
+  public Set<String> appendedTables() {
+    return appendedTables;
+  }
+
+  /** The same with these parameters: a rowid that is given, and not NULL, is not chosen. */
+  public Set<String> appendedTables(List<Object[]> parameterRows) {
+    Set<String> tables = new LinkedHashSet<>(0);
+    for (Write write : writes) {
+      if (write.mayChooseRowid(orNone(parameterRows))) {
+        tables.add(write.table().name);
+      }
+    }
+    return tables;
+  }
+
+  /**
+   * For a query of one table, the ranges of some of that table's rows, with all columns.
+   *
+   * @param columns that the keys have, in SQL; null for the rowid, or for the primary key if the
+   *     table has no rowids
+   * @param keys those of no row are left out
+   */
+  public List<KeyRange> rows(List<String> columns, List<Object[]> keys, ScriptConnection on)
+      throws SQLException {
+    if (scans.isEmpty()) {
+      return List.of(KeyRange.EVERYTHING);
+    }
+    Table table = scans.get(0).table;
+    if (!table.canBeSelected()) {
+      return List.of(KeyRange.wholeTable(table.name));
+    }
+    String query = columns == null ? table.pointQuery() : table.pointQuery(columns);
+    List<KeyRange> rows = new ArrayList<>(keys.size());
+    for (Object[] key : keys) {
+      Interval[] point = Lookups.point(table, query, key, on);
+      if (point != null) {
+        rows.add(KeyRange.of(table, point, Table.ALL, false));
+      }
+    }
+    return rows;
+  }
+
+  /** A measure of the memory that it takes: the number of its terms. */
+  public int size() {
+    return Stream.concat(scans.stream(), writes.stream().map(Write::rows))
+        .mapToInt(scan -> 1 + (int) scan.terms().count())
+        .sum();
+  }
+
+  /** The scans in which the values of a cell can be looked up; none if they cannot. */
+  List<Scan> sourcesOf(Term.Cell cell) {
+    List<Scan> found = sources.getOrDefault(cell.seek(), List.of());
+    boolean stays =
+        found.stream()
+            .allMatch(scan -> (updatedColumns(scan.table) & Table.bit(cell.column())) == 0);
+    return stays ? found : List.of();
+  }
+
+  long updatedColumns(Table table) {
+    return updated.getOrDefault(table, 0L);
+  }
+
+  /** A statement without parameters runs once. */
+  static List<Object[]> orNone(List<Object[]> parameterRows) {
+    return parameterRows.isEmpty() ? NO_PARAMETERS : parameterRows;
+  }
+}

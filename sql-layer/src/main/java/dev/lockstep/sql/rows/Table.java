@@ -1,0 +1,130 @@
+package dev.lockstep.sql.rows;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * What ranges need to know of a table: its columns, and the axes on which a {@link KeyRange} can
+ * have intervals. Names are in lower case. Filled by {@link Schema}, and not changed afterwards.
+ *
+ * <p>A set of columns is a {@code long}. In very wide tables several columns share a bit.
+ */
+final class Table {
+  /** In place of a column's number: the rowid, also if it is a declared column. */
+  static final int ROWID = -1;
+
+  /** In place of a column's number: an expression in an index. */
+  static final int EXPRESSION = -2;
+
+  /** The pseudo-column "the row exists". */
+  static final long EXISTS = Long.MIN_VALUE;
+
+  static final long ALL = -1;
+
+  /** A column under the collation of an index. */
+  record Axis(int column, String collation) {}
+
+  final String name;
+  final List<String> columns = new ArrayList<>();
+
+  /** The rowid comes first, if there is one. */
+  final List<Axis> axes = new ArrayList<>();
+
+  /** The axes of each unique key; the rowid or the primary key of WITHOUT ROWID comes first. */
+  final List<int[]> uniqueKeys = new ArrayList<>();
+
+  /** For each stored column, the affinity that it has if the table is STRICT. */
+  final StringBuilder strictAffinities = new StringBuilder();
+
+  /** A name under which the rowid can be selected; null if there is none. */
+  String rowidName;
+
+  boolean hasRowid;
+  boolean rowidIsDeclared;
+
+  /** The columns on which the content of any index depends. */
+  long indexed;
+
+  /** The columns in CHECK constraints. A read-only connection compiles statements without these. */
+  long checked;
+
+  /** The generated columns that are not stored. */
+  long virtual;
+
+  private String pointQuery;
+
+  Table(String name) {
+    this.name = name;
+  }
+
+  /** The set of one column. It is empty for the rowid, whose change is a delete and an insert. */
+  static long bit(int column) {
+    return column < 0 ? 0 : 1L << (column % (Long.SIZE - 1));
+  }
+
+  static String quoted(String name) {
+    return "`" + name.replace("`", "``") + "`";
+  }
+
+  String nameOf(int column) {
+    return column == ROWID ? rowidName : columns.get(column);
+  }
+
+  /** False if other columns have taken all names of its rowid. */
+  boolean canBeSelected() {
+    return !hasRowid || rowidName != null;
+  }
+
+  /** An axis in SQL. */
+  String expression(int axis) {
+    String column = quoted(nameOf(axes.get(axis).column()));
+    return isRowid(axis) ? column : column + " COLLATE " + quoted(axes.get(axis).collation());
+  }
+
+  /** The query for the values on all axes of the row with a given rowid or primary key. */
+  String pointQuery() {
+    String query = pointQuery;
+    if (query == null) {
+      query = pointQuery(Arrays.stream(uniqueKeys.get(0)).mapToObj(this::expression).toList());
+      pointQuery = query;
+    }
+    return query;
+  }
+
+  /** The same by another key. */
+  String pointQuery(List<String> key) {
+    List<String> names = axes.stream().map(axis -> quoted(nameOf(axis.column()))).toList();
+    return "SELECT %s FROM main.%s WHERE %s IS ?"
+        .formatted(String.join(", ", names), quoted(name), String.join(" IS ? AND ", key));
+  }
+
+  boolean isRowid(int axis) {
+    return hasRowid && axis == 0;
+  }
+
+  /** Whether an axis is one of a set of columns. */
+  boolean isAmong(int axis, long set) {
+    return (bit(axes.get(axis).column()) & set) != 0;
+  }
+
+  /** False if an index was created or dropped between the two. */
+  boolean hasAxesOf(Table other) {
+    return this == other || axes.equals(other.axes);
+  }
+
+  /** Whether the intervals give a value other than NULL to each column of a unique key. */
+  boolean namesOneRow(Interval[] intervals) {
+    for (int[] key : uniqueKeys) {
+      boolean named = true;
+      for (int axis : key) {
+        named &=
+            intervals[axis] != null && intervals[axis].isPoint() && intervals[axis].low() != null;
+      }
+      if (named) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,134 @@
+package dev.lockstep.sql.rows;
+
+import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.StatementAnalyzer;
+import dev.lockstep.sql.Stepping;
+import dev.lockstep.sql.rows.ChangeCapture.Effects;
+import java.nio.file.Path;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** A database with its writer and its analyzer, inside a transaction that is never committed. */
+final class Database implements AutoCloseable {
+  /** A statement with its rows of parameters. */
+  record Call(String sql, List<Object[]> rows) {
+    static Call of(String sql, Object... parameters) {
+      Object[] row = parameters.clone();
+      Arrays.setAll(row, i -> row[i] instanceof Integer small ? (Object) (long) small : row[i]);
+      return new Call(sql, List.<Object[]>of(row));
+    }
+
+    @Override
+    public String toString() {
+      return sql + " " + Arrays.deepToString(rows.toArray());
+    }
+  }
+
+  /** What a client sees of a statement that has failed. */
+  static final String FAILED = "failed";
+
+  final SqliteWriter writer;
+  final StatementAnalyzer analyzer;
+
+  Database(Path file, List<String> definitions) throws SQLException {
+    writer = SqliteWriter.open(file);
+    writer.execute("BEGIN");
+    for (String definition : definitions) {
+      writer.execute(definition);
+    }
+    writer.execute("COMMIT");
+    analyzer = StatementAnalyzer.open(file);
+    writer.execute("BEGIN");
+  }
+
+  StatementRanges ranges(Call call) throws SQLException {
+    return analyzer.ranges(call.sql());
+  }
+
+  void mark() throws SQLException {
+    writer.execute("SAVEPOINT mark");
+  }
+
+  /** Goes back to the last {@link #mark}. */
+  void undo() throws SQLException {
+    writer.execute("ROLLBACK TO mark");
+    writer.execute("RELEASE mark");
+  }
+
+  /** Runs a call, all of it or nothing; returns its rows and the number of changed rows. */
+  String run(Call call) throws SQLException {
+    StringBuilder result = new StringBuilder();
+    long changesBefore = writer.totalChanges();
+    mark();
+    try {
+      for (Object[] parameters : call.rows()) {
+        PreparedStatement statement = writer.prepare(call.sql());
+        for (boolean row = Stepping.start(statement, parameters);
+            row;
+            row = Stepping.next(statement)) {
+          List<Object> values = new ArrayList<>();
+          for (int i = 0; i < Stepping.columnCount(statement); i++) {
+            values.add(Stepping.value(statement, i));
+          }
+          result.append(Arrays.deepToString(values.toArray()));
+        }
+        Stepping.reset(statement);
+      }
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+      undo();
+      return FAILED;
+    }
+    writer.execute("RELEASE mark");
+    return result + " " + (writer.totalChanges() - changesBefore);
+  }
+
+  /** What a call would return; leaves no trace. */
+  String attempt(Call call) throws SQLException {
+    mark();
+    String result = run(call);
+    undo();
+    return result;
+  }
+
+  /**
+   * What a write would do; leaves no trace. Null if it fails.
+   *
+   * @param undone whether the capture may see the old values
+   */
+  Effects effects(Call call, boolean undone) throws SQLException {
+    ChangeCapture capture = writer.capture();
+    mark();
+    capture.begin(ranges(call), call.rows());
+    if (run(call).equals(FAILED)) {
+      capture.abort();
+      undo();
+      return null;
+    }
+    capture.afterRun();
+    if (undone && capture.wantsUndo()) {
+      undo();
+      return capture.finish(true);
+    }
+    Effects effects = capture.finish(false);
+    undo();
+    return effects;
+  }
+
+  static boolean overlap(List<KeyRange> reads, List<KeyRange> changes) {
+    return reads.stream().anyMatch(read -> changes.stream().anyMatch(read::overlaps));
+  }
+
+  @Override
+  public void close() throws SQLException {
+    try (writer) {
+      analyzer.close();
+    }
+  }
+}
