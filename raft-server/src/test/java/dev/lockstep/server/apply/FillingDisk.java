@@ -3,8 +3,6 @@ package dev.lockstep.server.apply;
 import dev.lockstep.server.state.Disk;
 import dev.lockstep.server.state.SessionLimits;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.server.transaction.ManualAlarm;
-import dev.lockstep.server.transaction.TransactionOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -17,13 +15,7 @@ public final class FillingDisk extends Disk {
   }
 
   public Replica openReplica(StateOptions options) {
-    return Replica.open(
-        options,
-        TransactionOptions.DEFAULT,
-        this,
-        System::nanoTime,
-        new ManualAlarm(),
-        SessionLimits.DEFAULT);
+    return Replica.open(options, this, SessionLimits.DEFAULT);
   }
 
   @Override

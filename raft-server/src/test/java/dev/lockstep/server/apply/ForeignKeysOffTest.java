@@ -3,7 +3,6 @@ package dev.lockstep.server.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
-import dev.lockstep.server.apply.LeaderAndFollower.TestTransaction;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Done;

@@ -11,7 +11,6 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.CommandResult.Failed;
-import dev.lockstep.server.transaction.WriterAccess;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;

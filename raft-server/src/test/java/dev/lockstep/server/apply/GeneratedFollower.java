@@ -10,7 +10,7 @@ import dev.lockstep.server.log.Proposal;
 import dev.lockstep.server.state.CrashingDisk;
 import dev.lockstep.server.state.Disk;
 import dev.lockstep.server.state.SessionLimits;
-import dev.lockstep.server.transaction.ManualAlarm;
+import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.ProvisionalTransaction;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionOptions;
@@ -39,6 +39,7 @@ final class GeneratedFollower {
   private int directories;
   private Path directory;
   private Replica replica;
+  private LeaderParts parts;
   private ProvisionalTransaction open;
 
   /** What happens to the replica while it applies the log. */
@@ -94,22 +95,21 @@ final class GeneratedFollower {
         }
       }
     } finally {
-      replica.close();
+      close();
     }
   }
 
   private Replica open(Disk disk) {
-    Replica opened =
-        Replica.open(
-            TestReplica.options(directory),
-            TransactionOptions.DEFAULT,
-            disk,
-            System::nanoTime,
-            new ManualAlarm(),
-            SessionLimits.DEFAULT);
+    Replica opened = Replica.open(TestReplica.options(directory), disk, SessionLimits.DEFAULT);
+    parts = new LeaderParts(opened, TransactionOptions.DEFAULT);
     opened.leadershipGained(GeneratedLeader.TERM);
     open = null;
     return opened;
+  }
+
+  private void close() {
+    parts.close();
+    replica.close();
   }
 
   private void disturb() throws SQLException, IOException {
@@ -131,7 +131,7 @@ final class GeneratedFollower {
   }
 
   private void restart() {
-    replica.close();
+    close();
     replica = open(new Disk());
   }
 
@@ -141,7 +141,7 @@ final class GeneratedFollower {
     Path former = directory;
     directory = place.resolve("d" + directories++);
     KilledState.copy(former, directory, power ? dice : null);
-    replica.close();
+    close();
     delete(former);
     replica = open(new Disk());
   }
@@ -158,14 +158,14 @@ final class GeneratedFollower {
     long before = replica.appliedIndex();
     if (dice.percent(40)) {
       counts.add("snapshots broken off");
-      replica.close();
+      close();
       try {
         replica = open(new CrashingDisk(dice.below(8)));
         load(snapshot);
       } catch (CrashingDisk.Crash e) {
         // Its process is gone.
       }
-      replica.close();
+      close();
       replica = open(new Disk());
       long after = replica.appliedIndex();
       check(after == before || after == snapshot.index(), "applied " + after + " after " + before);
@@ -188,23 +188,22 @@ final class GeneratedFollower {
   private void provisional() {
     if (open == null) {
       open =
-          replica
-              .transactions()
-              .begin(LogGenerator.start(new SessionId(1, 1), dice.below(9), dice.anyLong()));
+          parts.registry.begin(
+              LogGenerator.start(new SessionId(1, 1), dice.below(9), dice.anyLong()));
     }
     try {
       for (int i = dice.between(1, 4); i > 0; i--) {
         List<StatementCommand> statements = statementsOf(dice.pick(log.entries()).command());
         if (!statements.isEmpty()) {
           counts.add("provisional steps");
-          open.whenTurn(lost -> {});
-          open.step(statements);
-          open.requestEnded();
+          LeaderParts.step(open, statements);
         }
       }
       if (dice.percent(40)) {
         endProvisional();
       }
+    } catch (LockWaitException e) {
+      throw new AssertionError("it is alone", e);
     } catch (TransactionLostException e) {
       endProvisional();
     }

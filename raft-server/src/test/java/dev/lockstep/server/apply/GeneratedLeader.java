@@ -21,6 +21,7 @@ final class GeneratedLeader implements AutoCloseable {
 
   private final Path place;
   final Replica replica;
+  final LeaderParts parts;
   private final List<GeneratedLog.Entry> entries = new ArrayList<>();
   private final List<GeneratedLog.Mark> marks = new ArrayList<>();
   private final List<GeneratedLog.Snapshot> snapshots = new ArrayList<>();
@@ -28,8 +29,8 @@ final class GeneratedLeader implements AutoCloseable {
 
   GeneratedLeader(Path place) {
     this.place = place;
-    this.replica =
-        Replica.open(TestReplica.options(place.resolve("leader")), TransactionOptions.DEFAULT);
+    this.replica = Replica.open(TestReplica.options(place.resolve("leader")));
+    this.parts = new LeaderParts(replica, TransactionOptions.DEFAULT);
     replica.leadershipGained(TERM);
   }
 
@@ -96,6 +97,7 @@ final class GeneratedLeader implements AutoCloseable {
 
   @Override
   public void close() {
+    parts.close();
     replica.close();
   }
 }

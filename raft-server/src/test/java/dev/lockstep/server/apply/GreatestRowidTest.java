@@ -397,7 +397,7 @@ final class GreatestRowidTest {
       replica.replica.leadershipGained(1);
     }
     ProvisionalTransaction transaction =
-        one.replica.transactions().begin(LogGenerator.start(SESSION, 1_000, 1));
+        one.registry().begin(LogGenerator.start(SESSION, 1_000, 1));
     List<CommandResult> results = new ArrayList<>();
     for (String sql :
         List.of(
@@ -406,15 +406,13 @@ final class GreatestRowidTest {
             "INSERT OR REPLACE INTO t VALUES (" + GREATEST + ",'a',1),(NULL,'b',2),(5,'a',3)",
             "INSERT OR REPLACE INTO t VALUES (11, 'a', 1), (NULL, 'b', 2), (5, 'a', 3)",
             "SELECT count(*) FROM t")) {
-      transaction.whenTurn(lost -> {});
-      results.add(transaction.step(List.of(statement(sql))).result());
-      transaction.requestEnded();
+      results.add(LeaderParts.step(transaction, List.of(statement(sql))).result());
     }
     assertRefused("t", results.get(1));
     assertRefused("t", results.get(2));
     assertThat(results.get(3)).isInstanceOf(Executed.class);
     byte[][] entry = new byte[1][];
-    transaction.whenTurn(lost -> {});
+    transaction.beginRequest();
     transaction.commit(
         SESSION,
         ++sequence,
@@ -422,7 +420,7 @@ final class GreatestRowidTest {
           entry[0] = proposed;
           return true;
         });
-    transaction.requestEnded();
+    transaction.endRequest();
 
     Command commit = Command.decode(entry[0]);
     assertThat(one.applyOne(commit)).isEqualTo(CommandResult.Done.INSTANCE);

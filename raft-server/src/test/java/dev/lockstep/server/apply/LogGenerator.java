@@ -15,6 +15,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.state.SessionState;
+import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.ProvisionalTransaction;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionMode;
@@ -319,7 +320,8 @@ final class LogGenerator implements AutoCloseable {
 
   /** What a transaction does before its commit. */
   private interface Steps {
-    void take(ProvisionalTransaction transaction) throws SQLException, TransactionLostException;
+    void take(ProvisionalTransaction transaction)
+        throws SQLException, TransactionLostException, LockWaitException;
   }
 
   /**
@@ -333,17 +335,14 @@ final class LogGenerator implements AutoCloseable {
       return;
     }
     ProvisionalTransaction transaction =
-        leader
-            .replica
-            .transactions()
-            .begin(
-                new TransactionStart(
-                    session,
-                    tick(),
-                    dice.anyLong(),
-                    TransactionMode.QUEUED,
-                    dice.percent(15) ? SMALL_RESULTS : TransactionLimits.DEFAULT,
-                    List.of()));
+        leader.parts.registry.begin(
+            new TransactionStart(
+                session,
+                tick(),
+                dice.anyLong(),
+                TransactionMode.QUEUED,
+                true,
+                dice.percent(15) ? SMALL_RESULTS : TransactionLimits.DEFAULT));
     try {
       transaction.setRoom(new CountedRoom());
       if (dice.percent(25)) {
@@ -354,7 +353,7 @@ final class LogGenerator implements AutoCloseable {
         return;
       }
       byte[][] proposed = new byte[1][];
-      transaction.whenTurn(lost -> {});
+      transaction.beginRequest();
       // Its own number, whatever else the session has written meanwhile.
       transaction.commit(
           session,
@@ -363,7 +362,7 @@ final class LogGenerator implements AutoCloseable {
             proposed[0] = entry;
             return true;
           });
-      transaction.requestEnded();
+      transaction.endRequest();
       if (proposed[0] != null) {
         if (dice.percent(overtakenPercent)) {
           change();
@@ -371,6 +370,8 @@ final class LogGenerator implements AutoCloseable {
         counts.result(leader.apply(spoiled(proposed[0])));
         transaction.committed();
       }
+    } catch (LockWaitException e) {
+      throw new AssertionError("it is alone", e);
     } catch (TransactionLostException e) {
       counts.lost(e);
     } finally {
@@ -380,7 +381,7 @@ final class LogGenerator implements AutoCloseable {
 
   static TransactionStart start(SessionId session, long clockMillis, long seed) {
     return new TransactionStart(
-        session, clockMillis, seed, TransactionMode.QUEUED, TransactionLimits.DEFAULT, List.of());
+        session, clockMillis, seed, TransactionMode.QUEUED, true, TransactionLimits.DEFAULT);
   }
 
   /** Now and then with a digest that nothing can have. */
@@ -405,7 +406,7 @@ final class LogGenerator implements AutoCloseable {
 
   /** Moves to a snapshot, and mixes reads there with questions about the schema. */
   private void readsOnSnapshot(ProvisionalTransaction transaction)
-      throws SQLException, TransactionLostException {
+      throws SQLException, TransactionLostException, LockWaitException {
     counts.add("moves to a snapshot");
     step(transaction, new Call(CountedRoom.LARGE_READ, List.of()));
     for (int i = dice.between(1, 3); i > 0; i--) {
@@ -420,7 +421,7 @@ final class LogGenerator implements AutoCloseable {
   }
 
   private void applicationSteps(ProvisionalTransaction transaction)
-      throws SQLException, TransactionLostException {
+      throws SQLException, TransactionLostException, LockWaitException {
     step(transaction, application.query());
     if (dice.percent(15)) {
       step(transaction, new Call(aboutTheSchema(catalog()), List.of()));
@@ -429,7 +430,7 @@ final class LogGenerator implements AutoCloseable {
   }
 
   private void randomSteps(ProvisionalTransaction transaction)
-      throws SQLException, TransactionLostException {
+      throws SQLException, TransactionLostException, LockWaitException {
     for (int i = dice.between(1, 6); i > 0; i--) {
       step(transaction, randomCall());
       if (dice.percent(10)) {
@@ -461,9 +462,9 @@ final class LogGenerator implements AutoCloseable {
   }
 
   private void step(ProvisionalTransaction transaction, Call call)
-      throws SQLException, TransactionLostException {
+      throws SQLException, TransactionLostException, LockWaitException {
     String sql = call.sql();
-    transaction.whenTurn(lost -> {});
+    transaction.beginRequest();
     try {
       List<AnalyzedStatement> analyzed = transaction.schema().analyze(analyzer, sql).statements();
       if (analyzed.get(0).kind() == StatementKind.MAINTENANCE && sql.equals("VACUUM")) {
@@ -474,12 +475,13 @@ final class LogGenerator implements AutoCloseable {
         counts.add("queries of the node");
         transaction.ask(commands);
       } else if (commands != null) {
+        transaction.refresh(commands, () -> false);
         counts.step(transaction.step(commands).result());
       }
     } catch (StatementException e) {
       counts.refused(e, List.of(sql));
     } finally {
-      transaction.requestEnded();
+      transaction.endRequest();
     }
   }
 

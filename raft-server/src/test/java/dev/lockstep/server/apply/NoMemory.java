@@ -89,16 +89,15 @@ final class NoMemory {
   private static void step(TestReplica test) throws Exception {
     test.replica.leadershipGained(1);
     ProvisionalTransaction transaction =
-        test.replica.transactions().begin(LogGenerator.start(SESSION, 1_000, 1));
-    transaction.whenTurn(lost -> {});
-    assertThat(transaction.step(List.of(statement("INSERT INTO t(v) VALUES (1)"))).result())
+        test.registry().begin(LogGenerator.start(SESSION, 1_000, 1));
+    assertThat(
+            LeaderParts.step(transaction, List.of(statement("INSERT INTO t(v) VALUES (1)")))
+                .result())
         .isInstanceOf(Executed.class);
-    transaction.requestEnded();
-    transaction.whenTurn(lost -> {});
     limitMemory();
     TransactionLostException lost = null;
     try {
-      transaction.step(List.of(statement(INSERT)));
+      LeaderParts.step(transaction, List.of(statement(INSERT)));
     } catch (TransactionLostException e) {
       lost = e;
     }
@@ -107,7 +106,7 @@ final class NoMemory {
     assertThat(lost.sqlState()).isEqualTo("53200");
     assertThat(test.replica.fault()).isEmpty();
     assertThat(test.query("SELECT v FROM t")).isEmpty();
-    assertThat(test.replica.transactions().count()).isZero();
+    assertThat(test.registry().count()).isZero();
     test.index = 2;
     assertApplies(test);
   }

@@ -4,7 +4,6 @@ import static dev.lockstep.server.apply.TestReplica.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
-import dev.lockstep.server.apply.LeaderAndFollower.TestTransaction;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.CommandResult.Failed;
@@ -43,13 +42,13 @@ final class NodeAnswersTest {
   void queryAboutTheNodeIsAnsweredButNotPartOfTheScript() throws Exception {
     TestTransaction transaction = cluster.begin(alice);
     transaction.step("INSERT INTO t VALUES (random())");
-    transaction.request();
+    transaction.provisional.beginRequest();
     assertThat(
             transaction.provisional.ask(List.of(statement("SELECT rootpage FROM sqlite_schema"))))
         .isInstanceOf(Executed.class);
     assertThat(transaction.provisional.ask(List.of(statement("SELECT x FROM t"))))
         .isInstanceOf(Failed.class);
-    transaction.provisional.requestEnded();
+    transaction.provisional.endRequest();
     transaction.step("INSERT INTO t VALUES (random())");
     assertThat(transaction.script).hasSize(2);
 

@@ -209,11 +209,10 @@ final class ReplicasAlikeTest {
     twoIndexes();
     one.replica.leadershipGained(1);
     ProvisionalTransaction transaction =
-        one.replica.transactions().begin(LogGenerator.start(SESSION, 1_000, 1));
+        one.registry().begin(LogGenerator.start(SESSION, 1_000, 1));
     for (String sql : List.of("UPDATE t SET a = b, b = 1", "ANALYZE")) {
-      transaction.whenTurn(lost -> {});
-      assertThat(transaction.step(List.of(statement(sql))).result()).isInstanceOf(Executed.class);
-      transaction.requestEnded();
+      assertThat(LeaderParts.step(transaction, List.of(statement(sql))).result())
+          .isInstanceOf(Executed.class);
     }
     transaction.rollback();
     assertSamePlan("SELECT * FROM t WHERE a = 1 AND b = 1");

@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
-import dev.lockstep.server.apply.LeaderAndFollower.TestTransaction;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.execute.StepResult;
-import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionOptions;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,16 +36,15 @@ final class SchemaProbeTest {
     cluster.close();
   }
 
-  private static StepResult probe(TestTransaction transaction, String sql)
-      throws TransactionLostException {
-    transaction.request();
+  private static StepResult probe(TestTransaction transaction, String sql) throws Exception {
+    transaction.provisional.beginRequest();
     try {
       return transaction.provisional.stepIfFailing(
           List.of(
               new StatementCommand(
                   new StatementCall("EXPLAIN " + sql), StatementCommand.Kind.QUERY)));
     } finally {
-      transaction.provisional.requestEnded();
+      transaction.provisional.endRequest();
     }
   }
 

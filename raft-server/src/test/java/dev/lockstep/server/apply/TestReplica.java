@@ -16,8 +16,8 @@ import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.state.Disk;
 import dev.lockstep.server.state.SessionLimits;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.server.transaction.ManualAlarm;
 import dev.lockstep.server.transaction.TransactionOptions;
+import dev.lockstep.server.transaction.TransactionRegistry;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -27,7 +27,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** A replica that is fed by hand, and the commands to feed it with. */
 public final class TestReplica implements AutoCloseable {
@@ -38,8 +37,8 @@ public final class TestReplica implements AutoCloseable {
   final Path directory;
   private final SessionLimits sessionLimits;
   private final TransactionOptions transactions;
-  public final AtomicLong nanoTime = new AtomicLong();
   public Replica replica;
+  public LeaderParts parts;
   public long index;
   long term = 1;
 
@@ -63,19 +62,22 @@ public final class TestReplica implements AutoCloseable {
     this.transactions = transactions;
     this.directory = directory;
     this.sessionLimits = sessionLimits;
-    replica = open(directory, disk);
+    open(disk);
     index = replica.appliedIndex();
   }
 
-  private Replica open(Path path, Disk disk) {
-    return Replica.open(
-        new StateOptions(
-            path, CLUSTER, DATABASE, SnapshotRules.DEFAULT_BYTES_PER_SECOND, formatMax),
-        transactions,
-        disk,
-        nanoTime::get,
-        new ManualAlarm(),
-        sessionLimits);
+  private void open(Disk disk) {
+    replica =
+        Replica.open(
+            new StateOptions(
+                directory, CLUSTER, DATABASE, SnapshotRules.DEFAULT_BYTES_PER_SECOND, formatMax),
+            disk,
+            sessionLimits);
+    parts = new LeaderParts(replica, transactions);
+  }
+
+  public TransactionRegistry registry() {
+    return parts.registry;
   }
 
   public static StateOptions options(Path directory) {
@@ -83,8 +85,8 @@ public final class TestReplica implements AutoCloseable {
   }
 
   public void reopen() {
-    replica.close();
-    replica = open(directory, new Disk());
+    close();
+    open(new Disk());
   }
 
   /** Applies commands as one batch. */
@@ -234,6 +236,7 @@ public final class TestReplica implements AutoCloseable {
 
   @Override
   public void close() {
+    parts.close();
     replica.close();
   }
 }

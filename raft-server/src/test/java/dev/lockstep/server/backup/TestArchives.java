@@ -5,7 +5,6 @@ import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.server.transaction.TransactionOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -22,7 +21,7 @@ final class TestArchives {
   private TestArchives() {}
 
   static Replica openReplica(Path state) {
-    return Replica.open(new StateOptions(state, "c1", "shop"), TransactionOptions.DEFAULT);
+    return Replica.open(new StateOptions(state, "c1", "shop"));
   }
 
   /** Has base backups made where they are needed, and each day. */

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.LeaderAndFollower;
-import dev.lockstep.server.apply.LeaderAndFollower.TestTransaction;
 import dev.lockstep.server.apply.TestReplica;
+import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Cause;
 import dev.lockstep.server.command.CommandResult.Done;

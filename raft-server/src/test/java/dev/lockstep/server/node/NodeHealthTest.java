@@ -7,7 +7,6 @@ import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.Proposal;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.server.transaction.TransactionOptions;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,7 +59,7 @@ final class NodeHealthTest {
 
   @BeforeEach
   void open() {
-    replica = Replica.open(new StateOptions(directory, "test", "shop"), TransactionOptions.DEFAULT);
+    replica = Replica.open(new StateOptions(directory, "test", "shop"));
   }
 
   @AfterEach

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.log.Blocking;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -51,26 +49,6 @@ class WorkersTest {
     assertThat(done.await(1, TimeUnit.MINUTES)).isTrue();
     assertThat(threads).hasSize(1);
     assertThat(oneQuick.hasBacklog()).isFalse();
-  }
-
-  @Test
-  void urgentTaskPassesThoseThatWait() throws Exception {
-    CountDownLatch began = new CountDownLatch(1);
-    CountDownLatch queued = new CountDownLatch(1);
-    BlockingQueue<String> order = new LinkedBlockingQueue<>();
-    workers.execute(
-        () -> {
-          began.countDown();
-          awaitUninterruptibly(queued);
-        });
-    began.await();
-    workers.execute(() -> order.add("ordinary"));
-    workers.execute(() -> order.add("urgent"), true);
-
-    queued.countDown();
-
-    assertThat(order.poll(1, TimeUnit.MINUTES)).isEqualTo("urgent");
-    assertThat(order.poll(1, TimeUnit.MINUTES)).isEqualTo("ordinary");
   }
 
   @Test

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.server.apply.OpenFiles;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.apply.TestReplica;
-import dev.lockstep.server.transaction.TransactionOptions;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -151,7 +150,7 @@ final class StateConnectionTest {
     Path place = directory.resolve("state");
     new TestReplica(place).close();
     java.nio.file.Files.writeString(place.resolve("1/data.db"), "no database".repeat(100));
-    assertThatThrownBy(() -> Replica.open(TestReplica.options(place), TransactionOptions.DEFAULT))
+    assertThatThrownBy(() -> Replica.open(TestReplica.options(place)))
         .isInstanceOf(StateException.class)
         .hasMessageContaining("file is not a database");
   }

@@ -7,7 +7,6 @@ import dev.lockstep.server.apply.LeaderAndFollower;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +26,8 @@ final class DrawnKeysTest {
           drawn.add(keys.draw("t", 1));
         }
         transaction.rollback();
-        keys.expire(cluster.leader.nanoTime.addAndGet(TimeUnit.SECONDS.toNanos(4)));
+        cluster.pass(4_000);
+        cluster.expire();
       }
 
       assertThat(drawn).containsExactly(1L, 2L, 3L, 4L, 1L);

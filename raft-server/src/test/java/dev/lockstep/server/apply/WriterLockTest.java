@@ -1,4 +1,4 @@
-package dev.lockstep.server.transaction;
+package dev.lockstep.server.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,69 @@
+package dev.lockstep.server.apply;
+
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.lock.ManualAlarm;
+import dev.lockstep.server.transaction.LockWaitException;
+import dev.lockstep.server.transaction.ProvisionalTransaction;
+import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.server.transaction.TransactionOptions;
+import dev.lockstep.server.transaction.TransactionRegistry;
+import dev.lockstep.sql.StatementAnalyzer;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+
+/** What a node sets up beside a replica to run transactions, with a clock that stands still. */
+public final class LeaderParts implements ReplicaListener, AutoCloseable {
+  public final ManualAlarm clock = new ManualAlarm();
+  public final StatementAnalyzer analyzer;
+  public final TransactionRegistry registry;
+
+  LeaderParts(Replica replica, TransactionOptions options) {
+    try {
+      analyzer = StatementAnalyzer.open(replica.currentFile());
+    } catch (SQLException e) {
+      throw new AssertionError(e);
+    }
+    replica.addListener(this);
+    registry =
+        TransactionRegistry.open(
+            TestReplica.DATABASE, replica, analyzer, options, clock::nanoTime, clock);
+  }
+
+  /** A whole request with one step, of a transaction that is alone. */
+  static StepResult step(ProvisionalTransaction transaction, List<StatementCommand> statements)
+      throws TransactionLostException, LockWaitException {
+    try {
+      transaction.beginRequest();
+      transaction.refresh(statements, () -> false);
+      return transaction.step(statements);
+    } finally {
+      transaction.endRequest();
+    }
+  }
+
+  @Override
+  public void schemaChanged(long version) {
+    analyzer.schemaChanged((int) version);
+  }
+
+  @Override
+  public void fileReplaced(Path file) {
+    try {
+      analyzer.reopen(file);
+    } catch (SQLException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    registry.close();
+    try {
+      analyzer.close();
+    } catch (SQLException e) {
+      throw new AssertionError(e);
+    }
+  }
+}

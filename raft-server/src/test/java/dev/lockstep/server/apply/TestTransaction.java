@@ -1,0 +1,218 @@
+package dev.lockstep.server.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.apply.TestReplica.Waiter;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.transaction.LockWaitException;
+import dev.lockstep.server.transaction.ProvisionalTransaction;
+import dev.lockstep.server.transaction.RowTakenException;
+import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.server.transaction.TransactionStart;
+import dev.lockstep.sql.AnalyzedStatement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * A client in a transaction. {@link #step} and {@link #commit} expect an answer at once. A request
+ * that may have to wait for a lock is begun by {@link #send}, and goes on in {@link #waits}.
+ */
+public final class TestTransaction {
+  public final TransactionStart start;
+  public final ProvisionalTransaction provisional;
+  public final List<TransactionCommand.Step> script = new ArrayList<>();
+
+  /** Null until its commit is proposed. */
+  public Waiter commit;
+
+  /** Why its last request has ended the transaction, or null. */
+  public TransactionLostException lost;
+
+  /** Why its last request did not get a row, or null. */
+  public RowTakenException taken;
+
+  private final LeaderAndFollower cluster;
+  private Work request;
+  private LockWaitException wait;
+  private CommandResult answer;
+
+  /** What a request does. It is done again after each wait for a lock. */
+  public interface Work {
+    CommandResult run() throws TransactionLostException, LockWaitException, RowTakenException;
+  }
+
+  TestTransaction(LeaderAndFollower cluster, TransactionStart start) {
+    this.cluster = cluster;
+    this.start = start;
+    this.provisional = cluster.registry().begin(start);
+  }
+
+  public CommandResult step(String sql, Object... parameters) throws TransactionLostException {
+    return send(sql, parameters).answer();
+  }
+
+  /** A request whose text has several statements. */
+  public CommandResult stepOfSeveral(String... sql) throws TransactionLostException {
+    return send(() -> take(Arrays.stream(sql).map(TestReplica::statement).toList())).answer();
+  }
+
+  /** A query whose answer may differ between nodes, and which is no step of the script. */
+  public CommandResult ask(String sql) throws TransactionLostException {
+    StatementCommand query =
+        new StatementCommand(
+            new StatementCall(sql), StatementCommand.Kind.QUERY, StatementCommand.Rows.RESULT, 0);
+    return send(() -> provisional.ask(List.of(query))).answer();
+  }
+
+  /** Commits, and returns whether something was proposed. */
+  public boolean commit() throws TransactionLostException {
+    return commit(start.session());
+  }
+
+  public boolean commit(SessionId session) throws TransactionLostException {
+    sendCommit(session).answer();
+    return commit != null;
+  }
+
+  public CommandResult committed() {
+    return commit.result();
+  }
+
+  public void rollback() {
+    provisional.rollback();
+  }
+
+  public TestTransaction send(String sql, Object... parameters) {
+    if (!sql.contains(" FOR UPDATE")) {
+      return send(() -> take(List.of(TestReplica.statement(sql, parameters))));
+    }
+    AnalyzedStatement locking = cluster.analyze(sql);
+    StatementCommand query = TestReplica.statement(locking.sql(), parameters);
+    return send(() -> note(List.of(query), provisional.stepLocking(query, locking.lock())));
+  }
+
+  public TestTransaction sendCommit() {
+    return sendCommit(start.session());
+  }
+
+  private TestTransaction sendCommit(SessionId session) {
+    long sequence = cluster.nextSequence(session);
+    return send(
+        () -> {
+          provisional.commit(session, sequence, this::propose);
+          return null;
+        });
+  }
+
+  /** Takes the steps that the transaction has taken elsewhere, and rolls back if one differs. */
+  TestTransaction sendScript(List<TransactionCommand.Step> steps) {
+    return send(
+        () -> {
+          provisional.resume();
+          for (TransactionCommand.Step step : steps.subList(script.size(), steps.size())) {
+            take(step.statements());
+            if (!script.contains(step)) {
+              rollback();
+            }
+          }
+          return null;
+        });
+  }
+
+  /** Begins a request. */
+  public TestTransaction send(Work work) {
+    assertThat(request).as("the request before").isNull();
+    request = work;
+    lost = null;
+    taken = null;
+    answer = null;
+    goOn();
+    return this;
+  }
+
+  /** Goes on with the request as far as locks allow, and returns whether it still waits. */
+  public boolean waits() {
+    while (request != null && wait.outcome().isDone()) {
+      goOn();
+    }
+    return request != null;
+  }
+
+  /** The answer to the last request, which must not wait any more. */
+  public CommandResult answer() throws TransactionLostException {
+    assertThat(waits()).as("waits for a lock").isFalse();
+    if (lost != null) {
+      throw lost;
+    }
+    assertThat(taken).as("another transaction has the row").isNull();
+    return answer;
+  }
+
+  private void goOn() {
+    LockWaitException ended = wait;
+    wait = null;
+    try {
+      if (ended == null) {
+        provisional.beginRequest();
+      } else {
+        provisional.waited(ended.outcome().join());
+      }
+      answer = request.run();
+    } catch (LockWaitException e) {
+      wait = e;
+    } catch (TransactionLostException e) {
+      lost = e;
+    } catch (RowTakenException e) {
+      taken = e;
+    } finally {
+      if (wait == null) {
+        request = null;
+        provisional.endRequest();
+      }
+    }
+  }
+
+  /** Takes a step within a request. */
+  public CommandResult take(List<StatementCommand> statements)
+      throws TransactionLostException, LockWaitException {
+    provisional.refresh(statements, () -> false);
+    return note(statements, provisional.step(statements));
+  }
+
+  private CommandResult note(List<StatementCommand> statements, StepResult result) {
+    if (result.seen() != null) {
+      script.add(new TransactionCommand.Step(statements, result.seen()));
+    }
+    return result.result();
+  }
+
+  private boolean propose(byte[] entry) {
+    commit =
+        new Waiter(entry) {
+          @Override
+          public void applied(long index, CommandResult result) {
+            if (result instanceof CommandResult.Failed failed
+                && failed.sqlState().equals("40001")) {
+              provisional.refused();
+            }
+            provisional.committed();
+            super.applied(index, result);
+          }
+
+          @Override
+          public void failed(LogFailure failure) {
+            provisional.committed();
+            super.failed(failure);
+          }
+        };
+    cluster.propose(commit);
+    return true;
+  }
+}
