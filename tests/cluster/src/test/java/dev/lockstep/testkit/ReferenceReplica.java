@@ -10,7 +10,6 @@ import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.state.StateCopy;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.server.transaction.TransactionOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +59,7 @@ public final class ReferenceReplica implements AutoCloseable {
 
   public CommandResult apply(long index, long term, byte[] command) {
     Outcome outcome = new Outcome(command);
-    try (Replica replica = Replica.open(options, TransactionOptions.DEFAULT)) {
+    try (Replica replica = Replica.open(options)) {
       replica.apply(List.of(new CommittedEntry(index, term, command, outcome)).iterator());
       file = replica.currentFile();
     }

@@ -1,26 +1,30 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.state.Disk;
-import dev.lockstep.server.state.SessionLimits;
+import dev.lockstep.server.lock.Alarm;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.transaction.TransactionOptions;
-import dev.lockstep.server.transaction.TurnAlarm;
+import dev.lockstep.server.transaction.TransactionRegistry;
+import dev.lockstep.sql.StatementAnalyzer;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.function.LongSupplier;
 import org.sqlite.ProgressHandler;
 
-/** Opens replicas that live on virtual time, and lets others come between what SQLite does. */
-public final class SimulatedReplica {
+/**
+ * A replica with its analyzer and its transactions. They live on virtual time, and others can come
+ * between the operations of SQLite.
+ */
+public record SimulatedReplica(
+    Replica replica, StatementAnalyzer analyzer, TransactionRegistry transactions)
+    implements AutoCloseable {
   /** Of SQLite's virtual machine, between two moments at which others may do something. */
   private static final int OPERATIONS = 7;
 
-  private SimulatedReplica() {}
-
   /** Has something happen later. */
-  public interface Later {
-    void after(long nanos, Runnable task);
+  public interface Later extends Alarm {
+    @Override
+    default void close() {}
   }
 
   /**
@@ -29,35 +33,49 @@ public final class SimulatedReplica {
    * @param meanwhile called again and again while SQLite works on the writer, by the thread that
    *     works there; does what other threads could do, and nothing on the writer
    */
-  public static Replica open(
+  public static SimulatedReplica open(
       StateOptions options, LongSupplier nanoTime, Later later, Runnable meanwhile) {
-    TurnAlarm alarm =
-        new TurnAlarm() {
-          @Override
-          public void after(long nanos, Runnable task) {
-            later.after(nanos, task);
-          }
-
-          @Override
-          public void close() {}
-        };
-    Replica replica =
-        Replica.open(
-            options,
-            TransactionOptions.DEFAULT,
-            new Disk(),
-            nanoTime,
-            alarm,
-            SessionLimits.DEFAULT);
+    Replica replica = Replica.open(options);
+    StatementAnalyzer analyzer;
+    try {
+      analyzer = StatementAnalyzer.open(replica.currentFile());
+    } catch (SQLException e) {
+      replica.close();
+      throw new IllegalStateException(e);
+    }
     interrupt(replica, meanwhile);
     replica.addListener(
         new ReplicaListener() {
           @Override
+          public void schemaChanged(long schemaVersion) {
+            analyzer.schemaChanged((int) schemaVersion);
+          }
+
+          @Override
           public void fileReplaced(Path file) {
             interrupt(replica, meanwhile);
+            try {
+              analyzer.reopen(file);
+            } catch (SQLException e) {
+              throw new IllegalStateException(e);
+            }
           }
         });
-    return replica;
+    return new SimulatedReplica(
+        replica,
+        analyzer,
+        TransactionRegistry.open(
+            options.database(), replica, analyzer, TransactionOptions.DEFAULT, nanoTime, later));
+  }
+
+  @Override
+  public void close() {
+    transactions.close();
+    try (replica) {
+      analyzer.close();
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   private static void interrupt(Replica replica, Runnable meanwhile) {

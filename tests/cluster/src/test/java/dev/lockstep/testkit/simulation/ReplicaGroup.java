@@ -39,6 +39,7 @@ final class ReplicaGroup implements Host {
   final Simulation simulation;
   final SimulatedCluster cluster;
   final Map<String, Replica> replicas = new TreeMap<>();
+  final Map<String, SimulatedReplica> nodes = new TreeMap<>();
   final Map<String, ReplicatedLog> logs = new TreeMap<>();
   int powerFailures;
 
@@ -178,7 +179,7 @@ final class ReplicaGroup implements Host {
 
   @Override
   public StateMachine open(String member) {
-    Replica replica =
+    SimulatedReplica node =
         SimulatedReplica.open(
             new StateOptions(
                 homes.get(member),
@@ -188,10 +189,11 @@ final class ReplicaGroup implements Host {
                 reads.merge(
                     member, chance.with(0.7) ? Command.FORMAT_VERSION : FIRST_FORMAT, Math::max)),
             () -> simulation.nowMicros() * 1_000,
-            (nanos, task) -> simulation.after(nanos / 1_000, member + " looks at turns", task),
+            (nanos, task) -> simulation.after(nanos / 1_000, member + " looks at locks", task),
             () -> meanwhile(member));
-    replicas.put(member, replica);
-    return replica;
+    nodes.put(member, node);
+    replicas.put(member, node.replica());
+    return node.replica();
   }
 
   /** Between two operations of SQLite on the member's writer. */
@@ -204,7 +206,8 @@ final class ReplicaGroup implements Host {
 
   /** Closes what a failed run has left open. */
   void closeAll() {
-    replicas.values().forEach(Replica::close);
+    nodes.values().forEach(SimulatedReplica::close);
+    nodes.clear();
     replicas.clear();
   }
 
@@ -216,7 +219,8 @@ final class ReplicaGroup implements Host {
   @Override
   public void close(String member) {
     logs.remove(member);
-    replicas.remove(member).close();
+    replicas.remove(member);
+    nodes.remove(member).close();
   }
 
   /** The next life begins with a copy of the files as they are now, as no closing leaves them. */
@@ -228,6 +232,7 @@ final class ReplicaGroup implements Host {
     powerFailures += powerFails ? 1 : 0;
     KilledFiles.copy(homes.get(member), next, powerFails ? chance : null);
     homes.put(member, next);
-    replicas.remove(member).close();
+    replicas.remove(member);
+    nodes.remove(member).close();
   }
 }

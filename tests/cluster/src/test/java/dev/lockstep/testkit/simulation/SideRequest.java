@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Queries that are no part of a history, and lead a transaction on its less usual paths. */
 enum SideRequest {
-  /** Moves a transaction that has the {@link #COUNTED_ROOM} to a snapshot. */
+  /** Has a large value, for which it asks the {@link #COUNTED_ROOM}. */
   LARGE_READ("SELECT typeof(zeroblob(" + (QueryRoom.MEDIUM_BYTES + 1) + "))", null),
   /** The bound value chooses a partial index, and so the first row. */
   FIRST_OPEN_JOB("SELECT id FROM job WHERE state = ? LIMIT 1", "open"),

@@ -4,7 +4,7 @@ import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
-import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.apply.SimulatedReplica;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandProposal;
 import dev.lockstep.server.command.CommandResult;
@@ -18,28 +18,24 @@ import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.lock.LockRequest;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.state.SessionState;
-import dev.lockstep.server.transaction.Intent;
+import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.ProvisionalTransaction;
+import dev.lockstep.server.transaction.RowTakenException;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
-import dev.lockstep.sql.StatementAnalyzer;
-import dev.lockstep.sql.StatementException;
-import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.testkit.history.ListTransaction;
 import dev.lockstep.testkit.history.ListTransaction.Outcome;
 import dev.lockstep.testkit.history.Micro;
-import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -58,10 +54,9 @@ final class TransactionClient {
   int resumed;
   int asked;
   int fenced;
-  int snapshots;
+  int waited;
 
   private final ReplicaGroup group;
-  private final Map<String, RowAccess> accesses = new HashMap<>();
   private final Chance chance;
   private final int number;
   private final long thinkMicros;
@@ -185,7 +180,7 @@ final class TransactionClient {
     private boolean mustDecide;
 
     private String member;
-    private Replica replica;
+    private SimulatedReplica node;
     private ProvisionalTransaction provisional;
 
     /**
@@ -245,67 +240,53 @@ final class TransactionClient {
 
     // ---- before the commit
 
-    /** What a request does when it may. */
+    /** What a request does; it runs again after each wait for a lock. */
     private interface Request {
-      void run() throws TransactionLostException;
+      void run() throws TransactionLostException, LockWaitException;
     }
 
-    private Intent intentOf(StatementCommand statement) {
-      String sql = statement.call().sql();
-      return new Intent(
-          sql,
-          accesses.computeIfAbsent(sql, this::accessOf),
-          statement.call().parameterRows(),
-          false);
-    }
-
-    private RowAccess accessOf(String sql) {
-      try (StatementAnalyzer analyzer = StatementAnalyzer.open(replica.currentFile())) {
-        return analyzer.rowAccess(analyzer.analyze(sql).statements().get(0));
-      } catch (SQLException | StatementException e) {
-        throw new AssertionError(sql, e);
-      }
-    }
-
-    /** As on a thread of its own: never inside of what gives the turn away. */
-    private void inTurn(Intent intent, Request request) {
+    private void request(Request request) {
       ProvisionalTransaction transaction = provisional;
-      transaction.whenTurn(
-          intent,
-          lost ->
-              group.simulation.after(
-                  0, "client " + number + " works", () -> run(transaction, lost, intent, request)));
+      attempt(transaction, transaction::beginRequest, request);
     }
 
-    private void run(
-        ProvisionalTransaction transaction,
-        TransactionLostException lost,
-        Intent intent,
-        Request request) {
+    private void attempt(ProvisionalTransaction transaction, Request entry, Request request) {
       boolean mine = current == this && provisional == transaction;
       if (!mine || !isAlive()) {
-        transaction.requestEnded();
+        transaction.endRequest();
         if (mine) {
           step();
         }
         return;
       }
-      Intent more = null;
       try {
-        if (lost != null) {
-          throw lost;
-        }
-        more = transaction.lookUpKeys(intent);
-        if (more == null) {
-          request.run();
-        }
+        entry.run();
+        request.run();
+        transaction.endRequest();
       } catch (TransactionLostException e) {
+        transaction.endRequest();
         lost(e);
-      } finally {
-        transaction.requestEnded();
+      } catch (LockWaitException wait) {
+        waited++;
+        // As on a thread of its own: never inside the call that grants the lock.
+        var unused =
+            wait.outcome()
+                .thenAccept(
+                    outcome ->
+                        group.simulation.after(
+                            0,
+                            "client " + number + " has waited",
+                            () ->
+                                attempt(transaction, () -> waited(transaction, outcome), request)));
       }
-      if (more != null) {
-        inTurn(more, request);
+    }
+
+    private static void waited(ProvisionalTransaction transaction, LockRequest.Outcome outcome)
+        throws TransactionLostException {
+      try {
+        transaction.waited(outcome);
+      } catch (RowTakenException e) {
+        throw new AssertionError("no query here has FOR UPDATE", e);
       }
     }
 
@@ -328,8 +309,7 @@ final class TransactionClient {
         return;
       }
       Micro next = plan.get(seen.size());
-      inTurn(
-          intentOf(statement(next)),
+      request(
           () -> {
             StepResult result = provisional.step(List.of(statement(next)));
             script.add(new Step(List.of(statement(next)), result.seen()));
@@ -343,15 +323,13 @@ final class TransactionClient {
 
     private void sideRequest(SideRequest request) {
       List<StatementCommand> query = List.of(request.query());
-      inTurn(
-          request.isStep() ? intentOf(request.query()) : Intent.unknown(null),
+      request(
           () -> {
             if (request.isStep()) {
               script.add(new Step(query, provisional.step(query).seen()));
             } else {
               provisional.ask(query);
             }
-            snapshots += request == SideRequest.LARGE_READ ? 1 : 0;
             sideRequests.removeFirst();
             later(this::ifCurrent);
           });
@@ -364,7 +342,7 @@ final class TransactionClient {
     }
 
     private boolean isAlive() {
-      return provisional != null && group.replicas.get(member) == replica;
+      return provisional != null && group.nodes.get(member) == node;
     }
 
     /** Begins the transaction, or goes on with its script, at whoever leads. */
@@ -376,26 +354,44 @@ final class TransactionClient {
         return;
       }
       member = chance.pick(leaders);
-      replica = group.replicas.get(member);
+      node = group.nodes.get(member);
       if (clockMillis == 0) {
         clockMillis = group.clockMillis(member);
       }
       provisional =
-          replica
-              .transactions()
+          node.transactions()
               .begin(
                   new TransactionStart(
-                      session, clockMillis, seed, mode, TransactionLimits.DEFAULT, script));
+                      session, clockMillis, seed, mode, true, TransactionLimits.DEFAULT));
       provisional.setRoom(SideRequest.COUNTED_ROOM);
+      // Without a read index now, a transaction that only reads needs one at its commit.
+      if (chance.with(0.2)) {
+        replay();
+      } else {
+        afterReadIndex(
+            () -> {
+              provisional.refresh(List.of(SideRequest.FIRST_OPEN_JOB.query()), () -> true);
+              replay();
+            });
+      }
+    }
+
+    private void replay() {
       if (script.isEmpty()) {
         step();
         return;
       }
       resumed++;
-      inTurn(
-          Intent.unknown(null),
+      request(
           () -> {
-            provisional.replay();
+            provisional.resume();
+            for (Step step : script) {
+              if (!step.seen().equals(provisional.step(step.statements()).seen())) {
+                provisional.rollback();
+                conflicted();
+                return;
+              }
+            }
             later(this::ifCurrent);
           });
     }
@@ -406,7 +402,13 @@ final class TransactionClient {
         // This node has lost it, not the transaction itself.
         group.simulation.after(
             chance.between(1_000, 50_000), "client " + number + " goes elsewhere", this::ifCurrent);
-      } else if (commitSent) {
+      } else {
+        conflicted();
+      }
+    }
+
+    private void conflicted() {
+      if (commitSent) {
         // The commit may have been applied after all, and be what has changed.
         mustDecide = true;
         decide();
@@ -418,10 +420,15 @@ final class TransactionClient {
     // ---- the commit
 
     private void commit() {
-      if (provisional.hasWritten()) {
+      if (provisional.hasWritten() || provisional.hasReadOneState()) {
         commitNow();
-        return;
+      } else {
+        afterReadIndex(this::commitNow);
       }
+    }
+
+    /** Goes on when the node has applied a read index, or at another node if it gets none. */
+    private void afterReadIndex(Runnable action) {
       ProvisionalTransaction asking = provisional;
       boolean[] over = {false};
       Runnable elsewhere =
@@ -447,7 +454,10 @@ final class TransactionClient {
                   return;
                 }
                 over[0] = true;
-                group.guard(this::commitNow);
+                group.simulation.after(
+                    0,
+                    "client " + number + " has a read index",
+                    () -> (isAlive() ? action : elsewhere).run());
               });
       group.simulation.after(
           timeoutMicros,
@@ -465,8 +475,7 @@ final class TransactionClient {
       }
       ProvisionalTransaction committing = provisional;
       ReplicatedLog log = group.logs.get(member);
-      inTurn(
-          Intent.COMMIT,
+      request(
           () -> {
             boolean proposed =
                 committing.commit(
@@ -484,13 +493,24 @@ final class TransactionClient {
                       log.propose(
                           log.status().term(),
                           new Attempt(
-                              entry, committing::committed, this::committed, this::unanswered));
+                              entry,
+                              result -> ended(committing, result),
+                              this::committed,
+                              this::unanswered));
                       return true;
                     });
             if (!proposed) {
               end(Outcome.COMMITTED);
             }
           });
+    }
+
+    /** As the node does when a commit's proposal has ended; the result is null if it has failed. */
+    private static void ended(ProvisionalTransaction transaction, CommandResult result) {
+      if (result instanceof CommandResult.Failed failed && failed.sqlState().equals("40001")) {
+        transaction.refused();
+      }
+      transaction.committed();
     }
 
     private void committed(CommandResult result) {
@@ -629,7 +649,7 @@ final class TransactionClient {
       Attempt attempt =
           new Attempt(
               maker.make(group.clockMillis(leader)).encode(),
-              () -> {},
+              result -> {},
               then,
               () ->
                   group.simulation.after(
@@ -641,12 +661,16 @@ final class TransactionClient {
   /** One proposal; whoever waits for it may give it up before it ends. */
   private final class Attempt implements CommandProposal {
     private final byte[] command;
-    private final Runnable ended;
+    private final Consumer<CommandResult> ended;
     private final Consumer<CommandResult> answered;
     private final Runnable unanswered;
     private boolean over;
 
-    Attempt(byte[] command, Runnable ended, Consumer<CommandResult> answered, Runnable unanswered) {
+    Attempt(
+        byte[] command,
+        Consumer<CommandResult> ended,
+        Consumer<CommandResult> answered,
+        Runnable unanswered) {
       this.command = command;
       this.ended = ended;
       this.answered = answered;
@@ -664,7 +688,7 @@ final class TransactionClient {
 
     @Override
     public void applied(long index, CommandResult result) {
-      ended.run();
+      ended.accept(result);
       group.answered(index, result);
       boolean first = !over;
       over = true;
@@ -678,7 +702,7 @@ final class TransactionClient {
 
     @Override
     public void failed(LogFailure failure) {
-      ended.run();
+      ended.accept(null);
       giveUp();
     }
 

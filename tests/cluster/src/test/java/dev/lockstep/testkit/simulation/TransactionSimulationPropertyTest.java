@@ -44,7 +44,7 @@ final class TransactionSimulationPropertyTest {
   private int resumed;
   private int asked;
   private int fenced;
-  private int snapshots;
+  private int waited;
   private int terms;
 
   @Test
@@ -56,7 +56,7 @@ final class TransactionSimulationPropertyTest {
       run(seed);
     }
     String totals =
-        "seeds %d to %d: %d transactions committed, %d rolled back, %d resumed, %d asked for, %d fenced, %d moved to a snapshot, %d terms"
+        "seeds %d to %d: %d transactions committed, %d rolled back, %d resumed, %d asked for, %d fenced, %d waits for locks, %d terms"
             .formatted(
                 first,
                 first + seeds - 1,
@@ -65,11 +65,11 @@ final class TransactionSimulationPropertyTest {
                 resumed,
                 asked,
                 fenced,
-                snapshots,
+                waited,
                 terms);
     System.out.println(totals);
     if (seeds >= 60) {
-      assertThat(List.of(committed, rolledBack, resumed, asked, fenced, snapshots, terms))
+      assertThat(List.of(committed, rolledBack, resumed, asked, fenced, waited, terms))
           .as(totals)
           .allMatch(count -> count > seeds / 6);
     }
@@ -151,7 +151,7 @@ final class TransactionSimulationPropertyTest {
       resumed += client.resumed;
       asked += client.asked;
       fenced += client.fenced;
-      snapshots += client.snapshots;
+      waited += client.waited;
     }
     terms += group.cluster.terms();
   }
