@@ -31,6 +31,9 @@ final class TransactionContext {
   /** Null where the log cannot be held. */
   volatile LogHold.Source holds;
 
+  /** Stands for the ranges of every statement, to show that no commit relies on them; or null. */
+  volatile StatementRanges rangesForTests;
+
   TransactionContext(
       String database,
       Replica replica,
@@ -52,11 +55,17 @@ final class TransactionContext {
 
   /** The ranges of a text under the committed schema. May block on the analysis. */
   StatementRanges rangesOf(String sql) throws SQLException {
+    if (rangesForTests != null) {
+      return rangesForTests;
+    }
     return isAnalyzerCurrent() ? analyzer.ranges(sql) : StatementRanges.OPAQUE;
   }
 
   /** The same for the holder of the writer's lock, who must not wait for an analysis. */
   StatementRanges knownRangesOf(String sql) {
+    if (rangesForTests != null) {
+      return rangesForTests;
+    }
     StatementRanges known = isAnalyzerCurrent() ? analyzer.rangesIfKnown(sql) : null;
     return known == null ? StatementRanges.OPAQUE : known;
   }

@@ -13,6 +13,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -20,7 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Runs random transactions over lists and writes down what it saw. The lists with even keys are
- * texts in one row, the others have a row for each value, so that a read is one of a range.
+ * texts in one row, the others have a row for each value, so that an append is a phantom for a
+ * reader. Some queries read a range of lists.
  */
 final class ListClient implements Clients.Client {
   private static final int STEPS_MAX = 4;
@@ -98,7 +100,7 @@ final class ListClient implements Clients.Client {
       for (int i = 0; i < stepCount; i++) {
         int key = random.nextInt(lists.keys);
         if (readOnly || random.nextBoolean()) {
-          steps.add(read(key));
+          steps.addAll(random.nextInt(3) == 0 ? readRange(key) : List.of(read(key)));
         } else {
           append(key, steps, !autoCommit);
         }
@@ -181,6 +183,28 @@ final class ListClient implements Clients.Client {
       }
     }
     return new Read(key, values);
+  }
+
+  /** Reads this list and the next one of its table with one query. That one may not exist. */
+  private List<Read> readRange(int first) throws SQLException {
+    String sql =
+        first % 2 == 0
+            ? "SELECT k, v FROM list_text WHERE k BETWEEN ? AND ?"
+            : "SELECT k, v FROM list_row WHERE k BETWEEN ? AND ? ORDER BY k, position";
+    int second = first + 2;
+    Map<Integer, List<Integer>> values =
+        Map.of(first, new ArrayList<>(), second, new ArrayList<>());
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      statement.setInt(1, first);
+      statement.setInt(2, second);
+      try (ResultSet rows = statement.executeQuery()) {
+        while (rows.next()) {
+          List<Integer> list = values.get(rows.getInt(1));
+          Arrays.stream(rows.getString(2).split(",")).map(Integer::valueOf).forEach(list::add);
+        }
+      }
+    }
+    return List.of(new Read(first, values.get(first)), new Read(second, values.get(second)));
   }
 
   @Override

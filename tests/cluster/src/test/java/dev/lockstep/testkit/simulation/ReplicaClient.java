@@ -129,6 +129,8 @@ final class ReplicaClient {
     sequence++;
     return write(Type.DEFINE)
         .definition("CREATE TABLE list(k INTEGER PRIMARY KEY, v TEXT, name TEXT UNIQUE)")
+        .definition("CREATE TABLE element(id INTEGER PRIMARY KEY, k INTEGER, v TEXT)")
+        .definition("CREATE INDEX by_list ON element(k)")
         .definition("CREATE TABLE job(id INTEGER PRIMARY KEY, state TEXT, rank INTEGER, body TEXT)")
         .definition("CREATE INDEX by_state ON job(state)")
         .definition("CREATE INDEX open_by_rank ON job(state, rank) WHERE state = 'open'")

@@ -14,6 +14,7 @@ import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.node.OtherVersion;
 import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.server.transaction.BlindAnalysis;
 import dev.lockstep.sql.RandomKey;
 import dev.lockstep.testkit.ReferenceReplica;
 import java.io.IOException;
@@ -54,6 +55,7 @@ final class ReplicaGroup implements Host {
   private final Map<String, Path> homes = new HashMap<>();
   private final Map<String, Long> clockErrorMillis = new HashMap<>();
   private int lives;
+  private boolean blind;
 
   /** The newest format that each member reads: upgraded at some start, and never set back. */
   private final Map<String, Integer> reads = new HashMap<>();
@@ -117,6 +119,12 @@ final class ReplicaGroup implements Host {
 
     @Override
     public void failed(LogFailure failure) {}
+  }
+
+  /** From now on the analysis finds no key ranges, also on members that start later. */
+  void blindAnalysis() {
+    blind = true;
+    nodes.values().forEach(node -> BlindAnalysis.install(node.transactions()));
   }
 
   /** Members that believe they lead: none, one, or with it some of the past. */
@@ -191,6 +199,9 @@ final class ReplicaGroup implements Host {
             () -> simulation.nowMicros() * 1_000,
             (nanos, task) -> simulation.after(nanos / 1_000, member + " looks at locks", task),
             () -> meanwhile(member));
+    if (blind) {
+      BlindAnalysis.install(node.transactions());
+    }
     nodes.put(member, node);
     replicas.put(member, node.replica());
     return node.replica();

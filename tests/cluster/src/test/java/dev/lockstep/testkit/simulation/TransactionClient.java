@@ -1,9 +1,7 @@
 package dev.lockstep.testkit.simulation;
 
-import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
-import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.apply.SimulatedReplica;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandProposal;
@@ -31,9 +29,9 @@ import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.testkit.history.ListTransaction;
 import dev.lockstep.testkit.history.ListTransaction.Outcome;
 import dev.lockstep.testkit.history.Micro;
+import dev.lockstep.testkit.simulation.ListStatements.Operation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
@@ -46,7 +44,6 @@ import java.util.stream.Stream;
  * that cannot be.
  */
 final class TransactionClient {
-  static final int KEYS = 4;
   private static final int STEPS_MAX = 4;
   private static final int KEYS_FIRST_VALUE = 1_000_000;
 
@@ -99,28 +96,29 @@ final class TransactionClient {
   }
 
   private void begin(boolean autocommit) {
-    List<Micro> plan = new ArrayList<>();
+    List<Operation> plan = new ArrayList<>();
     int steps = autocommit ? 1 : 1 + chance.below(STEPS_MAX);
     for (int i = 0; i < steps; i++) {
-      int key = chance.below(KEYS);
-      plan.add(
-          autocommit || chance.with(0.5)
-              ? new Micro.Append(key, number * KEYS_FIRST_VALUE + ++values)
-              : new Micro.Read(key, List.of()));
+      int key = chance.below(ListStatements.KEYS);
+      if (autocommit || chance.with(0.5)) {
+        plan.add(ListStatements.append(key, number * KEYS_FIRST_VALUE + ++values));
+      } else {
+        plan.add(chance.with(0.3) ? ListStatements.readRange(key) : ListStatements.read(key));
+      }
     }
     begin(plan, autocommit, autocommit || chance.with(0.9) ? -1 : chance.below(plan.size() + 1));
   }
 
   /** Reads all lists, as the last transaction of the history. */
   void readAll() {
-    List<Micro> plan = new ArrayList<>();
-    for (int key = 0; key < KEYS; key++) {
-      plan.add(new Micro.Read(key, List.of()));
+    List<Operation> plan = new ArrayList<>();
+    for (int key = 0; key < ListStatements.KEYS; key++) {
+      plan.add(ListStatements.read(key));
     }
     begin(plan, false, -1);
   }
 
-  private void begin(List<Micro> plan, boolean autocommit, int giveUpAfter) {
+  private void begin(List<Operation> plan, boolean autocommit, int giveUpAfter) {
     current = new Run(plan, autocommit, giveUpAfter);
     current.begin();
   }
@@ -130,40 +128,9 @@ final class TransactionClient {
         chance.delay(thinkMicros), "transaction client " + number + " goes on", action);
   }
 
-  /** Half of the lists are read by another key, which an append has to look up. */
-  private static StatementCommand statement(Micro step) {
-    long key = step.key();
-    if (step instanceof Micro.Append append) {
-      return new StatementCommand(
-          new StatementCall(
-              "INSERT INTO list VALUES (?, ?, ?) ON CONFLICT (k) DO UPDATE SET v = v || ',' ||"
-                  + " excluded.v",
-              List.<Object[]>of(new Object[] {key, String.valueOf(append.value()), "list " + key})),
-          Kind.CHANGE);
-    }
-    boolean byName = key % 2 == 0;
-    return new StatementCommand(
-        new StatementCall(
-            "SELECT v FROM list WHERE " + (byName ? "name" : "k") + " = ?",
-            List.<Object[]>of(new Object[] {byName ? "list " + key : key})),
-        Kind.QUERY,
-        Rows.RESULT,
-        0);
-  }
-
-  private static List<Integer> valuesOf(CommandResult result) {
-    StatementResult.RowSet rows = ((CommandResult.Executed) result).results().get(0).rows();
-    RowReader reader = new RowReader(rows.batch(), rows.columns().size());
-    List<Integer> list = new ArrayList<>();
-    while (reader.next()) {
-      Arrays.stream(((String) reader.value(0)).split(",")).map(Integer::valueOf).forEach(list::add);
-    }
-    return list;
-  }
-
   /** One transaction, until its outcome is known. */
   private final class Run {
-    private final List<Micro> plan;
+    private final List<Operation> plan;
     private final boolean autocommit;
     private final List<Micro> seen = new ArrayList<>();
     private final List<Step> script = new ArrayList<>();
@@ -174,6 +141,7 @@ final class TransactionClient {
     private final TransactionMode mode =
         chance.with(0.5) ? TransactionMode.QUEUED : TransactionMode.OPTIMISTIC;
     private final List<StatementCommand> sideWrites = SideRequest.writes(chance);
+    private int done;
     private long clockMillis;
     private long writeSequence;
     private boolean commitSent;
@@ -186,7 +154,7 @@ final class TransactionClient {
     /**
      * @param giveUpAfter how many steps are followed by a rollback, or -1 for a commit
      */
-    Run(List<Micro> plan, boolean autocommit, int giveUpAfter) {
+    Run(List<Operation> plan, boolean autocommit, int giveUpAfter) {
       this.plan = plan;
       this.autocommit = autocommit;
       this.giveUpAfter = giveUpAfter;
@@ -214,7 +182,7 @@ final class TransactionClient {
       if (autocommit) {
         if (writeSequence == 0) {
           writeSequence = ++sequence;
-          seen.add(plan.get(0));
+          seen.addAll(plan.get(0).micros());
         }
         autocommit();
       } else {
@@ -233,7 +201,7 @@ final class TransactionClient {
                   clock,
                   seed,
                   false,
-                  Stream.concat(Stream.of(statement(plan.get(0))), sideWrites.stream()).toList()),
+                  Stream.concat(Stream.of(plan.get(0).statement()), sideWrites.stream()).toList()),
           result -> end(Outcome.COMMITTED),
           this::autocommit);
     }
@@ -299,24 +267,22 @@ final class TransactionClient {
         sideRequest(sideRequests.getFirst());
         return;
       }
-      if (seen.size() == giveUpAfter) {
+      if (done == giveUpAfter) {
         provisional.rollback();
         end(Outcome.ROLLED_BACK);
         return;
       }
-      if (seen.size() == plan.size()) {
+      if (done == plan.size()) {
         commit();
         return;
       }
-      Micro next = plan.get(seen.size());
+      Operation next = plan.get(done);
       request(
           () -> {
-            StepResult result = provisional.step(List.of(statement(next)));
-            script.add(new Step(List.of(statement(next)), result.seen()));
-            seen.add(
-                next instanceof Micro.Read read
-                    ? new Micro.Read(read.key(), valuesOf(result.result()))
-                    : next);
+            StepResult result = provisional.step(List.of(next.statement()));
+            script.add(new Step(List.of(next.statement()), result.seen()));
+            seen.addAll(next.seenIn(result.result()));
+            done++;
             later(this::ifCurrent);
           });
     }

@@ -3,6 +3,7 @@ package dev.lockstep.testkit.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.apply.SimulatedReplica;
 import dev.lockstep.testkit.ContentComparison;
 import dev.lockstep.testkit.history.ListAppendChecker;
 import dev.lockstep.testkit.history.ListTransaction;
@@ -12,7 +13,10 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,14 +50,36 @@ final class TransactionSimulationPropertyTest {
   private int fenced;
   private int waited;
   private int terms;
+  private long lostToMissedRanges;
 
   @Test
   void everySeedIsStrictlySerializable() throws Exception {
+    long seeds = runSeeds(60, group -> {});
+
+    assertThat(lostToMissedRanges).as("dependencies that key ranges have missed").isZero();
+    if (seeds >= 60) {
+      assertThat(List.of(committed, rolledBack, resumed, asked, fenced, waited, terms))
+          .as("counts of what the seeds have come across")
+          .allMatch(count -> count > seeds / 6);
+    }
+  }
+
+  /** Key ranges are advice. Certification and SQLite's snapshots alone make a commit right. */
+  @Test
+  void historiesStayStrictlySerializableIfTheAnalysisFindsNoRanges() throws Exception {
+    runSeeds(8, ReplicaGroup::blindAnalysis);
+
+    assertThat(committed).isPositive();
+    assertThat(lostToMissedRanges).isPositive();
+  }
+
+  /** Returns how many seeds it has run. */
+  private long runSeeds(long byDefault, Consumer<ReplicaGroup> setUp) throws Exception {
     Long only = Long.getLong("lockstep.transactions.seed");
     long first = only != null ? only : Long.getLong("lockstep.transactions.first", 0);
-    long seeds = only != null ? 1 : Long.getLong("lockstep.transactions.seeds", 60);
+    long seeds = only != null ? 1 : Long.getLong("lockstep.transactions.seeds", byDefault);
     for (long seed = first; seed < first + seeds; seed++) {
-      run(seed);
+      run(seed, setUp);
     }
     String totals =
         "seeds %d to %d: %d transactions committed, %d rolled back, %d resumed, %d asked for, %d fenced, %d waits for locks, %d terms"
@@ -68,19 +94,16 @@ final class TransactionSimulationPropertyTest {
                 waited,
                 terms);
     System.out.println(totals);
-    if (seeds >= 60) {
-      assertThat(List.of(committed, rolledBack, resumed, asked, fenced, waited, terms))
-          .as(totals)
-          .allMatch(count -> count > seeds / 6);
-    }
+    return seeds;
   }
 
-  private void run(long seed) throws IOException, SQLException {
+  private void run(long seed, Consumer<ReplicaGroup> setUp) throws IOException, SQLException {
     Path place = Files.createTempDirectory(directory, "s" + seed + "-");
     Simulation simulation = new Simulation(seed);
     Conditions conditions = Conditions.drawn(simulation.chance());
     ReplicaGroup group = new ReplicaGroup(simulation, conditions, List.of("a", "b", "c"), place);
     try {
+      setUp.accept(group);
       run(group);
       if (seed % referenceEvery == 0) {
         group.compareWithReference();
@@ -154,6 +177,15 @@ final class TransactionSimulationPropertyTest {
       waited += client.waited;
     }
     terms += group.cluster.terms();
+    for (SimulatedReplica node : group.nodes.values()) {
+      Map<String, String> status = new HashMap<>();
+      node.transactions().describe(status);
+      lostToMissedRanges += Long.parseLong(status.get("transactions.missedDependencies"));
+      assertThat(status)
+          .as("what is left when all clients are idle")
+          .containsEntry("transactions", "0")
+          .containsEntry("transactions.waiting", "0");
+    }
   }
 
   private static List<ListTransaction> history(List<TransactionClient> clients) {
