@@ -11,7 +11,6 @@ import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NewCluster;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.server.transaction.TransactionOptions;
 import dev.lockstep.testkit.FreePorts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -76,9 +75,7 @@ final class ResetClockIT {
 
   private void writeWithAClockAhead(Path file) throws SQLException, java.io.IOException {
     try (Replica replica =
-        Replica.open(
-            new StateOptions(directory.resolve("state"), "demo", "shop"),
-            TransactionOptions.DEFAULT)) {
+        Replica.open(new StateOptions(directory.resolve("state"), "demo", "shop"))) {
       long clockMillis = Instant.now().plus(AHEAD).toEpochMilli();
       byte[] command = new OpenSession("shop", new SessionId(1, 1), clockMillis).encode();
       replica.apply(List.of(new CommittedEntry(1, 1, command, null)).iterator());

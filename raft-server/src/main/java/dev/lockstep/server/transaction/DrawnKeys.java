@@ -56,15 +56,12 @@ public final class DrawnKeys {
   /**
    * Draws keys for a step.
    *
-   * @param stored the greatest key that the step sees
-   * @param seesOwn whether it sees all earlier steps of its transaction
+   * @param stored the greatest key in the table, with the earlier steps of the transaction
    * @return the first of them; 0 if they are left to SQLite
    */
-  synchronized long draw(
-      Object transaction, String table, long stored, boolean seesOwn, int count) {
+  synchronized long draw(Object transaction, String table, long stored, int count) {
     Counter counter = counters.get(table);
-    long last =
-        counter == null ? stored : Math.max(stored, counter.greatest(seesOwn ? transaction : null));
+    long last = counter == null ? stored : Math.max(stored, counter.greatest(transaction));
     if (last < 0 || last >= (1L << KEY_BITS) - count) {
       return 0;
     }

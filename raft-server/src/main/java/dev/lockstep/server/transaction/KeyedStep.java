@@ -48,22 +48,21 @@ public final class KeyedStep {
    * The step with its keys, which stay the same if it has to run again. With the writer's lock
    * held.
    *
-   * @param seesOwn whether all earlier steps of the transaction are in place
+   * @param own the greatest key of earlier steps that are not in place, if it is positive
    */
-  List<StatementCommand> draw(
-      DrawnKeys keys, Object transaction, SqliteWriter writer, boolean seesOwn)
+  List<StatementCommand> draw(DrawnKeys keys, Object transaction, SqliteWriter writer, long own)
       throws SQLException {
     int count = command.call().parameterRows().size();
     if (given > 0) {
       firstKey = given;
       keys.keep(transaction, insert.table(), given + count - 1);
     } else {
-      long stored = greatestKey(writer);
+      long stored = own > 0 ? Math.max(own, greatestKey(writer)) : greatestKey(writer);
       // While it has waited for a lock, an insert that draws no keys may have taken them.
       firstKey =
           firstKey > Math.max(0, stored)
               ? firstKey
-              : keys.draw(transaction, insert.table(), stored, seesOwn, count);
+              : keys.draw(transaction, insert.table(), stored, count);
     }
     return firstKey == 0 ? withoutKeys() : withKeys(firstKey);
   }

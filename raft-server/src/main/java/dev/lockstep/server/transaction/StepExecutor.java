@@ -82,18 +82,20 @@ final class StepExecutor {
   StepResult runKeyed(NewStep step, KeyedStep keyed, StepRanges withoutKeys)
       throws SQLException, Dissolved, Interrupted, TransactionLostException, LockWaitException {
     session.validate();
-    if (!session.isLong()) {
-      // The keys follow the greatest one, and the leader knows only those that it has drawn.
-      session.replay(steps.writesWithoutDrawnKeys(keyed.table()));
+    long own = session.isLong() ? 0 : steps.greatestDrawnKey(keyed.table());
+    if (own < 0) {
+      // Only the table itself can tell its greatest key.
+      session.replay(steps.neededBy(List.of(), steps.count(), Set.of(keyed.table())));
     }
-    List<StatementCommand> drawn =
-        keyed.draw(context.keys, locks.owner(), writer(), session.isLong());
+    List<StatementCommand> drawn = keyed.draw(context.keys, locks.owner(), writer(), own);
     StepRanges ranges =
         keyed.firstKey() == 0 ? withoutKeys : new StepRanges(drawn, step.ranges().ranges());
     StepResult result =
         runValidated(new NewStep(ranges, step.bytes(), false, step.large(), step.cost()));
-    if (result.seen() != null) {
-      steps.list().get(steps.count() - 1).hasDrawnKeys = keyed.firstKey() != 0;
+    if (result.seen() != null && keyed.firstKey() != 0) {
+      TakenStep taken = steps.list().get(steps.count() - 1);
+      taken.keyedTable = keyed.table();
+      taken.lastKey = keyed.firstKey() + drawn.get(0).call().parameterRows().size() - 1;
     }
     return result;
   }

@@ -37,8 +37,10 @@ final class TakenStep {
   /** SQLite's operations in its last run on the writer. */
   long operations;
 
-  /** Whether the leader has drawn its keys. */
-  boolean hasDrawnKeys;
+  /** The table for which the leader has drawn its keys, or null; and the last of them. */
+  String keyedTable;
+
+  long lastKey;
 
   TakenStep(Step step, int firstStatement, StepRanges ranges, List<KeyRange> reads) {
     this.step = step;

@@ -161,21 +161,6 @@ final class TakenSteps {
   }
 
   /**
-   * The writes to a table that have not got their keys from the leader, with all that they need.
-   */
-  BitSet writesWithoutDrawnKeys(String table) {
-    BitSet writes = new BitSet(0);
-    for (int i = 0; i < steps.size(); i++) {
-      if (!steps.get(i).hasDrawnKeys && steps.get(i).changesTable(Set.of(table))) {
-        writes.set(i);
-        writes.or(steps.get(i).needs);
-      }
-    }
-    addForChosenRowids(writes, steps.size());
-    return writes;
-  }
-
-  /**
    * The rowids that SQLite has chosen for steps, as far as another step may see them.
    *
    * @param needs the steps that it needs; null for all
@@ -276,5 +261,22 @@ final class TakenSteps {
 
   boolean definesSchema() {
     return definesSchema;
+  }
+
+  /**
+   * The greatest key that the leader has drawn for the steps in a table; 0 if they have not written
+   * there, and -1 if they have written there in another way.
+   */
+  long greatestDrawnKey(String table) {
+    long greatest = 0;
+    for (TakenStep step : steps) {
+      if (step.changesTable(Set.of(table))) {
+        if (!table.equals(step.keyedTable)) {
+          return -1;
+        }
+        greatest = Math.max(greatest, step.lastKey);
+      }
+    }
+    return greatest;
   }
 }

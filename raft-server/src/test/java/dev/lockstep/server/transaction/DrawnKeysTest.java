@@ -21,7 +21,7 @@ final class DrawnKeysTest {
       List<Long> drawn = new ArrayList<>();
       for (int i = 0; i < 4; i++) {
         ProvisionalTransaction transaction = cluster.begin(session).provisional;
-        drawn.add(keys.draw(transaction, "t", 0, true, 1));
+        drawn.add(keys.draw(transaction, "t", 0, 1));
         if (i == 0) {
           drawn.add(keys.draw("t", 1));
         }
