@@ -117,7 +117,6 @@ final class LockingStep {
     } catch (RowTakenException e) {
       return new End(null, e);
     }
-    steps.noteLocking();
     String named = skips && keys instanceof CommandResult.Executed ? queryOf(rows) : null;
     if (named != null) {
       Stream<KeyRange> others =

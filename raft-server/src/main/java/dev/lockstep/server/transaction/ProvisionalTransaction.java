@@ -273,6 +273,9 @@ public final class ProvisionalTransaction {
                   new NewStep(step.ranges(), step.bytes(), false, new LargeResult(null), cost);
               LockingStep.End end = onWriter(step, () -> locking.run(small));
               taken[0] = end.taken();
+              if (end.taken() == null && end.result().seen() != null) {
+                steps.noteLocking();
+              }
               return end.result();
             });
     if (taken[0] != null) {
