@@ -15,6 +15,7 @@ import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.RowLock.WhenTaken;
 import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.SqlErrors;
 import dev.lockstep.sql.rows.KeyRange;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
@@ -150,16 +151,25 @@ final class LockingStep {
     for (RowLock.Key key : lock.keys()) {
       Set<Object> rows = new LinkedHashSet<>();
       for (Lock other : locks.pinnedByOthers(key.table())) {
-        rows.addAll(
-            other.rowKey() != null
-                ? List.of(other.rowKey())
-                : other.range().select(key.unqualified(), ROWS_MAX, writer()));
+        rows.addAll(other.rowKey() != null ? List.of(other.rowKey()) : keysIn(other.range(), key));
       }
       if (!rows.isEmpty()) {
         locked.put(key.table(), rows);
       }
     }
     return locked;
+  }
+
+  private List<Object> keysIn(KeyRange range, RowLock.Key key) throws SQLException {
+    try {
+      return range.select(key.unqualified(), ROWS_MAX, writer());
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+      // The range names columns of a former schema, so it may contain any row.
+      return range.toTable().select(key.unqualified(), ROWS_MAX, writer());
+    }
   }
 
   /** The locks for the rows whose keys are the last columns; null if they are too many. */

@@ -250,6 +250,10 @@ final class WriterSession {
     } catch (SQLException e) {
       if (SqlErrors.classify(e).kind() == SqlFailure.Kind.INTERRUPTED) {
         throw new Interrupted();
+      } else if (SqlErrors.classify(e).isStatementError()) {
+        // Steps return their errors. So this is a lookup of keys, made for another schema.
+        access.rollback();
+        throw state.lose(locks.conflict());
       }
       throw e;
     } finally {
@@ -274,8 +278,8 @@ final class WriterSession {
    */
   void validate() throws SQLException, Interrupted, TransactionLostException {
     long latest = context.replica.appliedIndex();
-    if (steps.count() > 0 && hasOldSchema()) {
-      // The ranges of the steps may not be right any more.
+    if (hasOldSchema()) {
+      // The ranges of the steps, also those of the next one, may not be right any more.
       becomeLong();
     }
     if (!access.isOpenFor(this)) {
