@@ -47,6 +47,13 @@ final class TransactionLocks {
   private boolean left;
   private Lock admission;
   private boolean resuming;
+
+  /**
+   * Whether the present request has queued for a short use of the writer. Such a lock is not held,
+   * so asking again after the wait would put the request behind the next long transaction.
+   */
+  private boolean awaitsWriter;
+
   private int ranges;
   private int changedRows;
 
@@ -204,7 +211,13 @@ final class TransactionLocks {
 
   /** Waits until no long transaction has the writer, and keeps it if this is a long one. */
   void lockWriter(boolean isLong) throws LockWaitException {
-    acquire(List.of(isLong ? WRITER : WRITER_USE));
+    if (isLong) {
+      acquire(List.of(WRITER));
+    } else if (!awaitsWriter) {
+      awaitsWriter = true;
+      acquire(List.of(WRITER_USE));
+    }
+    awaitsWriter = false;
   }
 
   /** Waits until no open transaction has read what the commit changes. */
@@ -260,6 +273,7 @@ final class TransactionLocks {
 
   /** Others may revoke its locks if it stays idle. */
   void setIdle() {
+    awaitsWriter = false;
     manager.setIdle(owner, this::isRecurring);
   }
 
