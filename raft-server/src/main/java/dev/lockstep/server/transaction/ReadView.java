@@ -108,6 +108,9 @@ final class ReadView {
       if (resolves) {
         locks.lockReads(shape, reads);
       }
+      if (!locking) {
+        steps.limitValidAt(snapshot.index());
+      }
       if (!locking || moves == MOVES_MAX || !isStale(reads)) {
         return reads;
       }

@@ -206,6 +206,11 @@ final class TakenSteps {
     validAt = Math.max(validAt, index);
   }
 
+  /** A step runs at this index, and nobody has tested it against later changes. */
+  void limitValidAt(long index) {
+    validAt = Math.min(validAt, index);
+  }
+
   /** The number of the next statement in the script. */
   int nextStatement() {
     return nextStatement;
