@@ -103,7 +103,7 @@ groups:
         labels: {severity: info}
         annotations:
           summary: "One transaction in ten ends with 40001."
-          action: "Keep transactions short; docs/JDBC.md says how transactions take turns."
+          action: "Keep transactions short; docs/JDBC.md says which locks transactions take."
       - alert: LockstepClocksDiffer
         expr: |
           max by (cluster) (lockstep_time_seconds - timestamp(lockstep_time_seconds))

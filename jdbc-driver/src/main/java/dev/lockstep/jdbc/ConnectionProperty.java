@@ -172,7 +172,8 @@ final class ConnectionProperty<T> {
           "transactionTurnTimeout",
           "1m",
           duration(1),
-          "How long a statement waits for its transaction's turn. After that it fails with 55P03."
+          "How long a statement waits for the locks of other transactions. After that it fails with"
+              + " 55P03."
               + unit());
 
   static final ConnectionProperty<Integer> TRANSACTION_STEPS_MAX =

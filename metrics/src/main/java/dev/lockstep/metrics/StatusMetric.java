@@ -159,7 +159,7 @@ enum StatusMetric {
       Kind.GAUGE,
       "",
       "transactions.waiting",
-      "Transactions that wait for their turn"),
+      "Transactions that wait for locks"),
   TRANSACTIONS_PROPOSED(
       "lockstep.transactions.proposed",
       Kind.GAUGE,
@@ -173,7 +173,7 @@ enum StatusMetric {
       Kind.COUNTER,
       "",
       "transactions.turnsLent",
-      "Turns lent to others while their holder paused"),
+      "Times that locks were revoked from a transaction that paused"),
   REPLAYS(
       "lockstep.transactions.replays",
       Kind.COUNTER,

@@ -14,8 +14,8 @@ final class TransactionFlags {
       defaultValue = "50",
       paramLabel = "MS",
       description =
-          "Minimum idle time before others may take a transaction's rows. It grows with the pauses"
-              + " of clients, up to the time of a turn. 0: between any two requests. Default:"
+          "Idle time after which others may revoke a transaction's locks, unless other transactions"
+              + " have begun with the same SQL. 0: between any two requests. Default:"
               + " ${DEFAULT-VALUE}.")
   private long lendAfterMillis;
 
@@ -24,8 +24,8 @@ final class TransactionFlags {
       defaultValue = "1000",
       paramLabel = "MS",
       description =
-          "After this time the next transaction may work, even if the present one does not pause."
-              + " Default: ${DEFAULT-VALUE}.")
+          "The same idle time where others have begun with the same SQL. Whoever has waited four"
+              + " times as long revokes the locks at the next pause. Default: ${DEFAULT-VALUE}.")
   private long turnMillis;
 
   @Option(
@@ -33,7 +33,8 @@ final class TransactionFlags {
       defaultValue = "60000",
       paramLabel = "MS",
       description =
-          "How long a request waits for its transaction's turn (55P03). Default: ${DEFAULT-VALUE}.")
+          "How long a request waits for other transactions' locks (55P03). Default:"
+              + " ${DEFAULT-VALUE}.")
   private long waitMillisMax;
 
   @Option(
@@ -92,16 +93,14 @@ final class TransactionFlags {
       names = "--transactions-proposed-max",
       defaultValue = "64",
       paramLabel = "N",
-      description =
-          "Number of commits on their way before the next transaction has to wait. Default:"
-              + " ${DEFAULT-VALUE}.")
+      description = "Has no effect. Default: ${DEFAULT-VALUE}.")
   private int proposedMax;
 
   @Option(
       names = "--transactions-proposed-kib-max",
       defaultValue = "16384",
       paramLabel = "KIB",
-      description = "Size of the commits on their way. Default: ${DEFAULT-VALUE}.")
+      description = "Has no effect. Default: ${DEFAULT-VALUE}.")
   private long proposedKibMax;
 
   /**

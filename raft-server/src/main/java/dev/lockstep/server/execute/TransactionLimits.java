@@ -9,7 +9,7 @@ import dev.lockstep.server.command.TransactionCommand;
  *
  * @param totalMillisMax time from its first request to its commit
  * @param idleMillisMax time between two requests of the client
- * @param turnMillisMax time that a request may wait for the turn
+ * @param turnMillisMax time that a request may wait for a lock
  * @param stepsMax requests
  * @param scriptBytesMax bytes of its encoded steps
  * @param resultBytesMax bytes of the rows that one request shows, at most {@link #RESULT_BYTES_MAX}

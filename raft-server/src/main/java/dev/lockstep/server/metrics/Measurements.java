@@ -18,7 +18,7 @@ public interface Measurements {
     READ,
     /** An autocommit write. */
     WRITE,
-    /** A request within a transaction, its turn's waiting included. */
+    /** A request within a transaction, with its waits for locks. */
     STEP,
     COMMIT,
     /** More rows of a result. */

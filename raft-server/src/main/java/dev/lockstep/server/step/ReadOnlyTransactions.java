@@ -35,7 +35,7 @@ import dev.lockstep.sql.SqliteReader;
 import java.sql.SQLException;
 
 /**
- * The read-only transactions of one connection, one at a time: on any node, without a turn, without
+ * The read-only transactions of one connection, one at a time: on any node, without locks, without
  * an entry of the log. Their requests come one after another, and block; the rest is for any
  * thread.
  */

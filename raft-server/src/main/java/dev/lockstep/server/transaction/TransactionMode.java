@@ -2,8 +2,8 @@ package dev.lockstep.server.transaction;
 
 /** How a transaction stands to others that run at the same time. */
 public enum TransactionMode {
-  /** It takes its turn, first come first served: no conflict where nobody is idle. */
+  /** It takes locks, and waits for those of others. */
   QUEUED,
-  /** It takes no turn: for applications that run a transaction again when it is lost. */
+  /** It waits for no lock: for applications that run a transaction again when it is lost. */
   OPTIMISTIC
 }

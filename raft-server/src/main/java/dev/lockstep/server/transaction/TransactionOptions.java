@@ -8,14 +8,12 @@ import dev.lockstep.server.execute.TransactionLimits;
  * differ in it: nothing that the log decides depends on it.
  *
  * @param limits what a single one may take at most
- * @param lendAfterMillis how long the holder of the turn may be without a request, while others
- *     wait, before its turn is lent to the next; 0 lends it between any two requests
- * @param turnMillis how long a holder may keep its turn, while others wait, before it is lent
- *     between two requests
+ * @param lendAfterMillis how long a transaction may be idle before others revoke its locks
+ * @param turnMillis the same where other transactions have begun with the same SQL
  * @param stepMillisMax how long all of a transaction's steps together may keep commands from being
  *     applied, beyond the short times after which they are interrupted
- * @param proposedMax transactions that are proposed and not applied, before the next turn waits
- * @param proposedBytesMax bytes of their scripts
+ * @param proposedMax has no effect; programs may still give it
+ * @param proposedBytesMax has no effect either
  */
 public record TransactionOptions(
     TransactionLimits limits,

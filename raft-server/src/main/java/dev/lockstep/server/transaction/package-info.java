@@ -1,5 +1,2 @@
-/**
- * What a leader does before the log decides: the writing connection and what is open on it,
- * transactions and their turns, locked rows.
- */
+/** Runs transactions and trials of writes on the leader, before the log decides about them. */
 package dev.lockstep.server.transaction;
