@@ -140,7 +140,7 @@ final class AppliedChanges {
     List<Entry> later = entriesBetween(commit.validAt(), Long.MAX_VALUE);
     try {
       for (int i = 0; later != null && i < later.size(); i++) {
-        if (later.get(i).captured == commit) {
+        if (commit.equals(later.get(i).captured)) {
           return isExact(later.get(i), source);
         }
       }
