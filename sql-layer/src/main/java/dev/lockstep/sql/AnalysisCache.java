@@ -23,6 +23,7 @@ final class AnalysisCache {
   private static final int REQUIRED_CHARACTERS_MAX = 16 << 10;
 
   private static final int ROW_ACCESSES_MAX = 512;
+  private static final int TABLE_USES_MAX = 512;
 
   /** What one term of a statement's ranges counts for, in characters. */
   private static final int TERM_CHARACTERS = 64;
@@ -38,6 +39,7 @@ final class AnalysisCache {
   private final int schemaVersion;
   private final ConcurrentHashMap<String, RequiredRights> required = new ConcurrentHashMap<>();
   private final ConcurrentHashMap<String, RowAccess> rowAccesses = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<String, TableUse> tableUses = new ConcurrentHashMap<>();
   private final DescriptionCache descriptions = new DescriptionCache();
   private final AtomicReference<Halves> halves =
       new AtomicReference<>(new Halves(new Half(), new Half()));
@@ -77,6 +79,18 @@ final class AnalysisCache {
       rowAccesses.clear();
     }
     rowAccesses.put(statement, access);
+  }
+
+  /** The tables that a single statement uses, or null if that is not known. */
+  TableUse tableUse(String statement) {
+    return tableUses.get(statement);
+  }
+
+  void putTableUse(String statement, TableUse use) {
+    if (tableUses.size() >= TABLE_USES_MAX) {
+      tableUses.clear();
+    }
+    tableUses.put(statement, use);
   }
 
   Analysis get(String text) {

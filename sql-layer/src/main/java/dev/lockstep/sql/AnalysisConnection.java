@@ -168,6 +168,21 @@ final class AnalysisConnection implements AutoCloseable {
     }
   }
 
+  /** The tables that a statement uses; null if the schema is not the expected one. */
+  TableUse tableUse(String sql, int schemaVersion) throws SQLException {
+    begin.execute();
+    try {
+      return readSchema() == schemaVersion ? TableUse.of(sql, connection) : null;
+    } catch (SQLException e) {
+      if (SqlErrors.classify(e).isStatementError()) {
+        return TableUse.UNKNOWN;
+      }
+      throw e;
+    } finally {
+      end();
+    }
+  }
+
   private Schema schema() throws SQLException {
     if (schema == null) {
       schema = new Schema(connection);

@@ -189,6 +189,39 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
+   * The tables that a statement uses under one schema, remembered as answers are. May block on the
+   * disk.
+   *
+   * @param sql one statement, as it stands in the log
+   * @return {@link TableUse#UNKNOWN} also if it does not compile, or the file has another schema
+   * @throws SQLException a fault of this node
+   */
+  public TableUse tableUse(String sql, int schemaVersion) throws SQLException {
+    AnalysisCache present = cache;
+    if (present.schemaVersion() != schemaVersion || sql.length() > TableUse.CHARACTERS_MAX) {
+      return TableUse.UNKNOWN;
+    }
+    TableUse use = present.tableUse(sql);
+    if (use != null) {
+      return use;
+    }
+    try {
+      use =
+          pool.use(
+              sql.length(),
+              Patience.ENDLESS,
+              connection -> connection.tableUse(sql, schemaVersion));
+    } catch (StatementException tooMuchToAnalyse) {
+      return TableUse.UNKNOWN;
+    }
+    if (use == null) {
+      return TableUse.UNKNOWN;
+    }
+    present.putTableUse(sql, use);
+    return use;
+  }
+
+  /**
    * The ranges of rows as a connection sees them, with all their columns. May block on the disk.
    *
    * @param keys rowids, or primary keys if the table has no rowids; those of no row are left out

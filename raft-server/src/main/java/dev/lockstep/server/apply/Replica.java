@@ -169,6 +169,11 @@ public final class Replica implements StateMachine, AutoCloseable {
     return writer.applied();
   }
 
+  /** Index and schema as of the last commit. */
+  public StateVersion version() {
+    return writer.version();
+  }
+
   @Override
   public long appliedIndex() {
     return writer.applied().index();

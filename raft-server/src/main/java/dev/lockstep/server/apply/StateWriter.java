@@ -46,6 +46,7 @@ final class StateWriter {
   private BatchApplier applier;
 
   private volatile AppliedState applied;
+  private volatile StateVersion version;
 
   private volatile Path currentFile;
 
@@ -92,6 +93,10 @@ final class StateWriter {
 
   AppliedState applied() {
     return applied;
+  }
+
+  StateVersion version() {
+    return version;
   }
 
   Path currentFile() {
@@ -156,6 +161,7 @@ final class StateWriter {
     lastChangeIndex = applier.lastChangeIndex();
     access.setSchema(applier.schemaStamp());
     applied = applier.state();
+    version = new StateVersion(applied.index(), (int) applier.schemaVersion());
   }
 
   /** Called by the applier, after the commit of a command that wants the content as it is then. */

@@ -1,6 +1,10 @@
 package dev.lockstep.server.log;
 
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Waits so that the thread's pool, if it limits how many run, lets another one run meanwhile. */
 public final class Blocking {
@@ -18,6 +22,22 @@ public final class Blocking {
       run(event::join);
     }
     return event.join();
+  }
+
+  /** Waits until the event has happened or was cancelled, but no longer than the given time. */
+  public static void await(CompletableFuture<?> event, long millis) {
+    run(
+        () -> {
+          try {
+            event.get(millis, TimeUnit.MILLISECONDS);
+          } catch (TimeoutException | ExecutionException | CancellationException e) {
+            // The caller looks at the event.
+          } catch (InterruptedException e) {
+            // Further timed waits would return at once, so this one lasts until the event.
+            event.handle((result, failure) -> result).join();
+            Thread.currentThread().interrupt();
+          }
+        });
   }
 
   public static void run(Runnable waiting) {

@@ -2,6 +2,7 @@ package dev.lockstep.server.log;
 
 import java.io.IOException;
 import java.net.BindException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
@@ -136,6 +137,11 @@ public final class RecoveringLog implements ReplicatedLog {
     } else {
       readIndex(completion);
     }
+  }
+
+  @Override
+  public ByteBuffer committedCommand(long index) {
+    return pause == null ? current.committedCommand(index) : null;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.lockstep.server.log;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,17 @@ public interface ReplicatedLog extends AutoCloseable {
    */
   default void leasedReadIndex(ReadIndexCompletion completion) {
     readIndex(completion);
+  }
+
+  /**
+   * The command of an entry that is not applied yet. Unlike the other methods, it may block on the
+   * disk.
+   *
+   * @return null unless this member has the entry and knows that it is committed; an empty buffer
+   *     for an entry of the engine's own
+   */
+  default ByteBuffer committedCommand(long index) {
+    return null;
   }
 
   /** What this member knows of itself and the leader now; cheap. */
@@ -169,5 +181,12 @@ public interface ReplicatedLog extends AutoCloseable {
      *     is null: the read may run now
      */
     void completed(long index, LogFailure failure);
+
+    /**
+     * The read index is known, but not applied yet. A log need not tell this.
+     *
+     * @param withdraw makes the log forget the read, which may then never be completed
+     */
+    default void found(long index, Runnable withdraw) {}
   }
 }

@@ -1,24 +1,42 @@
 package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
+import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.apply.StateVersion;
 import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Waits until this node's state is as new as a request needs it. Safe for use by several threads.
  */
 public final class Freshness {
+  private static final Logger LOG = LoggerFactory.getLogger(Freshness.class);
+
   /** Time that a read waits for what its session has seen. */
   private static final long SESSION_WAIT_MILLIS = 2_000;
 
+  /** Applying counts as stalled when it has stored nothing for so long while a read waits. */
+  private static final long STALL_MILLIS = 4;
+
+  /** A read that cannot pass looks again at growing intervals, up to this one. */
+  private static final long BACKOFF_MILLIS_MAX = 32;
+
   private final ServedDatabase database;
+
+  /** Of the last state after which applying stalled; null before the first time. */
+  private volatile UnappliedWrites unapplied;
 
   /** When a read index was asked for that this node has applied; the state is at least as new. */
   private volatile long freshSinceNanos;
@@ -31,10 +49,20 @@ public final class Freshness {
 
   /** Waits as the consistency of a read demands; returns the index that its state must have. */
   public long await(Request request, Execute execute) throws RefusedException {
+    return await(request, execute, null);
+  }
+
+  /**
+   * The same, but not for a long write that leaves the tables of the queries alone.
+   *
+   * @param queries all that will be read in that state; null if that is not known yet
+   */
+  long await(Request request, Execute execute, Plan queries) throws RefusedException {
     database.replica().reading();
     return switch (execute.consistency()) {
-      case LINEARIZABLE -> awaitCommitted(request);
-      case BOUNDED -> isFreshWithin(execute.maxStalenessMillis()) ? 0 : awaitCommitted(request);
+      case LINEARIZABLE -> awaitCommitted(request, queries);
+      case BOUNDED ->
+          isFreshWithin(execute.maxStalenessMillis()) ? 0 : awaitCommitted(request, queries);
       case SESSION -> awaitSeen(request, execute.appliedIndexMin());
       case LOCAL -> 0;
     };
@@ -44,10 +72,22 @@ public final class Freshness {
    * Waits until all is applied that was committed before the call; returns an index that has it.
    */
   public long awaitCommitted(Request request) throws RefusedException {
+    return awaitCommitted(request, null);
+  }
+
+  private long awaitCommitted(Request request, Plan queries) throws RefusedException {
     long askedNanos = System.nanoTime();
-    CompletableFuture<LogFailure> found = new CompletableFuture<>();
-    database.readIndex((index, failure) -> found.complete(failure));
-    LogFailure failure = request.await(found);
+    ReadIndex read = new ReadIndex();
+    database.readIndex(read);
+    if (queries != null && !read.applied.isDone()) {
+      StateVersion sufficient = awaitOrPass(request, read, queries);
+      if (sufficient != null) {
+        // The state as a whole is not fresh, so this does not count for bounded reads.
+        read.withdraw.run();
+        return sufficient.index();
+      }
+    }
+    LogFailure failure = request.await(read.applied);
     if (failure != null) {
       throw new RefusedException(database.failureOfRead(failure));
     }
@@ -56,6 +96,44 @@ public final class Freshness {
       everFresh = true;
     }
     return database.replica().appliedIndex();
+  }
+
+  /**
+   * Waits for the read index to be applied, and looks at the entries before it whenever applying
+   * has made no progress for a moment.
+   *
+   * @return a state in which the queries have the results that they have at the read index; null if
+   *     the caller is to wait for that index
+   */
+  private StateVersion awaitOrPass(Request request, ReadIndex read, Plan queries) {
+    BooleanSupplier wanted = () -> !read.applied.isDone();
+    try {
+      for (long millis = STALL_MILLIS; ; millis = Math.min(2 * millis, BACKOFF_MILLIS_MAX)) {
+        StateVersion state = database.replica().version();
+        UnappliedWrites writes = unapplied;
+        if (writes != null
+            && writes.state().equals(state)
+            && read.withdraw != null
+            && writes.leaveAlone(queries, read.index, wanted)) {
+          return state;
+        }
+        if (request.await(read.applied, millis)) {
+          return null;
+        }
+        noteIfStalled(state);
+      }
+    } catch (SQLException | ProtocolException e) {
+      // Whoever applies the entries, or runs the queries, meets the same fault and reports it.
+      LOG.debug("a read waits, because the entries before it cannot be examined", e);
+      return null;
+    }
+  }
+
+  private synchronized void noteIfStalled(StateVersion state) {
+    if (state.equals(database.replica().version())
+        && (unapplied == null || !unapplied.state().equals(state))) {
+      unapplied = new UnappliedWrites(state, database.analyzer(), database.log()::committedCommand);
+    }
   }
 
   private boolean isFreshWithin(long millis) {
@@ -96,6 +174,28 @@ public final class Freshness {
       RefusedException.throwIfAny(request.await(applied));
     } finally {
       waiting.cancel();
+    }
+  }
+
+  /** What the log has said about one read. */
+  private static final class ReadIndex implements ReplicatedLog.ReadIndexCompletion {
+    /** Completed with null when the index is applied, or with the reason why it will not be. */
+    final CompletableFuture<LogFailure> applied = new CompletableFuture<>();
+
+    volatile long index;
+
+    /** Null until the index is known. */
+    volatile Runnable withdraw;
+
+    @Override
+    public void found(long readIndex, Runnable withdrawRead) {
+      index = readIndex;
+      withdraw = withdrawRead;
+    }
+
+    @Override
+    public void completed(long appliedIndex, LogFailure failure) {
+      applied.complete(failure);
     }
   }
 }

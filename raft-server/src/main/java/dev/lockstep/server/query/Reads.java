@@ -56,7 +56,7 @@ public final class Reads {
 
   /** Runs queries in autocommit mode. Blocks. */
   public ServerMessage read(Request request, Execute execute, Plan plan) throws RefusedException {
-    long indexMin = freshness.await(request, execute);
+    long indexMin = freshness.await(request, execute, plan);
     ReaderPool.Lease lease = readers.take(request);
     try {
       // The client may have seen a commit of which the replica has not told yet.

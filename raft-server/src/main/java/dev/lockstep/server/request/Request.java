@@ -121,13 +121,30 @@ public abstract class Request implements RequestOutcome.Recipient {
    * finds out.
    */
   public final <T> T await(CompletableFuture<T> event) throws RefusedException {
-    if (!event.isDone() && (ended != null || !outcome.run(() -> event.cancel(false)))) {
-      event.cancel(false);
-    }
+    cancelAtEnd(event);
     try {
       return Blocking.join(event);
     } catch (CancellationException e) {
       throw new RefusedException(whyEnded());
+    }
+  }
+
+  /**
+   * The same for a limited time.
+   *
+   * @return whether {@link #await(CompletableFuture)} would now end without waiting
+   */
+  public final boolean await(CompletableFuture<?> event, long millis) {
+    cancelAtEnd(event);
+    if (!event.isDone()) {
+      Blocking.await(event, millis);
+    }
+    return event.isDone();
+  }
+
+  private void cancelAtEnd(CompletableFuture<?> event) {
+    if (!event.isDone() && (ended != null || !outcome.run(() -> event.cancel(false)))) {
+      event.cancel(false);
     }
   }
 

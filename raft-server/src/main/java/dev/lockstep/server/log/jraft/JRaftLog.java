@@ -23,6 +23,7 @@ import dev.lockstep.server.log.StateMachine;
 import dev.lockstep.server.log.TransferPace;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -407,6 +408,11 @@ public final class JRaftLog implements ReplicatedLog {
     if (node.lease().takeRenewal()) {
       readIndex((renewed, failure) -> {});
     }
+  }
+
+  @Override
+  public ByteBuffer committedCommand(long index) {
+    return refusing ? null : node.committedCommand(index);
   }
 
   @Override

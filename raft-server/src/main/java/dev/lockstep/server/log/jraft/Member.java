@@ -7,6 +7,8 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.BallotBox;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.ReplicatorType;
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
+import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
@@ -18,11 +20,13 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosure;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
+import com.alipay.sofa.jraft.storage.LogManager;
 import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.lockstep.server.log.ReadLease;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -49,6 +53,9 @@ final class Member extends NodeImpl implements ReadRounds.Engine {
   /** Knows what is committed; the engine's own {@code getLastCommittedIndex} lags. */
   private static final VarHandle BALLOT_BOX =
       EngineFields.find(NodeImpl.class, "ballotBox", BallotBox.class);
+
+  private static final VarHandle LOG_MANAGER =
+      EngineFields.find(NodeImpl.class, "logManager", LogManager.class);
 
   private final ReadIndexRequest ownRead;
   private final ReadLease lease = new ReadLease(System::nanoTime, System::currentTimeMillis);
@@ -240,6 +247,21 @@ final class Member extends NodeImpl implements ReadRounds.Engine {
       // Not active any more; whoever waits is told when the log is closed.
       return 0;
     }
+  }
+
+  /** See {@link dev.lockstep.server.log.ReplicatedLog#committedCommand}. */
+  ByteBuffer committedCommand(long index) {
+    // Beyond its own commit index, a follower may hold entries that the leader will replace.
+    if (index > ((BallotBox) BALLOT_BOX.get((NodeImpl) this)).getLastCommittedIndex()) {
+      return null;
+    }
+    LogEntry entry = ((LogManager) LOG_MANAGER.get((NodeImpl) this)).getEntry(index);
+    if (entry == null) {
+      return null;
+    }
+    return entry.getType() == EntryType.ENTRY_TYPE_DATA
+        ? entry.getData().asReadOnlyBuffer()
+        : ByteBuffer.allocate(0);
   }
 
   /** Forgets how far another member is, and finds it out anew, if this member leads. */

@@ -60,6 +60,23 @@ final class OpenReads {
       }
     }
 
+    /** Tells the read its index, which is not applied yet. */
+    void found(long index) {
+      ReadIndexCompletion waiting = completion.get();
+      if (waiting != null) {
+        waiting.found(index, this::withdraw);
+      }
+    }
+
+    private void withdraw() {
+      completion.set(null);
+      open.remove(this);
+    }
+
+    boolean isOver() {
+      return completion.get() == null;
+    }
+
     void end(long index, LogFailure failure) {
       ReadIndexCompletion waiting = completion.getAndSet(null);
       if (waiting == null) {

@@ -179,6 +179,7 @@ final class ReadRounds {
   /** Ends reads that know their index when that is applied. */
   void whenApplied(long index, List<OpenRead> reads) {
     if (!isApplied(index)) {
+      reads.forEach(read -> read.found(index));
       synchronized (this) {
         if (index > appliedIndex) {
           behind.computeIfAbsent(index, key -> new ArrayList<>()).addAll(reads);
@@ -206,6 +207,8 @@ final class ReadRounds {
     applied(engine.appliedIndex());
     synchronized (this) {
       looking = false;
+      behind.values().forEach(reads -> reads.removeIf(OpenRead::isOver));
+      behind.values().removeIf(List::isEmpty);
       if (!behind.isEmpty()) {
         lookSoon();
       }
