@@ -41,6 +41,9 @@ final class LogHolds implements LogHold.Source {
   /** After a longer hold the clients' own renewals of their named locks may come too late. */
   private static final long RENEWALS_WAIT_MILLIS = 10_000;
 
+  /** What a hold of this length has proposed takes long enough to apply that reads would notice. */
+  private static final long SLOW_APPLY_MILLIS = 50;
+
   private static final int TEXT_CHARACTERS = 100;
 
   private final ReplicatedLog log;
@@ -127,6 +130,9 @@ final class LogHolds implements LogHold.Source {
     /** Whose named locks are to be kept. */
     private volatile Set<SessionId> locked = Set.of();
 
+    /** Whether the long work has given its entry to the log. */
+    private volatile boolean proposed;
+
     // Guarded by this.
     private Runnable lastEntry = () -> {};
     private boolean ending;
@@ -202,7 +208,8 @@ final class LogHolds implements LogHold.Source {
 
     @Override
     public boolean pass(BooleanSupplier proposal) {
-      return passing(proposal::getAsBoolean);
+      proposed = passing(proposal::getAsBoolean);
+      return proposed;
     }
 
     /** As {@link #pass}. One thread at a time, for the log lets only one through. */
@@ -219,11 +226,15 @@ final class LogHolds implements LogHold.Source {
     @Override
     public void close() {
       if (closed.compareAndSet(false, true)) {
-        try {
-          timer.execute(this::end);
-        } catch (RejectedExecutionException stopped) {
-          end();
-        }
+        onTimer(this::end);
+      }
+    }
+
+    private void onTimer(Runnable task) {
+      try {
+        timer.execute(task);
+      } catch (RejectedExecutionException stopped) {
+        task.run();
       }
     }
 
@@ -232,17 +243,38 @@ final class LogHolds implements LogHold.Source {
       if (present != null) {
         present.cancel(false);
       }
+      CompletableFuture<?> applied = null;
       try {
         proposeLast();
+        applied = barrierAfterSlowEntry();
       } catch (RuntimeException e) {
         LOG.error("numbers were not given back, or sessions with named locks not renewed", e);
       } finally {
         // Whatever became of these: else nobody could write any more.
-        try {
-          kept.close();
-        } finally {
-          free.release();
+        if (applied == null) {
+          release();
+        } else {
+          var unused = applied.thenRun(() -> onTimer(this::release));
         }
+      }
+    }
+
+    /**
+     * Other writes cannot be applied before a slow entry anyway. Once committed behind it, they
+     * would make the reads of their tables wait too, so they stay out of the log until then.
+     *
+     * @return null if they may go on at once
+     */
+    private CompletableFuture<?> barrierAfterSlowEntry() {
+      boolean slow = System.nanoTime() - begun > TimeUnit.MILLISECONDS.toNanos(SLOW_APPLY_MILLIS);
+      return proposed && slow ? passing(() -> passBarrier(SessionId.NONE)) : null;
+    }
+
+    private void release() {
+      try {
+        kept.close();
+      } finally {
+        free.release();
       }
     }
 

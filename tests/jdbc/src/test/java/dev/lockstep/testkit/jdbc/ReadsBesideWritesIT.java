@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.testkit.LocalCluster;
@@ -55,6 +56,10 @@ final class ReadsBesideWritesIT {
       INSERT INTO large VALUES (1, 1); INSERT INTO child VALUES (1); INSERT INTO other VALUES (7)
       """;
 
+  private static final String SLOW_WRITE =
+      "INSERT INTO audit WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n"
+          + " WHERE i < 2000000) SELECT max(i) FROM n";
+
   @TempDir static Path directory;
   private static LocalCluster cluster;
   private static String leader;
@@ -102,12 +107,19 @@ final class ReadsBesideWritesIT {
     cluster.tamper(
         node,
         command -> {
-          if (command instanceof ExecuteCommand || command instanceof TransactionCommand) {
+          if (isWriteOfClient(command)) {
             stalled.complete(null);
             applyAgain.join();
           }
           return command;
         });
+  }
+
+  /** Before a long write, the leader sets numbers of sequences aside by a write of its own. */
+  private static boolean isWriteOfClient(Command command) {
+    return command instanceof TransactionCommand
+        || (command instanceof ExecuteCommand execute
+            && !execute.statements().get(0).call().sql().matches("(?s)UPDATE \\S*numbers.*"));
   }
 
   private boolean write(String sql) throws SQLException {
@@ -146,6 +158,28 @@ final class ReadsBesideWritesIT {
     assertPasses("SELECT n FROM other", 7);
     assertWaits("SELECT n FROM large", 2);
     update.get();
+  }
+
+  @Test
+  void writeBehindLongOneStaysOutOfTheLogSoThatItsTableCanBeRead() throws Exception {
+    try (Connection second = DriverManager.getConnection(cluster.jdbcUrl(leader));
+        Statement statement = second.createStatement()) {
+      // Opens its session while the log is free.
+      statement.execute("PRAGMA application_id = 1");
+      stall(leader);
+      Future<?> slow = threads.submit(() -> write(SLOW_WRITE));
+      stalled.get();
+      Future<?> small = threads.submit(() -> statement.execute("INSERT INTO other VALUES (8)"));
+      assertThatThrownBy(() -> small.get(WAITING_MILLIS, TimeUnit.MILLISECONDS))
+          .isInstanceOf(TimeoutException.class);
+
+      assertPasses("SELECT max(n) FROM other", 7);
+
+      applyAgain.complete(null);
+      slow.get();
+      small.get();
+      assertThat(read("SELECT max(n) FROM other")).isEqualTo(8);
+    }
   }
 
   @Test
