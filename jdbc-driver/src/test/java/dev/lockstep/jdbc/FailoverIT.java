@@ -133,13 +133,13 @@ final class FailoverIT {
   void anAnswerInAVersionThatTheDriverDoesNotSpeakIsRefused() {
     for (int i = 0; i < 3; i++) {
       cluster.greetWith(
-          i, new Welcome(3, "n" + i, "c-1", "9.9.0", "3.99.0", 1, 1, cluster.topology()));
+          i, new Welcome(99, "n" + i, "c-1", "9.9.0", "3.99.0", 1, 1, cluster.topology()));
     }
     assertThatThrownBy(() -> connect(""))
         .isInstanceOfSatisfying(
             SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("08P01"))
         .hasMessageContaining(
-            "Lockstep 9.9.0 answers in version 3 of the protocol, which this driver does not"
+            "Lockstep 9.9.0 answers in version 99 of the protocol, which this driver does not"
                 + " speak: use a newer driver");
   }
 

@@ -111,8 +111,20 @@ public record RowLock(
 
   /** The same with the keys as further columns at the end. */
   public String withKeys(Map<String, ? extends Collection<?>> taken) {
-    String more = keys.stream().map(key -> ", " + key.expression()).collect(Collectors.joining());
-    return from(items + more, "NOT IN", taken);
+    return from(itemsAndKeys(), "NOT IN", taken);
+  }
+
+  /**
+   * The query of no other rows than these, with the keys as further columns at the end.
+   *
+   * @param rows keys by table. They become literals, so they may come from a client
+   */
+  public String withKeysAmong(Map<String, ? extends Collection<?>> rows) {
+    return from(itemsAndKeys(), "IN", rows);
+  }
+
+  private String itemsAndKeys() {
+    return items + keys.stream().map(key -> ", " + key.expression()).collect(Collectors.joining());
   }
 
   private String from(String select, String in, Map<String, ? extends Collection<?>> rows) {

@@ -26,7 +26,9 @@ final class NodeStatusClient {
       socket.setSoTimeout(PATIENCE_MILLIS);
       socket.connect(new InetSocketAddress(host, port), PATIENCE_MILLIS);
       send(
-          socket, 1, new ClientMessage.Hello(Frame.VERSION, Frame.VERSION, database, "", Map.of()));
+          socket,
+          1,
+          new ClientMessage.Hello(Frame.OLDEST_VERSION, Frame.VERSION, database, "", Map.of()));
       answerTo(socket, 1);
       send(socket, 2, new ClientMessage.GetStatus());
       Message answer = answerTo(socket, 2);

@@ -494,6 +494,22 @@ public sealed interface ClientMessage extends Message {
       steps.forEach(step -> step.encode(out));
     }
 
+    /** As version 1 or 2 of the protocol has it. */
+    Resume withoutLockedRows() {
+      return new Resume(
+          session,
+          transaction,
+          readOnly,
+          options,
+          clockMillis,
+          seed,
+          timeoutMillis,
+          consistency,
+          appliedIndexMin,
+          maxStalenessMillis,
+          steps.stream().map(ScriptStep::withoutLockedRows).toList());
+    }
+
     static Resume decode(WireReader in) {
       SessionId session = SessionId.decode(in);
       long transaction = in.readNonNegativeLong("transaction");

@@ -12,7 +12,7 @@ public record Frame(int requestId, Message message) {
   public static final int HEADER_BYTES = 5;
 
   /** The newest version of the protocol that this code speaks. */
-  public static final int VERSION = 2;
+  public static final int VERSION = 3;
 
   /** The oldest one. */
   public static final int OLDEST_VERSION = 1;
@@ -54,13 +54,16 @@ public record Frame(int requestId, Message message) {
   }
 
   private static Message inVersion(Message message, int version) {
-    return version == 1 && message instanceof ServerMessage.Stepped step
-        ? step.withoutNumbers()
-        : message;
+    if (version >= LockedRows.VERSION) {
+      return message;
+    } else if (message instanceof ServerMessage.Stepped step) {
+      return step.inVersion(version);
+    }
+    return message instanceof ClientMessage.Resume resume ? resume.withoutLockedRows() : message;
   }
 
   private static void checkFits(int length, int version) {
-    if (version < VERSION && length > Limits.frameBytesMax(version)) {
+    if (version == 1 && length > Limits.frameBytesMax(version)) {
       throw new ProtocolException(
           "message of "
               + length

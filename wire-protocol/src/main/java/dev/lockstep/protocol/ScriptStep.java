@@ -12,6 +12,7 @@ import java.util.List;
  * @param maxRows as there
  * @param seen from the {@link Receipt} of the step
  * @param numbers from there too
+ * @param lockedRows from there too
  * @param fetched the results that came with a cursor
  */
 public record ScriptStep(
@@ -21,9 +22,11 @@ public record ScriptStep(
     List<StatementCall> calls,
     Fingerprint seen,
     List<NumberRange> numbers,
+    List<LockedRows> lockedRows,
     List<Fetched> fetched) {
   private static final int WANTS_KEYS = 1;
   private static final int HAS_NUMBERS = 2;
+  private static final int HAS_LOCKED_ROWS = 4;
 
   /**
    * How much of a result was received.
@@ -51,13 +54,14 @@ public record ScriptStep(
   public ScriptStep {
     calls = List.copyOf(calls);
     numbers = List.copyOf(numbers);
+    lockedRows = List.copyOf(lockedRows);
     fetched = List.copyOf(fetched);
     if (calls.isEmpty()) {
       throw new IllegalArgumentException("a step without a statement");
     }
   }
 
-  /** A step without numbers. */
+  /** A step without numbers and locked rows. */
   public ScriptStep(
       GeneratedKeys keys,
       int fetchSize,
@@ -65,14 +69,24 @@ public record ScriptStep(
       List<StatementCall> calls,
       Fingerprint seen,
       List<Fetched> fetched) {
-    this(keys, fetchSize, maxRows, calls, seen, List.of(), fetched);
+    this(keys, fetchSize, maxRows, calls, seen, List.of(), List.of(), fetched);
+  }
+
+  ScriptStep withoutLockedRows() {
+    return new ScriptStep(keys, fetchSize, maxRows, calls, seen, numbers, List.of(), fetched);
   }
 
   public void encode(WireWriter out) {
-    out.writeByte((keys.wanted() ? WANTS_KEYS : 0) | (numbers.isEmpty() ? 0 : HAS_NUMBERS));
+    out.writeByte(
+        (keys.wanted() ? WANTS_KEYS : 0)
+            | (numbers.isEmpty() ? 0 : HAS_NUMBERS)
+            | (lockedRows.isEmpty() ? 0 : HAS_LOCKED_ROWS));
     keys.encodeColumns(out);
     if (!numbers.isEmpty()) {
       NumberRange.encodeAll(out, numbers);
+    }
+    if (!lockedRows.isEmpty()) {
+      LockedRows.encodeAll(out, lockedRows);
     }
     out.writeVarInt(fetchSize);
     out.writeVarLong(maxRows);
@@ -84,11 +98,13 @@ public record ScriptStep(
 
   public static ScriptStep decode(WireReader in) {
     int flags = in.readByte();
-    if ((flags & ~(WANTS_KEYS | HAS_NUMBERS)) != 0) {
+    if ((flags & ~(WANTS_KEYS | HAS_NUMBERS | HAS_LOCKED_ROWS)) != 0) {
       throw new ProtocolException("unknown flags of a step: " + flags);
     }
     GeneratedKeys keys = GeneratedKeys.decodeColumns(in, (flags & WANTS_KEYS) != 0);
     List<NumberRange> numbers = (flags & HAS_NUMBERS) == 0 ? List.of() : NumberRange.decodeAll(in);
+    List<LockedRows> lockedRows =
+        (flags & HAS_LOCKED_ROWS) == 0 ? List.of() : LockedRows.decodeAll(in);
     int fetchSize = in.readNonNegativeInt(Integer.MAX_VALUE, "fetch size");
     long maxRows = in.readNonNegativeLong("row limit");
     Fingerprint seen = Fingerprint.decode(in);
@@ -98,6 +114,6 @@ public record ScriptStep(
       fetched.add(Fetched.decode(in));
     }
     return new ScriptStep(
-        keys, fetchSize, maxRows, StatementCall.decodeAll(in), seen, numbers, fetched);
+        keys, fetchSize, maxRows, StatementCall.decodeAll(in), seen, numbers, lockedRows, fetched);
   }
 }

@@ -245,6 +245,7 @@ public sealed interface ServerMessage extends Message {
   record Stepped(Receipt receipt, Executed executed, Failure failure) implements ServerMessage {
     private static final int FAILED = 1;
     private static final int HAS_NUMBERS = 2;
+    private static final int HAS_LOCKED_ROWS = 4;
 
     public Stepped {
       if ((executed == null) == (failure == null)) {
@@ -260,10 +261,17 @@ public sealed interface ServerMessage extends Message {
     @Override
     public void encode(WireWriter out) {
       boolean numbered = !receipt.numbers().isEmpty();
+      boolean locked = !receipt.lockedRows().isEmpty();
       receipt.encode(out);
-      out.writeByte((failure == null ? 0 : FAILED) | (numbered ? HAS_NUMBERS : 0));
+      out.writeByte(
+          (failure == null ? 0 : FAILED)
+              | (numbered ? HAS_NUMBERS : 0)
+              | (locked ? HAS_LOCKED_ROWS : 0));
       if (numbered) {
         NumberRange.encodeAll(out, receipt.numbers());
+      }
+      if (locked) {
+        LockedRows.encodeAll(out, receipt.lockedRows());
       }
       if (failure != null) {
         failure.encode(out);
@@ -272,19 +280,23 @@ public sealed interface ServerMessage extends Message {
       }
     }
 
-    /** As version 1 of the protocol has it. */
-    Stepped withoutNumbers() {
-      return new Stepped(receipt.withNumbers(List.of()), executed, failure);
+    /** As version 1 or 2 of the protocol has it. */
+    Stepped inVersion(int version) {
+      Receipt older = receipt.withLockedRows(List.of());
+      return new Stepped(version == 1 ? older.withNumbers(List.of()) : older, executed, failure);
     }
 
     static Stepped decode(WireReader in) {
       Receipt receipt = Receipt.decode(in);
       int flags = in.readByte();
-      if ((flags & ~(FAILED | HAS_NUMBERS)) != 0) {
+      if ((flags & ~(FAILED | HAS_NUMBERS | HAS_LOCKED_ROWS)) != 0) {
         throw new ProtocolException("unknown flags of a step: " + flags);
       }
       if ((flags & HAS_NUMBERS) != 0) {
         receipt = receipt.withNumbers(NumberRange.decodeAll(in));
+      }
+      if ((flags & HAS_LOCKED_ROWS) != 0) {
+        receipt = receipt.withLockedRows(LockedRows.decodeAll(in));
       }
       return (flags & FAILED) != 0
           ? new Stepped(receipt, null, Failure.decode(in))
@@ -380,6 +392,12 @@ public sealed interface ServerMessage extends Message {
       int row,
       Topology topology)
       implements ServerMessage {
+    /**
+     * The first version of the protocol in which a node waits for a locked row before it answers
+     * BUSY, so that the client asks again without a pause.
+     */
+    public static final int ROW_WAIT_VERSION = 3;
+
     public Failure {
       if (!isSqlState(sqlState)) {
         throw new IllegalArgumentException("SQLSTATE of five characters expected: " + sqlState);

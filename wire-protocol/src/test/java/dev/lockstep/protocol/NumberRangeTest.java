@@ -44,7 +44,8 @@ final class NumberRangeTest {
   void resumedStepHasThemBehindItsKeys() {
     List<StatementCall> calls = List.of(new StatementCall("I"));
     ScriptStep step =
-        new ScriptStep(GeneratedKeys.KEY, 0, 0, calls, Fingerprint.ZERO, NUMBERS, List.of());
+        new ScriptStep(
+            GeneratedKeys.KEY, 0, 0, calls, Fingerprint.ZERO, NUMBERS, List.of(), List.of());
     WireWriter out = new WireWriter();
 
     step.encode(out);

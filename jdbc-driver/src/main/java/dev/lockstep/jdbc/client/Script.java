@@ -29,6 +29,7 @@ final class Script {
           request.calls(),
           receipt.seen(),
           receipt.numbers(),
+          receipt.lockedRows(),
           cursors.stream().map(Cursor::fetched).toList());
     }
   }

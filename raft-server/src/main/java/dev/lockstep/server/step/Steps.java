@@ -32,6 +32,7 @@ import dev.lockstep.server.transaction.DrawnKeys;
 import dev.lockstep.server.transaction.KeyedStep;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.ProvisionalTransaction;
+import dev.lockstep.server.transaction.RowChoice;
 import dev.lockstep.server.transaction.RowTakenException;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.write.Writes;
@@ -366,7 +367,8 @@ public final class Steps {
         !transaction.provisional().definesSchema() && drawsKeys(plan)
             ? keyed(plan, commands, 0)
             : null;
-    StepResult result = run(plan, commands, keyed, transaction.provisional());
+    RowChoice choice = new RowChoice(List.of());
+    StepResult result = run(plan, commands, keyed, choice, transaction.provisional());
     if (result.result() == ProvisionalTransaction.NO_ROOM) {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
     }
@@ -376,7 +378,8 @@ public final class Steps {
     Receipt receipt =
         transaction
             .receipt(result.seen(), keyed == null ? 0 : keyed.firstKey())
-            .withNumbers(numbers);
+            .withNumbers(numbers)
+            .withLockedRows(choice.rows());
     return result.result() instanceof CommandResult.Executed executed
         ? new ServerMessage.Stepped(
             receipt, new ServerMessage.Executed(index, false, executed.results()), null)
@@ -435,6 +438,7 @@ public final class Steps {
       Plan plan,
       List<StatementCommand> commands,
       KeyedStep keyed,
+      RowChoice choice,
       ProvisionalTransaction provisional)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     NodeValueRule.admit(plan, commands, provisional);
@@ -444,7 +448,7 @@ public final class Steps {
       return keyed == null ? provisional.step(commands) : provisional.step(keyed);
     }
     try {
-      return provisional.stepLocking(commands.get(0), lock);
+      return provisional.stepLocking(commands.get(0), lock, choice);
     } catch (RowTakenException e) {
       throw OpenTransaction.refusal(e);
     }
@@ -480,7 +484,7 @@ public final class Steps {
       isPlaceholder = plan.joinsSystemTables();
       KeyedStep keyed = given == 0 ? null : keyed(plan, commands, given);
       firstKey = keyed == null ? 0 : given;
-      result = run(plan, commands, keyed, provisional);
+      result = run(plan, commands, keyed, new RowChoice(step.lockedRows()), provisional);
     } catch (RefusedException e) {
       // Was it refused then, and for the same reason? Or is a table gone, or another one now?
       result = refusal(e, provisional);

@@ -1,6 +1,7 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.LockedRows;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
  */
 final class LockingStep {
   /** Rows that one statement locks. */
-  private static final int ROWS_MAX = 100_000;
+  private static final int ROWS_MAX = LockedRows.KEYS_MAX;
 
   /** Of more rows, a query locks the ranges that it has read in place of each row's. */
   private static final int ROW_RANGES_MAX = 128;
@@ -77,14 +78,17 @@ final class LockingStep {
     return context.writer.connection().writer();
   }
 
-  End run(NewStep step)
+  End run(NewStep step, RowChoice choice)
       throws SQLException, Dissolved, Interrupted, TransactionLostException, LockWaitException {
     session.validate();
     BitSet needs = executor.prepare(step.ranges(), step.ranges().reads());
     List<KeyRange> reads = step.ranges().reads(writer());
     boolean skips = lock.whenTaken() == WhenTaken.SKIP;
-    Map<String, Set<Object>> skipped = skips ? lockedByOthers() : Map.of();
-    String keyQuery = lock.withKeys(skipped);
+    Map<String, Set<Object>> skipped = skips && !choice.isMade() ? lockedByOthers() : Map.of();
+    String keyQuery =
+        skips && choice.isMade()
+            ? lock.withKeysAmong(choice.keysByTable())
+            : lock.withKeys(skipped);
     if (!fits(keyQuery)) {
       return refusal("too many rows are locked for SKIP LOCKED to pass them");
     }
@@ -118,8 +122,11 @@ final class LockingStep {
     } catch (RowTakenException e) {
       return new End(null, e);
     }
-    String named = skips && keys instanceof CommandResult.Executed ? queryOf(rows) : null;
-    if (named != null) {
+    Map<String, List<Object>> found =
+        skips && keys instanceof CommandResult.Executed ? keysOf(rows) : null;
+    String named = found == null ? null : lock.queryOf(found);
+    if (named != null && fits(named)) {
+      choice.make(found);
       Stream<KeyRange> others =
           reads.stream()
               .filter(
@@ -223,19 +230,20 @@ final class LockingStep {
                     identity)));
   }
 
-  /** The query of just these rows; null if they cannot be named. */
-  private String queryOf(List<Lock> rows) {
-    // Bytes that are not UTF-8 were replaced, and no literal finds them again.
-    if (hasOwnRows
-        || rows.stream()
-            .anyMatch(row -> row.rowKey() instanceof String text && text.indexOf('\uFFFD') >= 0)) {
+  /** The keys of these rows by table; null if a query cannot name them. */
+  private Map<String, List<Object>> keysOf(List<Lock> rows) {
+    if (hasOwnRows || !rows.stream().allMatch(row -> hasLiteral(row.rowKey()))) {
       return null;
     }
     Map<String, List<Object>> found = new HashMap<>();
     lock.keys().forEach(key -> found.put(key.table(), new ArrayList<>()));
     rows.forEach(row -> found.get(row.range().table()).add(row.rowKey()));
-    String query = lock.queryOf(found);
-    return query != null && fits(query) ? query : null;
+    return found;
+  }
+
+  private static boolean hasLiteral(Object key) {
+    // Bytes that are not UTF-8 were replaced, and no literal finds them again.
+    return key instanceof String text ? text.indexOf('\uFFFD') < 0 : key instanceof Long;
   }
 
   private static NewStep withText(NewStep step, String sql) {

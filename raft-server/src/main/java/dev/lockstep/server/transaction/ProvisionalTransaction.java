@@ -260,7 +260,7 @@ public final class ProvisionalTransaction {
    *
    * @throws RowTakenException if another transaction has a row; then this is no step
    */
-  public StepResult stepLocking(StatementCommand query, RowLock lock)
+  public StepResult stepLocking(StatementCommand query, RowLock lock, RowChoice choice)
       throws TransactionLostException, LockWaitException, RowTakenException {
     RowTakenException[] taken = new RowTakenException[1];
     StepResult result =
@@ -271,7 +271,7 @@ public final class ProvisionalTransaction {
               LockingStep locking = new LockingStep(context, steps, locks, session, executor, lock);
               NewStep small =
                   new NewStep(step.ranges(), step.bytes(), false, new LargeResult(null), cost);
-              LockingStep.End end = onWriter(step, () -> locking.run(small));
+              LockingStep.End end = onWriter(step, () -> locking.run(small, choice));
               taken[0] = end.taken();
               if (end.taken() == null && end.result().seen() != null) {
                 steps.noteLocking();

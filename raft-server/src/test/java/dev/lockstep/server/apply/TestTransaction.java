@@ -12,6 +12,7 @@ import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.ProvisionalTransaction;
+import dev.lockstep.server.transaction.RowChoice;
 import dev.lockstep.server.transaction.RowTakenException;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionStart;
@@ -95,7 +96,11 @@ public final class TestTransaction {
     }
     AnalyzedStatement locking = cluster.analyze(sql);
     StatementCommand query = TestReplica.statement(locking.sql(), parameters);
-    return send(() -> note(List.of(query), provisional.stepLocking(query, locking.lock())));
+    return send(
+        () ->
+            note(
+                List.of(query),
+                provisional.stepLocking(query, locking.lock(), new RowChoice(List.of()))));
   }
 
   public TestTransaction sendCommit() {

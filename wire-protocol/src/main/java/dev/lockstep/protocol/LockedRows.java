@@ -1,0 +1,70 @@
+package dev.lockstep.protocol;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The rows of one table that a step with SKIP LOCKED has locked. The next leader locks the same
+ * rows, and not the first ones that are free there. Since version 3 of the protocol.
+ *
+ * @param table its name, in lower case
+ * @param keys one for each row, a {@link Long} or a {@link String}; none if the step found no row
+ */
+public record LockedRows(String table, List<Object> keys) {
+  /** The first version of the protocol that has them. */
+  public static final int VERSION = 3;
+
+  /** Tables of one step: as many as SQLite joins. */
+  public static final int TABLES_MAX = 64;
+
+  /** Rows that one step locks. */
+  public static final int KEYS_MAX = 100_000;
+
+  public LockedRows {
+    keys = List.copyOf(keys);
+    if (!keys.stream().allMatch(LockedRows::isKey)) {
+      throw new IllegalArgumentException("a key is an integer or a text");
+    }
+  }
+
+  /** Whether a value can be one of the keys. */
+  public static boolean isKey(Object value) {
+    return value instanceof Long || value instanceof String;
+  }
+
+  /** Writes a list of at least one. */
+  static void encodeAll(WireWriter out, List<LockedRows> tables) {
+    out.writeVarInt(tables.size());
+    for (LockedRows rows : tables) {
+      out.writeString(rows.table);
+      out.writeVarInt(rows.keys.size());
+      rows.keys.forEach(key -> Values.write(out, key));
+    }
+  }
+
+  static List<LockedRows> decodeAll(WireReader in) {
+    int count = in.readCount(TABLES_MAX, "tables with locked rows");
+    if (count == 0) {
+      throw new ProtocolException("no table with locked rows");
+    }
+    List<LockedRows> tables = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) {
+      String table = in.readString(Limits.SQL_BYTES_MAX, "bytes of the name of a table");
+      tables.add(new LockedRows(table, decodeKeys(in)));
+    }
+    return tables;
+  }
+
+  private static List<Object> decodeKeys(WireReader in) {
+    int count = in.readCount(KEYS_MAX, "keys of locked rows");
+    List<Object> keys = new ArrayList<>(Math.min(count, 16));
+    for (int i = 0; i < count; i++) {
+      Object key = Values.read(in);
+      if (!isKey(key)) {
+        throw new ProtocolException("the key of a locked row is neither an integer nor a text");
+      }
+      keys.add(key);
+    }
+    return keys;
+  }
+}
