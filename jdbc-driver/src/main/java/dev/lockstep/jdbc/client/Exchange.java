@@ -185,17 +185,7 @@ final class Exchange {
         operation.sessionUnknown(reason);
         opens = true;
       }
-      case BUSY -> {
-        if (reason.isDiskFull()) {
-          // That may take hours: the application is told at once, if nothing was done before.
-          operation.giveUp(reason.toSqlException());
-        }
-        if (preparation == null) {
-          operation.busy();
-        }
-        retry.failed(reason);
-        retry.pause(links.cluster());
-      }
+      case BUSY -> recoverFromBusy(link, reason);
       case NOT_LEADER, UNAVAILABLE, OUTCOME_UNKNOWN -> {
         links.leave(link);
         follower = false;
@@ -209,6 +199,26 @@ final class Exchange {
           retry.pause(links.cluster());
         }
       }
+    }
+  }
+
+  private void recoverFromBusy(Link link, NodeFailure reason)
+      throws SQLException, InterruptedException {
+    if (preparation == null) {
+      operation.reached(link);
+    }
+    if (reason.isDiskFull()) {
+      // That may take hours: the application is told at once, if nothing was done before.
+      operation.giveUp(reason.toSqlException());
+    }
+    if (preparation == null) {
+      operation.busy();
+    }
+    retry.failed(reason);
+    if (reason.isRowLocked() && link.welcome().version() >= Failure.ROW_WAIT_VERSION) {
+      retry.checkNotOver();
+    } else {
+      retry.pause(links.cluster());
     }
   }
 

@@ -76,6 +76,11 @@ public final class NodeFailure extends Exception {
     return isTransactionLost() || failure.sqlState().equals(SqlState.TOO_LARGE.code());
   }
 
+  /** Another transaction has a row that the statement waits for; nothing was done. */
+  boolean isRowLocked() {
+    return isBusy() && failure.sqlState().equals("55P03");
+  }
+
   /** There is no room for a write; nothing was done. */
   boolean isDiskFull() {
     return isBusy() && failure.sqlState().equals("53100");

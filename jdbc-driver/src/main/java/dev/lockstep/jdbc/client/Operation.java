@@ -60,6 +60,9 @@ abstract class Operation {
   /** The last message had no effect; it, or what takes its place, is sent to another node. */
   void notDone() {}
 
+  /** This node has answered the last message with BUSY, whether that is sent again or not. */
+  void reached(Link link) {}
+
   /** The node had too much to do for the last message, which is sent again. */
   void busy() {}
 

@@ -95,16 +95,21 @@ final class Retry {
     }
   }
 
+  /** Throws {@link #over} if there is no time for another attempt. */
+  void checkNotOver() throws SQLException {
+    if (searchDeadline() - System.nanoTime() <= 0) {
+      throw over();
+    }
+  }
+
   /**
    * Waits a little, longer each time, or until there is news of the leader.
    *
    * @throws SQLException if the time is over
    */
   void pause(Cluster cluster) throws SQLException, InterruptedException {
+    checkNotOver();
     long left = searchDeadline() - System.nanoTime();
-    if (left <= 0) {
-      throw over();
-    }
     long jittered = pause / 2 + ThreadLocalRandom.current().nextLong(pause / 2 + 1);
     cluster.awaitNews(Math.min(left, jittered));
     pause = Math.min(PAUSE_NANOS_MAX, pause * 2);

@@ -101,6 +101,15 @@ final class TransactionStep extends Operation {
   }
 
   @Override
+  void reached(Link link) {
+    if (!resuming) {
+      // The node may have begun the transaction. A rollback must end it there, and the next attempt
+      // must keep its number, and with that its place among the waiters for a row.
+      transaction.livesAtNow(link);
+    }
+  }
+
+  @Override
   void sessionUnknown(Exception reason) {
     // The steps are taken again with the new session.
     transaction.leave();
