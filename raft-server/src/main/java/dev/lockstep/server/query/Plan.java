@@ -230,13 +230,13 @@ public record Plan(
   }
 
   /**
-   * Its statement, if that is one INSERT whose keys could be drawn as far as its size goes; or
-   * null.
+   * Its statement, if that is one INSERT or REPLACE whose keys could be drawn as far as its size
+   * goes; or null.
    */
   public Statement soleInsert() {
     Statement only = statements.size() == 1 ? statements.get(0) : null;
     return only != null
-            && verb(only.analyzed()).equals("INSERT")
+            && Set.of("INSERT", "REPLACE").contains(verb(only.analyzed()))
             && only.call().parameterRows().size() <= KeyedInsert.ROWS_MAX
         ? only
         : null;

@@ -26,8 +26,10 @@ public final class KeyedInsert {
   private final String greatestKey;
   private final String exact;
   private final String atLeast;
+  private final boolean resolvesConflicts;
 
-  private KeyedInsert(Table into, boolean autoincrement, InsertText.Gap key) {
+  private KeyedInsert(InsertText insert, Table into, boolean autoincrement, InsertText.Gap key) {
+    resolvesConflicts = insert.resolvesConflicts;
     table = into.name;
     String greatest =
         "(SELECT ifnull(max(%s), 0) FROM %s)"
@@ -49,23 +51,22 @@ public final class KeyedInsert {
   }
 
   /**
-   * Null if the key must be left to SQLite. A statement that resolves conflicts could replace the
-   * row of somebody else who has got the same key.
+   * Null if the key must be left to SQLite.
    *
    * @param columns those for which the statement has values
    */
   static KeyedInsert of(
       InsertText insert, List<String> columns, Table table, boolean autoincrement) {
-    if (!table.rowidIsDeclared || insert.rows.size() > 1 || insert.resolvesConflicts) {
+    if (!table.rowidIsDeclared || insert.rows.size() > 1) {
       return null;
     }
     int place = columns.indexOf(table.rowidName);
     if (place < 0) {
-      return new KeyedInsert(table, autoincrement, insert.gapFor(table.rowidName));
+      return new KeyedInsert(insert, table, autoincrement, insert.gapFor(table.rowidName));
     }
     InsertText.Value key = insert.rows.get(0).get(place);
     return key.isNull() && place == columns.lastIndexOf(table.rowidName)
-        ? new KeyedInsert(table, autoincrement, insert.gapAt(key))
+        ? new KeyedInsert(insert, table, autoincrement, insert.gapAt(key))
         : null;
   }
 
@@ -83,6 +84,14 @@ public final class KeyedInsert {
   /** A query for the key behind which SQLite would go on. */
   public String greatestKey() {
     return greatestKey;
+  }
+
+  /**
+   * Whether {@link #exact} may be used. An upsert or REPLACE would overwrite the row of somebody
+   * else who has got the same key. {@link #atLeast} never takes the key of a stored row.
+   */
+  public boolean allowsExact() {
+    return !resolvesConflicts;
   }
 
   /** The statement that stores the row under the given key, or fails. */

@@ -16,4 +16,9 @@ public record RowAccess(KeyedInsert keyedInsert, Map<String, Long> numbers, bool
   public RowAccess {
     numbers = Map.copyOf(numbers);
   }
+
+  /** The statement for a transaction, which needs exactly the key that was drawn; or null. */
+  public KeyedInsert exactInsert() {
+    return keyedInsert != null && keyedInsert.allowsExact() ? keyedInsert : null;
+  }
 }

@@ -79,9 +79,27 @@ class RowAccessTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "INSERT OR REPLACE INTO sale (note) VALUES (1)",
-        "INSERT OR IGNORE INTO sale (note) VALUES (1)",
-        "INSERT INTO sale (note) VALUES (1) ON CONFLICT DO UPDATE SET note = 2",
+        "REPLACE INTO sale (note) VALUES (1)",
+        "REPLACE INTO \"a `tag'\" (name) VALUES (2) RETURNING *",
+        "INSERT OR IGNORE INTO \"a `tag'\" (name) VALUES (2) RETURNING *",
+        "INSERT INTO sale (note) VALUES (1) ON CONFLICT (id) DO UPDATE SET note = 2",
+        "INSERT INTO \"a `tag'\" VALUES (2, NULL) ON CONFLICT DO UPDATE SET name = 77 RETURNING *"
+      })
+  void upsertTakesAKeyOnlyAsALowerBound(String sql) throws Exception {
+    Call own = Call.of(sql);
+    KeyedInsert insert = access(sql).keyedInsert();
+    long next = Stepping.queryLong(database.writer.prepare(insert.greatestKey())) + 1;
+
+    assertThat(access(sql).exactInsert()).isNull();
+    for (long key = 1; key <= next; key++) {
+      Call keyed = new Call(insert.atLeast(), insert.withKeys(own.rows(), key));
+      assertThat(outcome(keyed, insert.table())).isEqualTo(outcome(own, insert.table()));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
         "INSERT INTO sale (note) VALUES (1), (2)",
         "INSERT INTO sale (note) VALUES (?1)",
         "INSERT INTO sale (note) SELECT 1",

@@ -1,0 +1,102 @@
+package dev.lockstep.testkit.jdbc;
+
+import static dev.lockstep.testkit.jdbc.Clients.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.testkit.LocalCluster;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Autocommit upserts beside an open transaction that has drawn a key. */
+final class UpsertKeysIT {
+  @TempDir static Path directory;
+  private static LocalCluster cluster;
+  private final Clients clients = new Clients(cluster);
+
+  @BeforeAll
+  static void startNodes() throws Exception {
+    cluster = LocalCluster.start(directory, 1);
+  }
+
+  @AfterAll
+  static void stopNodes() {
+    cluster.close();
+  }
+
+  @AfterEach
+  void disconnect() throws SQLException {
+    clients.close();
+  }
+
+  private Connection open;
+
+  /** The table has the row 1, and the open transaction the key 2. */
+  @BeforeEach
+  void drawAKey() throws SQLException {
+    clients.autocommit(
+        """
+        DROP TABLE IF EXISTS tag;
+        CREATE TABLE tag (id INTEGER PRIMARY KEY, name TEXT UNIQUE, uses INT DEFAULT 0);
+        INSERT INTO tag (name) VALUES ('old')\
+        """);
+    open = clients.begin();
+    assertThat(run(open, "INSERT INTO tag (name) VALUES ('open') RETURNING id"))
+        .containsExactly("2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "INSERT INTO tag (name) VALUES (?) ON CONFLICT (name) DO UPDATE SET uses = uses + 1",
+        "INSERT INTO tag (id, name) VALUES (NULL, ?) ON CONFLICT DO NOTHING",
+        "INSERT OR IGNORE INTO tag (name) VALUES (?)",
+        "INSERT OR REPLACE INTO tag (name) VALUES (?)",
+        "REPLACE INTO tag (name) VALUES (?)"
+      })
+  void aNewRowGetsAnotherKey(String sql) throws SQLException {
+    List<String> keys = write(sql, 1, "new");
+    open.commit();
+
+    assertThat(clients.autocommit("SELECT name FROM tag ORDER BY id"))
+        .containsExactly("old", "open", "new");
+    assertThat(clients.autocommit("SELECT id FROM tag WHERE name = 'new'")).isEqualTo(keys);
+  }
+
+  @Test
+  void anUpdatedOrIgnoredRowKeepsItsKey() throws SQLException {
+    String upsert = "INSERT INTO tag (name) VALUES (?) ON CONFLICT (name) DO UPDATE SET uses = ?";
+
+    assertThat(write(upsert, 1, "old", 7)).containsExactly("1");
+    assertThat(write("INSERT OR IGNORE INTO tag (name) VALUES (?)", 0, "old")).isEmpty();
+    open.commit();
+
+    assertThat(clients.autocommit("SELECT id || name || uses FROM tag ORDER BY id"))
+        .containsExactly("1old7", "2open0");
+  }
+
+  /** Writes in autocommit mode, and returns the generated keys. */
+  private static List<String> write(String sql, int count, Object... values) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+        PreparedStatement statement =
+            connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS)) {
+      for (int i = 0; i < values.length; i++) {
+        statement.setObject(i + 1, values[i]);
+      }
+      assertThat(statement.executeUpdate()).isEqualTo(count);
+      return Clients.firstColumn(statement.getGeneratedKeys());
+    }
+  }
+}
