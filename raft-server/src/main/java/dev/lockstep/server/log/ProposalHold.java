@@ -11,7 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps proposals back, and gives them to the log in their order when it is closed. Those of the
- * thread that began it pass. Safe for use by several threads.
+ * thread that began it pass, all in one term: in a later one, another leader may have written in
+ * between. Safe for use by several threads.
  */
 final class ProposalHold implements ReplicatedLog.Hold {
   private static final Logger LOG = LoggerFactory.getLogger(ProposalHold.class);
@@ -27,6 +28,9 @@ final class ProposalHold implements ReplicatedLog.Hold {
   private final Deque<Held> waiting = new ArrayDeque<>();
   private boolean over;
 
+  /** The term of the first proposal that has passed; -1 before. */
+  private long passedTerm = -1;
+
   private record Held(long term, Proposal proposal, long sinceNanos) {}
 
   ProposalHold(Target target, String reason) {
@@ -37,7 +41,12 @@ final class ProposalHold implements ReplicatedLog.Hold {
   /** Whether it has taken the proposal over. */
   boolean keeps(long term, Proposal proposal) {
     if (Thread.currentThread() == passes) {
-      return false;
+      if (mayPass(term)) {
+        return false;
+      }
+      proposal.failed(
+          new LogFailure(LogFailure.Kind.NOT_LEADER, "the term has changed during " + reason));
+      return true;
     }
     synchronized (this) {
       if (!over) {
@@ -45,6 +54,13 @@ final class ProposalHold implements ReplicatedLog.Hold {
       }
       return !over;
     }
+  }
+
+  private synchronized boolean mayPass(long term) {
+    if (passedTerm < 0) {
+      passedTerm = term;
+    }
+    return over || term == passedTerm;
   }
 
   synchronized boolean isOver() {

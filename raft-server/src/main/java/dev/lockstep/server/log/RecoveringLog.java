@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class RecoveringLog implements ReplicatedLog {
   private static final Logger LOG = LoggerFactory.getLogger(RecoveringLog.class);
   private static final long LOOK_MILLIS = 100;
+  private static final long PROPOSERS_WAIT_NANOS = 50_000;
 
   /** How long after the engine has stopped a lack of room counts as the reason. */
   private static final int LOOKS_FOR_REASON = 10;
@@ -51,6 +54,9 @@ public final class RecoveringLog implements ReplicatedLog {
 
   /** The last one that was begun; null before the first. */
   private volatile ProposalHold hold;
+
+  /** The threads that are handing a proposal to the hold or to the engine. */
+  private final AtomicInteger proposing = new AtomicInteger();
 
   /** Who is who, for a log that is opened again; null if nobody has said. */
   private volatile List<LogOptions.Member> names;
@@ -104,9 +110,14 @@ public final class RecoveringLog implements ReplicatedLog {
     if (refusal.isPresent()) {
       proposal.failed(new LogFailure(LogFailure.Kind.NOT_READABLE, refusal.get()));
     } else {
-      ProposalHold present = hold;
-      if (present == null || !present.keeps(term, proposal)) {
-        current.propose(term, proposal);
+      proposing.incrementAndGet();
+      try {
+        ProposalHold present = hold;
+        if (present == null || !present.keeps(term, proposal)) {
+          current.propose(term, proposal);
+        }
+      } finally {
+        proposing.decrementAndGet();
       }
     }
   }
@@ -117,6 +128,10 @@ public final class RecoveringLog implements ReplicatedLog {
       throw new IllegalStateException("proposals are kept back already");
     }
     hold = new ProposalHold((term, proposal) -> current.propose(term, proposal), reason);
+    // A proposal that has not seen the hold must reach the log before those of the holder.
+    while (proposing.get() > 0) {
+      LockSupport.parkNanos(PROPOSERS_WAIT_NANOS);
+    }
     return hold;
   }
 

@@ -60,6 +60,17 @@ final class ProposalHoldTest {
   }
 
   @Test
+  void theHoldersProposalFailsInALaterTerm() {
+    assertThat(hold.keeps(1, proposal(1))).isFalse();
+    assertThat(hold.keeps(3, proposal(2))).isTrue();
+
+    hold.close();
+
+    assertThat(given).isEmpty();
+    assertThat(failures).extracting(LogFailure::kind).containsExactly(Kind.NOT_LEADER);
+  }
+
+  @Test
   void aCheckpointIsKeptBackWithoutCountingAsAWriterThatWaits() throws Exception {
     assertThat(isKept(CHECKPOINT)).isTrue();
     assertThat(hold.isWaitedFor()).isFalse();

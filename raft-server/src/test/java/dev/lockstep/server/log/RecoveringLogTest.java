@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 final class RecoveringLogTest {
@@ -17,6 +18,7 @@ final class RecoveringLogTest {
   private static final class TakingLog implements ReplicatedLog {
     private final List<Proposal> taken = new ArrayList<>();
     private boolean outOfRoom;
+    private Consumer<Proposal> beforeTaking = proposal -> {};
 
     @Override
     public boolean ranOutOfRoom() {
@@ -25,6 +27,7 @@ final class RecoveringLogTest {
 
     @Override
     public void propose(long term, Proposal proposal) {
+      beforeTaking.accept(proposal);
       taken.add(proposal);
     }
 
@@ -108,6 +111,35 @@ final class RecoveringLogTest {
     assertThat(readable.failures()).isEmpty();
     assertThat(newer.failures())
         .containsExactly(new LogFailure(LogFailure.Kind.NOT_READABLE, "too new"));
+  }
+
+  @Test
+  void proposalThatHasMissedAHoldComesBeforeThoseOfTheHolder() throws Exception {
+    TakingLog engine = new TakingLog();
+    Offered slow = new Offered(1);
+    Offered ofHolder = new Offered(3);
+    try (RecoveringLog log = RecoveringLog.open("shop", machine -> engine, new PickyMachine())) {
+      Thread holder =
+          new Thread(
+              () -> {
+                log.hold("a write");
+                log.propose(1, ofHolder);
+              });
+      engine.beforeTaking =
+          proposal -> {
+            if (proposal.equals(slow)) {
+              holder.start();
+              while (holder.isAlive() && holder.getState() != Thread.State.TIMED_WAITING) {
+                Thread.onSpinWait();
+              }
+            }
+          };
+
+      log.propose(1, slow);
+      holder.join();
+    }
+
+    assertThat(engine.taken).containsExactly(slow, ofHolder);
   }
 
   /** The room that was missing may have been given back at once. */
