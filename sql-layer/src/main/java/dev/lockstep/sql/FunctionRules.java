@@ -20,15 +20,16 @@ final class FunctionRules {
   static NodeValues check(Program program, VirtualTables tables, boolean stores)
       throws StatementException, SQLException {
     boolean callsNodeFunction = false;
+    boolean readsRank = tables.readsRank(program);
     for (RefusedFunction function : RefusedFunction.values()) {
       if (program.calls(function.sqlName())) {
         if (function.scope().everywhere() || stores) {
           throw function.refusal();
         }
-        callsNodeFunction = true;
+        readsRank |= function == RefusedFunction.BM25;
+        callsNodeFunction |= function != RefusedFunction.BM25;
       }
     }
-    boolean readsRank = tables.readsRank(program);
     if (stores && readsRank) {
       throw Refusal.unsupported(
           "the rank of a full-text search may differ in its last digit from node to node;"
@@ -51,7 +52,7 @@ final class FunctionRules {
       return NodeValues.NONE;
     }
     if (readsUserTables(program, tables)) {
-      return NodeValues.WITH_ROWS;
+      return callsNodeFunction || table != null ? NodeValues.WITH_ROWS : NodeValues.RANK;
     }
     return table == null && program.roots().isEmpty() ? NodeValues.FUNCTION : NodeValues.ALONE;
   }

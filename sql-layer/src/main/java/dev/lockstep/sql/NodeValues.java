@@ -14,6 +14,9 @@ public enum NodeValues {
   /** It calls a function that the writing connection refuses, and reads no table at all. */
   FUNCTION,
 
-  /** It reads node-local values together with rows of user tables, as a ranked search does. */
+  /** It is a ranked full-text search, and reads no other such value. The leader can repeat it. */
+  RANK,
+
+  /** It reads other node-local values together with rows of user tables. */
   WITH_ROWS
 }

@@ -138,7 +138,7 @@ final class StatementCompiler {
     if (!locking.shared() && query.nodeValues() == NodeValues.WITH_ROWS) {
       throw Refusal.unsupported(
           "FOR UPDATE cannot be used in a query that reads values which differ between nodes, such"
-              + " as system tables or a full-text rank; lock the rows by their keys");
+              + " as system tables; lock the rows by their keys");
     }
     return !locking.shared() && query.systemRead() == null && !query.writes()
         ? query.withLock(locking.lock(StatementShape.of(query.sql()), connection))

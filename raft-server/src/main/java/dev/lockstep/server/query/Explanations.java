@@ -88,7 +88,12 @@ final class Explanations {
       return "the node that answers: it reads values that differ between nodes"
           + (transaction ? ", so the transaction cannot write" : "");
     }
-    if (statement.ofTheNode() && statement.nodeValues() != NodeValues.WITH_ROWS) {
+    if (statement.nodeValues() == NodeValues.RANK && transaction && !snapshot) {
+      return "the leader, as a step of the transaction that no replica repeats: ranks may differ"
+          + " between nodes";
+    }
+    if (statement.nodeValues() == NodeValues.ALONE
+        || statement.nodeValues() == NodeValues.FUNCTION) {
       return "the node that answers: it tells of that node's file or settings"
           + (transaction ? ", and is no step of the transaction" : "");
     }

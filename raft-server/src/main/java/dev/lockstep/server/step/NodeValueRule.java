@@ -11,7 +11,8 @@ import java.util.List;
 
 /**
  * A transaction that reads rows together with node-local values can only read. Replicas could not
- * certify that query, and a write that depends on an uncertified read may lose an update.
+ * certify that query, and a write that depends on an uncertified read may lose an update. A ranked
+ * search is exempt, because the leader can run it again at the commit.
  *
  * <p>The query is a step, so the driver brings it to the next leader, where the rule holds again.
  */
@@ -24,8 +25,8 @@ final class NodeValueRule {
       List.of(new StatementCommand(new StatementCall("SELECT 1"), StatementCommand.Kind.QUERY));
 
   private static final String VALUES =
-      " together with values that differ between nodes (system tables, a full-text rank, or"
-          + " a function such as cot())";
+      " together with values that differ between nodes (system tables, or a function such as"
+          + " cot())";
 
   private NodeValueRule() {}
 

@@ -443,7 +443,20 @@ public final class Steps {
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     NodeValueRule.admit(plan, commands, provisional);
     provisional.expect(plan.cost(database.queries()));
-    RowLock lock = plan.rowLock();
+    StepResult result = take(plan.rowLock(), commands, keyed, choice, provisional);
+    if (plan.nodeValues() == NodeValues.RANK && result.seen() != null) {
+      provisional.keepLastStepFromReplicas();
+    }
+    return result;
+  }
+
+  private static StepResult take(
+      RowLock lock,
+      List<StatementCommand> commands,
+      KeyedStep keyed,
+      RowChoice choice,
+      ProvisionalTransaction provisional)
+      throws TransactionLostException, LockWaitException, RefusedException {
     if (lock == null) {
       return keyed == null ? provisional.step(commands) : provisional.step(keyed);
     }

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /** Takes a transaction that has written from its last step into the log. For the working thread. */
 final class Committer {
@@ -26,6 +27,9 @@ final class Committer {
 
   /** Fewer operations run again in less time than a SQLite commit of their own takes. */
   private static final int IN_PLACE_OPERATIONS_MIN = 5_000;
+
+  /** So often a commit validates its steps, if its hold on the log ends meanwhile. */
+  private static final int VALIDATIONS_MAX = 3;
 
   private static final long HOLD_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -36,6 +40,11 @@ final class Committer {
   private final TransactionLocks locks;
   private final LongWork longWork;
   private final WriterSession session;
+
+  private final LeaderSteps leaderSteps = new LeaderSteps();
+
+  /** The hold under which its {@link LeaderSteps} were validated; null if there was none. */
+  private LogHold validatedUnder;
 
   /** Whether the commit must run on exactly the state on which the leader has tried it. */
   private boolean needsExactState;
@@ -71,6 +80,10 @@ final class Committer {
     limitedValues |= cost.valueLimit().isLower();
   }
 
+  LeaderSteps leaderSteps() {
+    return leaderSteps;
+  }
+
   /** What was captured of its commit, if this is its entry; else null. For any thread. */
   AppliedChanges.Captured capturedOf(byte[] entry) {
     return Arrays.equals(entry, proposed) ? captured : null;
@@ -86,22 +99,12 @@ final class Committer {
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
     locks.lockCommit(steps.changes());
     session.becomeLongIfCostly();
-    if (needsExactState) {
-      holdLog(List.of());
+    if (leaderSteps.isEmpty()) {
+      validateIfNeeded();
+    } else {
+      validateUnderHold();
     }
-    // Nobody can end a commit once the log has it. So steps that may take another time now, or take
-    // long anyway, first run where they can be interrupted.
-    if (session.isLong()
-        || session.hasOldSchema()
-        || steps.areHitBy(context.changesAfter(steps.validAt()))) {
-      session.run(
-          List.of(),
-          () -> {
-            session.validate();
-            return null;
-          });
-    }
-    List<Step> script = steps.list().stream().map(step -> step.step).toList();
+    List<Step> script = leaderSteps.scriptOf(steps);
     boolean hasBudget = context.replica.format() == OperationBudget.FORMAT;
     TransactionCommand command =
         new TransactionCommand(
@@ -123,8 +126,46 @@ final class Committer {
     boolean worthKeeping = session.isLong() || steps.operations() >= IN_PLACE_OPERATIONS_MIN;
     propose(
         encode(command),
-        worthKeeping && !steps.definesSchema() ? CommandResult.Done.INSTANCE : null,
+        worthKeeping && !steps.definesSchema() && leaderSteps.isEmpty()
+            ? CommandResult.Done.INSTANCE
+            : null,
         proposer);
+  }
+
+  private void validateIfNeeded()
+      throws TransactionLostException, LockWaitException, Interrupted, SQLException {
+    if (needsExactState) {
+      holdLog(List.of());
+    }
+    // Nobody can end a commit once the log has it. So steps that may take another time now, or take
+    // long anyway, first run where they can be interrupted.
+    if (session.isLong()
+        || session.hasOldSchema()
+        || steps.areHitBy(context.changesAfter(steps.validAt()))) {
+      validate();
+    }
+  }
+
+  /** Runs all steps on the state that the entry will have, whatever their ranges say. */
+  private void validateUnderHold() throws TransactionLostException, LockWaitException, Interrupted {
+    session.becomeLong();
+    for (int i = 0; i < VALIDATIONS_MAX && !longWork.isInForce(validatedUnder); i++) {
+      holdLog(List.of());
+      LogHold hold = longWork.hold();
+      validate();
+      validatedUnder = hold;
+      // The work goes on. A pause would end the hold.
+      longWork.begin(List.of());
+    }
+  }
+
+  private void validate() throws TransactionLostException, LockWaitException, Interrupted {
+    session.run(
+        List.of(),
+        () -> {
+          session.validate();
+          return null;
+        });
   }
 
   /** Waits until no other long work holds the log, and holds it for these statements. */
@@ -167,7 +208,8 @@ final class Committer {
       if (result != null && !limitedValues && start.foreignKeys() && session.holdsAllSteps()) {
         keepInPlace(entry, result);
       }
-      given = longWork.propose(() -> proposer.propose(entry));
+      BooleanSupplier proposal = () -> proposer.propose(entry);
+      given = leaderSteps.isEmpty() ? longWork.propose(proposal) : proposeUnderHold(proposal);
       locks.releaseReads();
     } finally {
       longWork.release();
@@ -175,6 +217,18 @@ final class Committer {
         state.end(null);
       }
     }
+  }
+
+  /** Proposes only if nothing can have entered the log since the validation. */
+  private boolean proposeUnderHold(BooleanSupplier proposal) throws TransactionLostException {
+    return longWork
+        .proposeUnder(validatedUnder, proposal)
+        .orElseThrow(
+            () ->
+                new TransactionLostException(
+                    "40001",
+                    "could not serialize access: other writes may have come between the check of a"
+                        + " ranked search and the commit"));
   }
 
   private void keepInPlace(byte[] entry, CommandResult result) {

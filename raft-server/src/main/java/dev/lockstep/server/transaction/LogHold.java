@@ -43,7 +43,15 @@ public interface LogHold extends AutoCloseable {
   /** Whether somebody waits for the end. */
   boolean isWaitedFor();
 
-  /** Lets through what the caller proposes in this call; gives back what it returns. */
+  /** Whether {@link #close} was called. A hold may close itself after an error. */
+  default boolean isClosed() {
+    return false;
+  }
+
+  /**
+   * Lets through what the caller proposes in this call; gives back what it returns. If the hold is
+   * closed during the call, the others go on only after it.
+   */
   boolean pass(BooleanSupplier proposal);
 
   /** The others go on, soon. Idempotent; never blocks. */

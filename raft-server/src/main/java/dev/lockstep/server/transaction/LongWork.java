@@ -8,6 +8,7 @@ import dev.lockstep.server.execute.Script;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -160,6 +161,9 @@ final class LongWork implements WriterLock.Interruptible {
    */
   boolean holdLog(List<StatementCommand> statements) {
     LogHold.Source source = context.holds;
+    if (!isInForce(hold)) {
+      releaseLog();
+    }
     if (hold != null || source == null || budget.isUsedUp()) {
       return hold != null;
     }
@@ -238,6 +242,29 @@ final class LongWork implements WriterLock.Interruptible {
   boolean propose(BooleanSupplier proposal) {
     LogHold present = hold;
     return present == null ? proposal.getAsBoolean() : present.pass(proposal);
+  }
+
+  /** Its present hold on the log, or null. */
+  LogHold hold() {
+    return hold;
+  }
+
+  /** Whether one of its holds has not ended yet; false for null. */
+  boolean isInForce(LogHold one) {
+    return one != null && one == hold && !one.isClosed();
+  }
+
+  /** As {@link #propose}, but only while this hold is in force; else the result is empty. */
+  Optional<Boolean> proposeUnder(LogHold required, BooleanSupplier proposal) {
+    boolean[] inForce = {false};
+    boolean given =
+        required != null
+            && required.pass(
+                () -> {
+                  inForce[0] = isInForce(required);
+                  return inForce[0] && proposal.getAsBoolean();
+                });
+    return inForce[0] ? Optional.of(given) : Optional.empty();
   }
 
   /** Others need not wait any more. Idempotent; never blocks. */

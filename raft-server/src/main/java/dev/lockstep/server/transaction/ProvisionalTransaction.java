@@ -284,6 +284,11 @@ public final class ProvisionalTransaction {
     return result;
   }
 
+  /** The last step was a query that replicas may answer differently; see {@link LeaderSteps}. */
+  public void keepLastStepFromReplicas() {
+    committer.leaderSteps().add(steps.count() - 1);
+  }
+
   private interface Runner {
     StepResult run(NewStep step)
         throws TransactionLostException, LockWaitException, Interrupted, SQLException;

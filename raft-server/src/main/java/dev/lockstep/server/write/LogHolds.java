@@ -201,6 +201,11 @@ final class LogHolds implements LogHold.Source {
       return kept.isWaitedFor();
     }
 
+    @Override
+    public boolean isClosed() {
+      return closed.get();
+    }
+
     /** Tells those who have waited for a while what they wait for. */
     void giveUpLate() {
       kept.giveUpAfter(OTHERS_WAIT_MILLIS);

@@ -169,6 +169,11 @@ final class StockedHolds implements LogHold.Source {
     }
 
     @Override
+    public boolean isClosed() {
+      return hold.isClosed();
+    }
+
+    @Override
     public boolean pass(BooleanSupplier proposal) {
       return hold.pass(proposal);
     }

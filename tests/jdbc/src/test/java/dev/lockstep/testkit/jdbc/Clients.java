@@ -1,6 +1,5 @@
 package dev.lockstep.testkit.jdbc;
 
-
 import dev.lockstep.testkit.LocalCluster;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -33,9 +33,7 @@ final class NodeValuesIT {
   static final List<String> WITH_ROWS =
       List.of(
           SYSTEM_JOIN,
-          RANKED,
-          "SELECT rowid FROM note('rent') ORDER BY rank",
-          "SELECT rowid, bm25(note) FROM note('rent')",
+          "SELECT rowid, cot(rank) FROM note('rent')",
           "SELECT balance, cot(balance) FROM account",
           "SELECT balance, page_count FROM account, pragma_page_count");
 
@@ -105,6 +103,17 @@ final class NodeValuesIT {
   }
 
   @Test
+  void aRankedSearchMayLockRowsAndWrite() throws SQLException {
+    assertThat(
+            first("SELECT balance FROM account, note('rent') ORDER BY rank FOR UPDATE OF account"))
+        .isEqualTo(100);
+    first(WRITE);
+    connection.commit();
+
+    assertThat(first("SELECT balance FROM account")).isEqualTo(110);
+  }
+
+  @Test
   void nodeValuesWithoutRowsAreAnsweredBetweenWrites() throws SQLException {
     first(WRITE);
     assertThat(first("SELECT proper('ada')")).isEqualTo("Ada");
@@ -121,7 +130,7 @@ final class NodeValuesIT {
     first(SYSTEM_JOIN);
     try (Connection other = DriverManager.getConnection(cluster.jdbcUrl())) {
       other.setAutoCommit(false);
-      first(other, RANKED);
+      first(other, "SELECT balance, cot(balance) FROM account");
       String leader = cluster.awaitLeader(PATIENCE);
       cluster.kill(leader);
       cluster.awaitLeader(PATIENCE);
