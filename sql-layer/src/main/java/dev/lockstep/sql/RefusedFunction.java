@@ -28,6 +28,9 @@ enum RefusedFunction {
   DIFFERENCE("difference", Scope.OF_THE_NODE, Replies.LOCALE, 2),
   COMPILEOPTION_GET("sqlite_compileoption_get", Scope.OF_THE_NODE, Replies.BUILD, 1),
   COMPILEOPTION_USED("sqlite_compileoption_used", Scope.OF_THE_NODE, Replies.BUILD, 1),
+  VERSION("sqlite_version", Scope.OF_THE_VERSION, Replies.VERSION, 0),
+  SOURCE_ID("sqlite_source_id", Scope.OF_THE_VERSION, Replies.VERSION, 0),
+  FTS5_SOURCE_ID("fts5_source_id", Scope.OF_THE_VERSION, Replies.VERSION, 0),
   BM25("bm25", Scope.OVERLOADED_IN_WRITES, Replies.RANK, -1);
 
   /** Where a function is refused, and how. */
@@ -41,7 +44,9 @@ enum RefusedFunction {
     /** Answers what only one node answers: must not be written. */
     OF_THE_NODE,
     /** The same, of a virtual table. */
-    OVERLOADED_IN_WRITES;
+    OVERLOADED_IN_WRITES,
+    /** Names the version of SQLite: must not be written. Entries of older formats may call it. */
+    OF_THE_VERSION;
 
     boolean everywhere() {
       return this == OUTSIDE || this == OVERLOADED_EVERYWHERE || this == UNSAFE;
@@ -56,6 +61,8 @@ enum RefusedFunction {
         " depends on the locale of a node's process; read it first, then write the value";
     static final String BUILD =
         " tells how a node's library was built; read it first, then write the value";
+    static final String VERSION =
+        " differs between nodes during an upgrade; read it first, then write the value";
     static final String RANK =
         " may differ in its last digit from node to node; read it first, then write the value";
   }

@@ -140,6 +140,21 @@ final class ReplacedFunctions implements AutoCloseable {
     }
   }
 
+  /** As {@link #registerRefused}, for the functions that name the version of SQLite. */
+  static void refuseVersions(Connection connection) throws SQLException {
+    for (RefusedFunction function : RefusedFunction.values()) {
+      if (function.scope() == RefusedFunction.Scope.OF_THE_VERSION) {
+        // Without the flag, a schema with fts5_source_id() in an index would not load any more.
+        Function.create(
+            connection,
+            function.sqlName(),
+            new RefusedCall(function),
+            0,
+            ALL_ENCODINGS | Function.FLAG_DETERMINISTIC);
+      }
+    }
+  }
+
   private static void create(Connection connection, String name, Call call) throws SQLException {
     Function.create(connection, name, call, 0, 0);
   }

@@ -6,6 +6,9 @@ import java.util.Arrays;
 
 /** The version of SQLite on the class path. An application's build may choose it, not Lockstep. */
 public final class SqliteVersion {
+  /** Format of the log from which on an entry fails if it asks for the version. */
+  public static final int REFUSED_FORMAT = 3;
+
   /**
    * Older versions can corrupt a file when one connection checkpoints while another one writes, as
    * a node does all the time (the "WAL-reset bug" at sqlite.org/wal.html).

@@ -41,6 +41,8 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   /** Whether it has {@code nextval()}. */
   private boolean offersSequences;
 
+  private boolean refusesVersions;
+
   /** Whether foreign keys are enforced, as the connection begins. */
   private boolean foreignKeys = true;
 
@@ -284,6 +286,17 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     if (!offersSequences) {
       NextValueFunction.register(connection, context, true);
       offersSequences = true;
+    }
+  }
+
+  /**
+   * Makes {@code sqlite_version()} and its like fail, from {@link SqliteVersion#REFUSED_FORMAT} of
+   * the log on. Older entries keep their result. Idempotent.
+   */
+  public void refuseVersionFunctions() throws SQLException {
+    if (!refusesVersions) {
+      ReplacedFunctions.refuseVersions(connection);
+      refusesVersions = true;
     }
   }
 

@@ -5,6 +5,7 @@ import dev.lockstep.sql.AccessStatements;
 import dev.lockstep.sql.NextValueFunction;
 import dev.lockstep.sql.RandomKey;
 import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.SqliteVersion;
 import dev.lockstep.sql.SqliteWriter;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -87,6 +88,9 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     committedFormat = format;
     if (hasAgreedOn(NextValueFunction.FORMAT)) {
       writer.offerSequences();
+    }
+    if (hasAgreedOn(SqliteVersion.REFUSED_FORMAT)) {
+      writer.refuseVersionFunctions();
     }
   }
 

@@ -7,6 +7,7 @@ import dev.lockstep.server.apply.LeaderAndFollower.TestTransaction;
 import dev.lockstep.server.apply.TestReplica.Waiter;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Executed;
+import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.CommandResult.OverBudget;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.RaiseFormat;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** From format 3 on, no count of SQLite's operations decides what becomes of an entry. */
 final class UncountedFormatTest {
@@ -64,6 +67,26 @@ final class UncountedFormatTest {
 
     assertThat(before.result()).isInstanceOf(OverBudget.class);
     assertThat(after.result()).isInstanceOf(Executed.class);
+    cluster.assertEqual();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sqlite_version()", "sqlite_source_id()", "fts5_source_id()"})
+  void versionOfSqliteIsStoredOnlyBeforeTheEntryThatRaisesTheFormat(String call) throws Exception {
+    cluster.execute(alice, "CREATE TABLE generated(a, b AS (fts5_source_id()))");
+    String insert = "INSERT INTO t VALUES (" + call + ")";
+    Waiter before =
+        cluster.propose(TestReplica.execute(alice, cluster.nextSequence(alice), insert));
+    cluster.propose(new RaiseFormat(TestReplica.DATABASE, 3));
+    Waiter after = cluster.propose(TestReplica.execute(alice, cluster.nextSequence(alice), insert));
+
+    cluster.deliverAll();
+
+    assertThat(before.result()).isInstanceOf(Executed.class);
+    assertThat(after.result()).isInstanceOf(Failed.class);
+    assertThat(cluster.execute(alice, "ALTER TABLE t ADD COLUMN w")).isInstanceOf(Executed.class);
+    assertThat(cluster.execute(alice, "INSERT INTO copied VALUES (1)"))
+        .isInstanceOf(Executed.class);
     cluster.assertEqual();
   }
 

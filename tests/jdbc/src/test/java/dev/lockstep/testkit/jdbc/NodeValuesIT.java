@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Queries in transactions whose answers may differ between nodes. */
 final class NodeValuesIT {
@@ -110,6 +111,37 @@ final class NodeValuesIT {
     assertThat(first("SELECT proper('ada')")).isEqualTo("Ada");
     assertThat(first("SELECT round(cot(1), 3)")).isEqualTo(0.642);
     assertThat(first("SELECT count(*) FROM lockstep.locks")).isEqualTo(0);
+    first("UPDATE account SET balance = balance + 1");
+    connection.commit();
+
+    assertThat(first("SELECT balance FROM account")).isEqualTo(111);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"sqlite_version", "sqlite_source_id", "fts5_source_id"})
+  void versionIsAnsweredInTransactionsButNeverStored(String name) throws SQLException {
+    String query = "SELECT " + name + "()";
+    asAnother(
+        """
+        CREATE VIEW view_NAME AS SELECT NAME() AS v;
+        CREATE TABLE default_NAME (n, v DEFAULT (NAME()));
+        CREATE TABLE trigger_NAME (n);
+        CREATE TRIGGER copy_NAME AFTER INSERT ON trigger_NAME
+          BEGIN UPDATE account SET balance = NAME(); END
+        """
+            .replace("NAME", name));
+
+    Object version = first(query);
+    first(WRITE);
+    assertThat(first(query)).isNotNull().isEqualTo(version);
+    for (String write :
+        List.of(
+            "UPDATE account SET balance = NAME()",
+            "UPDATE account SET balance = (SELECT v FROM view_NAME)",
+            "INSERT INTO default_NAME (n) VALUES (1)",
+            "INSERT INTO trigger_NAME VALUES (1)")) {
+      assertRefused(write.replace("NAME", name), name + "() differs between nodes");
+    }
     first("UPDATE account SET balance = balance + 1");
     connection.commit();
 
