@@ -42,6 +42,10 @@ final class CostEstimator {
 
   private int operations;
   private int transientLoops;
+
+  /** Loops over stored tables that do not end at their first match, as AUTOINCREMENT's does. */
+  private int fullScans;
+
   private int subprogramCalls;
   private int computedValues;
   private boolean walksRows;
@@ -71,6 +75,9 @@ final class CostEstimator {
       case "InitCoroutine", "SorterNext", "RowSetRead" -> transientLoops++;
       case "Program" -> subprogramCalls++;
       case "VNext", "Count", "Clear", "Destroy", "SqlExec", "ParseSchema" -> walksRows = true;
+      // A full-text table takes commands such as 'rebuild' as inserts, and may read a view for
+      // them.
+      case "VUpdate" -> walksRows = true;
       // Only a recursive query takes rows from its queue like this.
       case "NullRow" -> recursive |= previous.equals("Rewind");
       case "Column" -> readColumn(p1, p2);
@@ -88,6 +95,7 @@ final class CostEstimator {
       transientLoops++;
     } else {
       scannedRoots.add(root);
+      fullScans += previous.equals("Goto") ? 0 : 1;
     }
   }
 
@@ -110,7 +118,8 @@ final class CostEstimator {
   }
 
   /**
-   * @param smallRoots tables that have a few small rows at most, such as {@code sqlite_sequence}
+   * @param smallRoots tables that have a few small rows at most: sequences and {@code
+   *     sqlite_sequence}
    */
   StatementCost cost(Set<Integer> smallRoots, PairwiseCalls calls) {
     int rows = (int) heldRoots.stream().filter(root -> !smallRoots.contains(root)).count();
@@ -124,7 +133,9 @@ final class CostEstimator {
     // A transient table is filled by the program itself, so it has fewer rows than that has
     // operations. Loops over such tables may be nested, and each trigger may fire others.
     double worst = Math.pow(operations, transientLoops) * Math.pow(2, subprogramCalls);
-    return walksRows || !smallRoots.containsAll(scannedRoots) || worst > SHORT_OPERATIONS_MAX
+    // Several scans may be nested, and then even small tables take long.
+    boolean scansLittle = smallRoots.containsAll(scannedRoots) && fullScans <= 1;
+    return walksRows || !scansLittle || worst > SHORT_OPERATIONS_MAX
         ? StatementCost.Loops.OVER_ROWS
         : StatementCost.Loops.NONE;
   }

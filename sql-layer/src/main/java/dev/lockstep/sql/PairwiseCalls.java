@@ -1,5 +1,6 @@
 package dev.lockstep.sql;
 
+import java.util.HashSet;
 import java.util.Set;
 
 /**
@@ -30,6 +31,16 @@ public record PairwiseCalls(Set<Call> calls) {
 
   public PairwiseCalls {
     calls = Set.copyOf(calls);
+  }
+
+  /** Null stands for no calls. */
+  static PairwiseCalls union(PairwiseCalls one, PairwiseCalls other) {
+    if (one == null || other == null) {
+      return one == null ? other : one;
+    }
+    Set<Call> all = new HashSet<>(one.calls);
+    all.addAll(other.calls);
+    return new PairwiseCalls(all);
   }
 
   /**

@@ -23,7 +23,7 @@ final class StatementCompiler {
   private final Connection connection;
   private final Set<Integer> internalRoots = new HashSet<>();
   private final Set<Integer> statisticsRoots = new HashSet<>();
-  private final Set<Integer> sequenceRoots = new HashSet<>();
+  private final StatementCosts costs;
   private final VirtualTables virtualTables;
   private final Set<Integer> shadowRoots = new HashSet<>();
   private final Set<String> shadowNames = new HashSet<>();
@@ -35,6 +35,7 @@ final class StatementCompiler {
 
   StatementCompiler(Connection connection) throws SQLException {
     this.connection = connection;
+    this.costs = new StatementCosts(connection);
     this.virtualTables = new VirtualTables(connection);
     try (Statement statement = connection.createStatement();
         ResultSet rows =
@@ -47,8 +48,6 @@ final class StatementCompiler {
           internalRoots.add(rows.getInt(1));
         } else if (table.startsWith("sqlite_stat")) {
           statisticsRoots.add(rows.getInt(1));
-        } else if (table.equals("sqlite_sequence")) {
-          sequenceRoots.add(rows.getInt(1));
         }
       }
     }
@@ -362,7 +361,7 @@ final class StatementCompiler {
               columns,
               false,
               columns.isEmpty() ? target : null)
-          .withCost(program == null ? StatementCost.UNKNOWN : program.cost(sequenceRoots));
+          .withCost(program == null ? StatementCost.UNKNOWN : costs.of(program));
     }
   }
 }

@@ -16,6 +16,14 @@ public record StatementCost(Loops loops, int largeValues, PairwiseCalls pairwise
   /** Of a statement without a program to look at, such as ANALYZE. */
   public static final StatementCost UNKNOWN = new StatementCost(Loops.OVER_ROWS, 0, null);
 
+  /** The cost of this statement if it also runs the other one. */
+  StatementCost plus(StatementCost other) {
+    return new StatementCost(
+        loops.compareTo(other.loops) > 0 ? loops : other.loops,
+        largeValues + other.largeValues,
+        PairwiseCalls.union(pairwiseCalls, other.pairwiseCalls));
+  }
+
   /** The loops of a program, from harmless to dangerous. */
   public enum Loops {
     /** It touches a few rows, however large the tables are. */

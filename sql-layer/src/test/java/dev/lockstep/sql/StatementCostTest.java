@@ -29,6 +29,13 @@ final class StatementCostTest {
                 + " TEXT)",
             "CREATE TABLE audited(n INT)",
             "CREATE TABLE walked(n INT)",
+            "CREATE VIRTUAL TABLE note USING fts5(body)",
+            "CREATE TABLE ticket(id INTEGER PRIMARY KEY AUTOINCREMENT)",
+            "CREATE TRIGGER own AFTER INSERT ON ticket BEGIN INSERT INTO customer(mail) VALUES"
+                + " (new.id); END",
+            "CREATE TABLE serial (next_val BIGINT NOT NULL, increment_by BIGINT NOT NULL)",
+            "CREATE TRIGGER issued AFTER UPDATE ON serial BEGIN INSERT INTO audited VALUES (1);"
+                + " END",
             "CREATE TRIGGER audit AFTER INSERT ON audited BEGIN INSERT INTO bill VALUES (NULL,"
                 + " new.n, ''); END",
             "CREATE TRIGGER walk AFTER INSERT ON walked BEGIN SELECT max(x) FROM (WITH RECURSIVE"
@@ -60,6 +67,11 @@ final class StatementCostTest {
         "NONE; UPDATE customer SET town = ? WHERE mail = ?",
         "NONE; UPDATE bill SET body = ? WHERE id IN (?, ?, ?)",
         "NONE; DELETE FROM bill WHERE id = ?",
+        "NONE; INSERT INTO ticket VALUES (NULL)",
+        "NONE; SELECT nextval('serial')",
+        "NONE; INSERT INTO audited VALUES (nextval('serial'))",
+        "OVER_ROWS; INSERT INTO note(note) VALUES ('rebuild')",
+        "OVER_ROWS; INSERT INTO audited SELECT count(*) FROM sqlite_sequence a, sqlite_sequence b",
         "OVER_ROWS; DELETE FROM customer WHERE id = ?",
         "OVER_ROWS; DELETE FROM audited",
         "OVER_ROWS; UPDATE customer SET town = ? WHERE town = ?",

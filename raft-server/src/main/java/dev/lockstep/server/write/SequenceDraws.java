@@ -19,12 +19,17 @@ import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
+import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.Analysis;
+import dev.lockstep.sql.StatementCost;
+import dev.lockstep.sql.StatementException;
 import dev.lockstep.sql.standard.SequenceUpdate;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +42,9 @@ import java.util.function.Consumer;
  * again: if its answer is lost, the sequence has a gap. Safe for use by several threads.
  */
 public final class SequenceDraws {
+  /** The trigger digest of writes to sequences without triggers, made while the log is held. */
+  private static final int ANY_TRIGGERS = 0;
+
   private final ServedDatabase database;
   private final NumberStock stock;
 
@@ -60,10 +68,14 @@ public final class SequenceDraws {
   /**
    * Takes so many numbers, and waits until the log has that.
    *
-   * @return null if it is no sequence, or has not so many left
+   * @return null if it is no sequence, has not so many left, or has triggers that may take long
    */
   public NumberRange draw(Request request, String sequence, long count) throws RefusedException {
     database.requireLeader();
+    SchemaStamp schema = database.replica().access().schema();
+    if (!isPlainlyShort(sequence, schema)) {
+      return null;
+    }
     long term = database.log().status().term();
     CompletableFuture<Outcome> drawn = new CompletableFuture<>();
     stock.take(
@@ -71,7 +83,7 @@ public final class SequenceDraws {
         count,
         range -> drawn.complete(new Outcome(List.of(range), null)),
         () -> {
-          var unused = take(term, Map.of(sequence, count), drawn::complete);
+          var unused = take(term, Map.of(sequence, count), schema.triggerDigest(), drawn::complete);
         });
     Outcome outcome = request.await(drawn);
     if (outcome.failure() == null) {
@@ -82,6 +94,23 @@ public final class SequenceDraws {
         outcome.failure().kind().outcomeUnknown()
             ? Failures.notLeader(database.topology())
             : Failures.of(outcome.failure(), database.topology()));
+  }
+
+  /** A draw gets no dry run, and nobody can end it once the log has it. */
+  private boolean isPlainlyShort(String sequence, SchemaStamp schema) throws RefusedException {
+    try {
+      Analysis analysis = database.analyzer().analyze(SequenceUpdate.ofRange(sequence));
+      StatementCost cost = analysis.statements().get(0).cost();
+      return analysis.schemaVersion() == schema.version()
+          && cost.loops() == StatementCost.Loops.NONE
+          && cost.pairwiseCalls() == null;
+    } catch (StatementException e) {
+      return false;
+    } catch (SQLException e) {
+      database.replica().readFailed(e);
+      throw new RefusedException(
+          Failures.unavailable("the analysis failed on this node: " + e.getMessage()));
+    }
   }
 
   /** The answer to a query that has got this number. */
@@ -106,14 +135,16 @@ public final class SequenceDraws {
    */
   CompletableFuture<List<NumberRange>> take(long term, Map<String, Long> counts) {
     CompletableFuture<List<NumberRange>> taken = new CompletableFuture<>();
-    return take(term, counts, outcome -> taken.complete(outcome.ranges()))
+    return take(term, counts, ANY_TRIGGERS, outcome -> taken.complete(outcome.ranges()))
         .thenCompose(ended -> taken);
   }
 
-  private CompletableFuture<?> take(long term, Map<String, Long> counts, Consumer<Outcome> done) {
+  private CompletableFuture<?> take(
+      long term, Map<String, Long> counts, int triggerDigest, Consumer<Outcome> done) {
     List<Map.Entry<String, Long>> wanted = List.copyOf(counts.entrySet());
     return write(
         term,
+        triggerDigest,
         wanted.stream()
             .map(each -> update(SequenceUpdate.ofRange(each.getKey()), each.getValue()))
             .toList(),
@@ -143,6 +174,7 @@ public final class SequenceDraws {
   CompletableFuture<?> giveBack(long term, List<NumberRange> unused) {
     return write(
         term,
+        ANY_TRIGGERS,
         unused.stream()
             .map(
                 range ->
@@ -164,13 +196,16 @@ public final class SequenceDraws {
   /** Returns the event that its entries have ended. The last may be refused before the others. */
   private CompletableFuture<?> write(
       long term,
+      int triggerDigest,
       List<StatementCommand> updates,
       Consumer<CommandResult> applied,
       Consumer<LogFailure> failed) {
     SessionId session = SessionId.random();
     String name = database.name();
     long now = database.clockMillis();
-    Command write = new ExecuteCommand(name, session, 1, now, database.nextSeed(), false, updates);
+    Command write =
+        new ExecuteCommand(name, session, 1, now, database.nextSeed(), false, updates)
+            .withTriggerDigest(triggerDigest);
     propose(term, new OpenSession(name, session, now), result -> {}, failure -> {});
     CompletableFuture<Object> written = new CompletableFuture<>();
     CompletableFuture<Object> closed = new CompletableFuture<>();

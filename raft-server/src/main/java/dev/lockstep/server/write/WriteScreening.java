@@ -13,6 +13,7 @@ import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.DryRun;
 import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.sql.StatementCost.Loops;
 
 /**
  * Decides which way an autocommit write takes into the log. Replicas apply every entry to its end,
@@ -56,15 +57,20 @@ final class WriteScreening {
   boolean isShort(
       Request request, Plan plan, ExecuteCommand write, SchemaStamp schema, boolean mayBlock)
       throws RefusedException {
-    if (plan.isVacuum() || !database.leads()) {
+    // Else a node that is elected between here and the proposal would log the write unseen.
+    database.requireLeader();
+    if (plan.isVacuum()) {
       return true;
     }
     if (isPlain(plan) && (plan.schemaVersion() == schema.version() || plan.usesNamedLocks())) {
       return true;
     }
-    return mayBlock
-        && (plan.usesNamedLocks() || !longWrites.comesFirst(plan, write))
-        && passesDryRun(request, plan, write);
+    // A dry run only pretends to take locks, so in the log the statement may go another way.
+    boolean isLong =
+        plan.usesNamedLocks()
+            ? plan.loops() == Loops.RECURSIVE
+            : longWrites.comesFirst(plan, write);
+    return mayBlock && !isLong && passesDryRun(request, plan, write);
   }
 
   private boolean passesDryRun(Request request, Plan plan, ExecuteCommand write)

@@ -15,6 +15,10 @@ public final class SequenceUpdate {
   /** What they fail with where the next number would not fit 64 bits. */
   public static final String AT_ITS_END = "the sequence has reached its end";
 
+  /** Whether a row of {@code sqlite_schema} is a table that {@code CREATE SEQUENCE} has made. */
+  public static final String IS_SEQUENCE =
+      "type = 'table' AND sql GLOB '* " + Sequences.COLUMNS + "'";
+
   /** SQLite goes on with a REAL where a sum overflows. */
   private static final String TAKES_ONE =
       " SET next_val = iif(typeof(next_val + increment_by) = 'real', lockstep_error('"
@@ -88,11 +92,12 @@ public final class SequenceUpdate {
   public static Set<String> sequencesIn(Connection connection, int countMax) throws SQLException {
     try (PreparedStatement query =
         connection.prepareStatement(
-            "SELECT name FROM sqlite_schema WHERE type = 'table' AND sql GLOB ? AND lower(name)"
+            "SELECT name FROM sqlite_schema WHERE "
+                + IS_SEQUENCE
+                + " AND lower(name)"
                 + " NOT IN (SELECT lower(tbl_name) FROM sqlite_schema WHERE type = 'trigger')"
                 + " LIMIT ?")) {
-      query.setString(1, "* " + Sequences.COLUMNS);
-      query.setInt(2, countMax);
+      query.setInt(1, countMax);
       try (ResultSet rows = query.executeQuery()) {
         Set<String> names = new LinkedHashSet<>();
         while (rows.next()) {

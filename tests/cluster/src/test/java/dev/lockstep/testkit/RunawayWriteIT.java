@@ -160,6 +160,45 @@ final class RunawayWriteIT {
   }
 
   @Test
+  void endlessTriggerOfASequenceStopsOnlyThoseWhoTakeItsNumbers() throws Exception {
+    statement.execute("CREATE SEQUENCE serial");
+    statement.execute("CREATE TABLE ticket(n INT)");
+    statement.execute(
+        "CREATE TRIGGER slow AFTER UPDATE ON serial BEGIN SELECT " + ENDLESS + "; END");
+    statement.setQueryTimeout(1);
+    String insert = "INSERT INTO ticket VALUES (nextval('serial'))";
+
+    assertFails("57014", () -> statement.execute(insert));
+    connection.setAutoCommit(false);
+    assertFails("57014", () -> statement.execute(insert));
+    connection.rollback();
+    assertFails("57014", () -> statement.execute("SELECT nextval('serial')"));
+  }
+
+  @Test
+  void sequenceWhoseTriggerScansATableGivesItsNumbers() throws Exception {
+    statement.execute("CREATE SEQUENCE counted");
+    statement.execute(
+        "CREATE TRIGGER scan AFTER UPDATE ON counted BEGIN SELECT sum(n) FROM doc; END");
+
+    connection.setAutoCommit(false);
+    assertThat(queryLong("SELECT nextval('counted')")).isEqualTo(1);
+    connection.commit();
+    connection.setAutoCommit(true);
+    assertThat(queryLong("SELECT nextval('counted')")).isEqualTo(2);
+  }
+
+  @Test
+  void rebuildOfAFullTextTableObeysItsTimeout() throws Exception {
+    statement.execute("CREATE VIEW source AS SELECT 1 AS id, " + ENDLESS + " AS body");
+    statement.execute(
+        "CREATE VIRTUAL TABLE note USING fts5(body, content=source, content_rowid=id)");
+    statement.setQueryTimeout(1);
+
+    assertFails("57014", () -> statement.execute("INSERT INTO note(note) VALUES ('rebuild')"));
+  }
+
+  @Test
   void commitWhoseStepHasBecomeEndlessIsLost() throws Exception {
     statement.execute("CREATE TABLE edge(a INT, b INT); INSERT INTO edge VALUES (1, 2), (2, 3)");
     connection.setAutoCommit(false);
@@ -174,6 +213,8 @@ final class RunawayWriteIT {
   @Test
   void namedLockIsNotTakenByAnEndlessStatement() throws Exception {
     assertFails("54001", () -> statement.execute("SELECT lockstep_lock('job', 0), " + ENDLESS));
+    assertFails(
+        "54001", () -> statement.execute("SELECT iif(lockstep_unlock('job'), 1, " + ENDLESS + ")"));
 
     assertThat(queryLong("SELECT lockstep_lock('job', 0) FROM doc WHERE n = 0 LIMIT 1"))
         .isEqualTo(1);
