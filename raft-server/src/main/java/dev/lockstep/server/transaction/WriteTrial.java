@@ -10,7 +10,6 @@ import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.sql.StatementCost.Loops;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 
 /**
  * Runs an autocommit write on the leader, to find out what it takes before the log has it: there
@@ -83,15 +82,15 @@ public final class WriteTrial implements AutoCloseable {
   }
 
   /**
-   * Runs the write, and undoes it unless {@link #isInPlace}.
+   * Runs the write, and undoes it unless {@link #isInPlace}. The command keeps its clock: with
+   * another one it would find other dates and random numbers in the log, and might never end.
    *
-   * @param clockMillis the clock to give the command when it has run
    * @param format the one that the cluster has agreed on
    * @return the command to propose, allowed to take what it was seen to need; null if it was
    *     cancelled, found no memory, or has a {@link #failure}
    * @throws TransactionLostException if this node does not lead any more, or has failed
    */
-  public ExecuteCommand run(LongSupplier clockMillis, int format) throws TransactionLostException {
+  public ExecuteCommand run(int format) throws TransactionLostException {
     long operationsMax = OperationBudget.untried(command);
     try {
       StepResult result = transaction.step(command.statements());
@@ -117,7 +116,7 @@ public final class WriteTrial implements AutoCloseable {
       }
     }
     return command
-        .tried(clockMillis.getAsLong(), format >= OperationBudget.FORMAT ? operationsMax : 0)
+        .tried(command.clockMillis(), format >= OperationBudget.FORMAT ? operationsMax : 0)
         .withTriggerDigest(registry.access().schema().triggerDigest());
   }
 

@@ -93,7 +93,6 @@ final class LogHolds implements LogHold.Source {
     try {
       if (hold.awaitEarlier(session, wanted)) {
         hold.kept.letPass(null);
-        hold.locked = lockHolders.get();
         hold.watch(look);
         begun = true;
       }
@@ -153,8 +152,12 @@ final class LogHolds implements LogHold.Source {
      * @return false if it is in vain
      */
     boolean awaitEarlier(SessionId session, BooleanSupplier wanted) {
-      return log.status().leads()
-          && await(passBarrier(session).thenApply(Objects::isNull), wanted).orElse(false);
+      if (!log.status().leads()
+          || !await(passBarrier(session).thenApply(Objects::isNull), wanted).orElse(false)) {
+        return false;
+      }
+      locked = lockHolders.get();
+      return true;
     }
 
     /** Waits for what comes of a proposal that has passed; empty if that is in vain. */

@@ -279,7 +279,7 @@ final class LongWrites {
         QueryWatch.Query memory = database.queries().begin(request);
         ExecuteCommand tried;
         try {
-          tried = trial.run(database::clockMillis, database.replica().format());
+          tried = trial.run(database.replica().format());
         } finally {
           memory.end();
           watch.cancel(false);

@@ -179,9 +179,7 @@ public final class Writes implements AutoCloseable {
     ExecuteCommand command =
         command(execute, plan, statements, foreignKeys, false)
             .withTriggerDigest(schema.triggerDigest());
-    // The program of a sequence's next number scans a table of one row.
-    boolean isShort =
-        queryOfNumber(plan) != null || screening.isShort(request, plan, command, schema, mayBlock);
+    boolean isShort = screening.isShort(request, plan, command, schema, mayBlock);
     if (plan.usesNamedLocks()) {
       RefusedException.throwIfAny(isShort ? null : LockRequest.TAKES_LONG);
       request.park(why -> outcomes.notDone(request, why));

@@ -48,7 +48,7 @@ final class WriteTrialTest {
       ExecuteCommand tried;
       try (WriteTrial trial = new WriteTrial(cluster.registry(), write, false, ValueLimit.NONE)) {
         trial.awaitTurn();
-        tried = trial.run(() -> write.clockMillis(), 2);
+        tried = trial.run(2);
       }
 
       assertThat(cluster.apply(tried)).isInstanceOf(Executed.class);
@@ -78,7 +78,7 @@ final class WriteTrialTest {
               alice, cluster.nextSequence(alice), "CREATE UNIQUE INDEX by_value ON t(v)");
       trial = new WriteTrial(cluster.registry(), write, false, ValueLimit.NONE);
       trial.awaitTurn();
-      tried = trial.run(() -> write.clockMillis() + 77, 2);
+      tried = trial.run(2);
       assertThat(trial.isInPlace()).isTrue();
     }
 

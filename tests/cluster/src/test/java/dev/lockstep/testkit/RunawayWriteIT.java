@@ -169,6 +169,7 @@ final class RunawayWriteIT {
     String insert = "INSERT INTO ticket VALUES (nextval('serial'))";
 
     assertFails("57014", () -> statement.execute(insert));
+    assertFails("57014", () -> statement.execute("SELECT nextval('serial')"));
     connection.setAutoCommit(false);
     assertFails("57014", () -> statement.execute(insert));
     connection.rollback();
@@ -196,6 +197,22 @@ final class RunawayWriteIT {
     statement.setQueryTimeout(1);
 
     assertFails("57014", () -> statement.execute("INSERT INTO note(note) VALUES ('rebuild')"));
+  }
+
+  @Test
+  void writeHasTheRandomNumbersOfItsTrial() throws Exception {
+    statement.execute("CREATE TABLE drawn(n INT)");
+    statement.setQueryTimeout(1);
+    for (int i = 0; i < 12; i++) {
+      try {
+        // Never ends if it begins with 3.
+        statement.execute(
+            "INSERT INTO drawn WITH i(x) AS (SELECT random() & 3 UNION ALL SELECT x + 1 FROM i"
+                + " WHERE x <> 2) SELECT max(x) FROM i");
+      } catch (SQLException e) {
+        assertThat(e.getSQLState()).isEqualTo("57014");
+      }
+    }
   }
 
   @Test
