@@ -113,18 +113,20 @@ public final class WriteTrial implements AutoCloseable {
    * Gives the write to the log, after {@link #run} has succeeded. An index stays in place until its
    * entry is applied. The caller calls {@link #ended} when the proposal has ended.
    *
-   * @param clockMillis the leader's clock now
+   * <p>The command keeps its clock. With another one it would find other dates and random numbers
+   * in the log, and might never end.
+   *
    * @param proposer is given the command as it is in the log; returns whether the log has taken it
    */
-  public void propose(long clockMillis, BiPredicate<ExecuteCommand, byte[]> proposer)
+  public void propose(BiPredicate<ExecuteCommand, byte[]> proposer)
       throws TransactionLostException {
     long operationsMax =
         Math.max(
             OperationBudget.untried(command), OperationBudget.afterTrial(transaction.operations()));
     ExecuteCommand tried =
         command
-            .tried(
-                clockMillis, context.replica.format() >= OperationBudget.FORMAT ? operationsMax : 0)
+            .withOperationsMax(
+                context.replica.format() >= OperationBudget.FORMAT ? operationsMax : 0)
             .withTriggerDigest(context.writer.schema().triggerDigest());
     transaction
         .committer()

@@ -292,7 +292,6 @@ final class LongWrites {
         followersLag = true;
       }
       trial.propose(
-          database.clockMillis(),
           (tried, entry) ->
               request.outcome().claim()
                   && proposals.propose(
