@@ -80,7 +80,14 @@ public final class LockManager {
       return null;
     }
     LockRequest request = new LockRequest(owner, missing, nanoTime.getAsLong());
-    if (owner.request != null && missing.stream().anyMatch(lock -> lock.mode().isPinned())) {
+    boolean pins = missing.stream().anyMatch(lock -> lock.mode().isPinned());
+    boolean asksAgain = owner.request != null && owner.request.conflict == null;
+    if (asksAgain && !pins && findConflict(request) == null) {
+      // On its way back to the row it needs other locks, which must not cost it its place.
+      missing.forEach(lock -> table.add(owner, lock));
+      return null;
+    }
+    if (owner.request != null && pins) {
       queue.set(queue.indexOf(owner.request), request);
       changed.add(owner);
     } else {
