@@ -22,6 +22,9 @@ final class TakenStep {
   /** Whether it has only plain queries, which a reader can run. */
   final boolean isPlainQuery;
 
+  /** The tables in which SQLite may choose rowids for it. */
+  private final Set<String> appendedTables;
+
   List<KeyRange> reads;
   List<KeyRange> changes = List.of();
 
@@ -48,6 +51,7 @@ final class TakenStep {
     this.ranges = ranges;
     this.reads = reads;
     this.isPlainQuery = StepRanges.arePlainQueries(step.statements());
+    this.appendedTables = ranges == null || isPlainQuery ? Set.of() : ranges.appendedTables();
   }
 
   /** Takes what a write has read and changed in its latest run. */
@@ -62,6 +66,20 @@ final class TakenStep {
 
   boolean writes() {
     return step.statements().stream().anyMatch(StepRanges::writes);
+  }
+
+  /**
+   * Whether a later step of its transaction may see one of its changes. A rowid that SQLite has
+   * chosen may turn out any other: it falls if the last rows are deleted before the commit.
+   */
+  boolean isSeenBy(List<KeyRange> laterReads) {
+    for (KeyRange change : changes) {
+      boolean appended = change.table() != null && appendedTables.contains(change.table());
+      if (KeyRange.anyOverlap(List.of(appended ? change.withAnyRowid() : change), laterReads)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   boolean changesTable(Set<String> tables) {

@@ -129,9 +129,7 @@ final class TakenSteps {
     boolean all = reads.contains(KeyRange.EVERYTHING);
     for (int i = 0; i < before; i++) {
       TakenStep earlier = steps.get(i);
-      if (all
-          ? earlier.writes()
-          : KeyRange.anyOverlap(earlier.changes, reads) || earlier.changesTable(wholeTables)) {
+      if (all ? earlier.writes() : earlier.isSeenBy(reads) || earlier.changesTable(wholeTables)) {
         needs.set(i);
         needs.or(earlier.needs);
       }

@@ -122,6 +122,21 @@ public final class KeyRange {
     return layout == null && !open ? this : new KeyRange(table, null, null, columns, false);
   }
 
+  /** All columns of the same rows. */
+  public KeyRange withAllColumns() {
+    return new KeyRange(table, layout, intervals, Table.ALL, open);
+  }
+
+  /** The same range without its condition on the rowid. */
+  public KeyRange withAnyRowid() {
+    if (layout == null || !layout.isRowid(0)) {
+      return this;
+    }
+    Interval[] wider = intervals.clone();
+    wider[0] = null;
+    return of(layout, wider, columns, open);
+  }
+
   /** For people, without values. */
   public String describe() {
     if (table == null) {
