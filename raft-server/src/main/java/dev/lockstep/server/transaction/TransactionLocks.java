@@ -158,7 +158,11 @@ final class TransactionLocks {
     List<Lock> locks = new ArrayList<>(read.size() + changes.size());
     for (KeyRange range : read) {
       if (isLockable(range) || changes.contains(KeyRange.EVERYTHING)) {
-        locks.add(lock(LockMode.STABLE, range));
+        // A write that has not found its row as it wants it is often followed by one that makes it
+        // so.
+        boolean missed = changes.isEmpty() && range.isOneRow();
+        locks.add(
+            missed ? lock(LockMode.UPDATE, range.withAllColumns()) : lock(LockMode.STABLE, range));
       }
     }
     changes.forEach(range -> locks.add(lock(LockMode.CHANGE, range)));
