@@ -7,6 +7,7 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.CommandResult.Failed;
+import dev.lockstep.server.transaction.TransactionMode;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -73,7 +74,7 @@ final class NodeAnswersTest {
     TestTransaction kept = cluster.begin(alice);
     kept.step("INSERT INTO t VALUES (1)");
     assertThat(kept.commit()).isTrue();
-    TestTransaction givenUp = cluster.begin(bob);
+    TestTransaction givenUp = cluster.begin(bob, TransactionMode.OPTIMISTIC);
     givenUp.step("DELETE FROM b WHERE x > 5");
     givenUp.step(String.format(NUMBERS, 3_000, "s"));
     givenUp.step("ANALYZE");

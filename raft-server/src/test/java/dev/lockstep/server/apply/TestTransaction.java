@@ -61,7 +61,11 @@ public final class TestTransaction {
 
   /** A request whose text has several statements. */
   public CommandResult stepOfSeveral(String... sql) throws TransactionLostException {
-    return send(() -> take(Arrays.stream(sql).map(TestReplica::statement).toList())).answer();
+    return sendSeveral(sql).answer();
+  }
+
+  public TestTransaction sendSeveral(String... sql) {
+    return send(() -> take(Arrays.stream(sql).map(TestReplica::statement).toList()));
   }
 
   /** A query whose answer may differ between nodes, and which is no step of the script. */
@@ -158,6 +162,13 @@ public final class TestTransaction {
     }
     assertThat(taken).as("another transaction has the row").isNull();
     return answer;
+  }
+
+  /** The request that waits is cancelled, or its time is over. */
+  public void giveUp() {
+    request = null;
+    wait = null;
+    provisional.endRequest();
   }
 
   private void goOn() {

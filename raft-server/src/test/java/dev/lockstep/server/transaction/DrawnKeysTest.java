@@ -2,7 +2,6 @@ package dev.lockstep.server.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.LeaderAndFollower;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,17 +16,16 @@ final class DrawnKeysTest {
   void keysAreThoseOfSqliteAgainSoonAfterAnAutocommitInsertHasMetATransaction() {
     try (LeaderAndFollower cluster = new LeaderAndFollower(directory)) {
       DrawnKeys keys = cluster.registry().keys();
-      SessionId session = cluster.openSession(1);
       List<Long> drawn = new ArrayList<>();
       for (int i = 0; i < 4; i++) {
-        ProvisionalTransaction transaction = cluster.begin(session).provisional;
+        Object transaction = new Object();
         drawn.add(keys.draw(transaction, "t", 0, 1));
         if (i == 0) {
           drawn.add(keys.draw("t", 1));
         }
-        transaction.rollback();
+        keys.release(transaction);
         cluster.pass(4_000);
-        cluster.expire();
+        keys.expire(cluster.leader.parts.clock.nanoTime());
       }
 
       assertThat(drawn).containsExactly(1L, 2L, 3L, 4L, 1L);
