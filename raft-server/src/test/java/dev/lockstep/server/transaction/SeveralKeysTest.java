@@ -184,6 +184,7 @@ final class SeveralKeysTest extends TransactionFixture {
         crowd.add(session, scripts.get(scripts.size() - 1));
       }
       long lost = crowd.run() + cluster.counter("lostAtCommit") - lostAtCommit;
+      assertThat(cluster.counter("missedDependencies")).as("round %d of %s", round, scripts).isZero();
       given("DELETE FROM note WHERE id > 2");
       if (cluster.counter("deadlocks") == deadlocks && locksAllThatItReads(scripts)) {
         roundsWithoutDeadlock++;
@@ -191,7 +192,6 @@ final class SeveralKeysTest extends TransactionFixture {
       }
     }
     assertThat(roundsWithoutDeadlock).isGreaterThan(300);
-    assertThat(cluster.counter("missedDependencies")).isZero();
     cluster.assertEqual();
   }
 
