@@ -119,7 +119,8 @@ final class Committer {
             script,
             session.triggerDigest());
     if (!session.isLong()) {
-      List<KeyRange> reads = steps.list().stream().flatMap(step -> step.reads.stream()).toList();
+      List<KeyRange> reads =
+          steps.list().stream().flatMap(step -> steps.dependenciesOf(step).stream()).toList();
       captured = new AppliedChanges.Captured(reads, steps.changes(), steps.validAt());
     }
 

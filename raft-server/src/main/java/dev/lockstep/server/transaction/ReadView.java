@@ -138,7 +138,7 @@ final class ReadView {
             : context.applied.between(steps.validAt(), candidate.index(), context::rangesOf);
     for (int i = 0; !changes.isEmpty() && i < steps.count(); i++) {
       TakenStep step = steps.list().get(i);
-      if (!KeyRange.anyOverlap(step.reads, changes)) {
+      if (!KeyRange.anyOverlap(steps.dependenciesOf(step), changes)) {
         continue;
       }
       if (!step.isPlainQuery || !step.needs.isEmpty()) {

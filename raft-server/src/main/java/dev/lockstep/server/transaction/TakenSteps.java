@@ -178,10 +178,28 @@ final class TakenSteps {
     return appendedTables.contains(table);
   }
 
+  /**
+   * What others must not change if a step is to show the same: its reads, and the tables in which
+   * it may have seen a rowid that SQLite has chosen. That rowid follows the table's last row.
+   */
+  List<KeyRange> dependenciesOf(TakenStep step) {
+    if (appendedTables.isEmpty()) {
+      return step.reads;
+    }
+    List<KeyRange> ends = new ArrayList<>(0);
+    step.needs.stream().forEach(i -> ends.addAll(steps.get(i).tableEnds));
+    if (!step.tableEnds.isEmpty() && step.ranges.exposesRowids()) {
+      ends.addAll(step.tableEnds);
+    }
+    ends.replaceAll(KeyRange::withAnyRowid);
+    ends.addAll(step.reads);
+    return ends;
+  }
+
   /** Whether one of these changes may make a step show something else. */
   boolean areHitBy(List<KeyRange> changes) {
     for (int i = 0; !changes.isEmpty() && i < steps.size(); i++) {
-      if (KeyRange.anyOverlap(steps.get(i).reads, changes)) {
+      if (KeyRange.anyOverlap(dependenciesOf(steps.get(i)), changes)) {
         return true;
       }
     }

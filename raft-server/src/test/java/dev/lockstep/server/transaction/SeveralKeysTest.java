@@ -142,6 +142,19 @@ final class SeveralKeysTest extends TransactionFixture {
   }
 
   @Test
+  void whoHasSeenItsRowidNeverSeesItChange() throws Exception {
+    given("INSERT INTO note VALUES (1, 0)");
+    String query = "SELECT v FROM note WHERE id = 2";
+    TestTransaction own = begin(alice, "INSERT INTO note (v) VALUES (7)");
+    assertThat(rowsOf(own.step(query))).containsExactly("7");
+
+    given("DELETE FROM note WHERE id = 1");
+
+    assertLost("40001", () -> own.step(query));
+    assertThat(cluster.counter("missedDependencies")).isZero();
+  }
+
+  @Test
   void appendedRowKeepsNobodyFromTheRowsBeforeIt() throws Exception {
     given("INSERT INTO note VALUES (1, 0)");
     begin(alice, "INSERT INTO note (v) VALUES (0)");
@@ -184,7 +197,9 @@ final class SeveralKeysTest extends TransactionFixture {
         crowd.add(session, scripts.get(scripts.size() - 1));
       }
       long lost = crowd.run() + cluster.counter("lostAtCommit") - lostAtCommit;
-      assertThat(cluster.counter("missedDependencies")).as("round %d of %s", round, scripts).isZero();
+      assertThat(cluster.counter("missedDependencies"))
+          .as("round %d of %s", round, scripts)
+          .isZero();
       given("DELETE FROM note WHERE id > 2");
       if (cluster.counter("deadlocks") == deadlocks && locksAllThatItReads(scripts)) {
         roundsWithoutDeadlock++;
