@@ -43,7 +43,10 @@ final class Committer {
 
   private final LeaderSteps leaderSteps = new LeaderSteps();
 
-  /** The hold under which its {@link LeaderSteps} were validated; null if there was none. */
+  /** Whether the commit is proposed only under the hold under which its steps were validated. */
+  private boolean needsHold;
+
+  /** That hold; null if there was none. */
   private LogHold validatedUnder;
 
   /** Whether the commit must run on exactly the state on which the leader has tried it. */
@@ -99,10 +102,11 @@ final class Committer {
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
     locks.lockCommit(steps.changes());
     session.becomeLongIfCostly();
-    if (leaderSteps.isEmpty()) {
-      validateIfNeeded();
-    } else {
+    needsHold = !leaderSteps.isEmpty() || (needsExactState && context.holds != null);
+    if (needsHold) {
       validateUnderHold();
+    } else {
+      validateIfNeeded();
     }
     List<Step> script = leaderSteps.scriptOf(steps);
     boolean hasBudget = context.replica.format() == OperationBudget.FORMAT;
@@ -135,9 +139,6 @@ final class Committer {
 
   private void validateIfNeeded()
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
-    if (needsExactState) {
-      holdLog(List.of());
-    }
     // Nobody can end a commit once the log has it. So steps that may take another time now, or take
     // long anyway, first run where they can be interrupted.
     if (session.isLong()
@@ -155,8 +156,6 @@ final class Committer {
       LogHold hold = longWork.hold();
       validate();
       validatedUnder = hold;
-      // The work goes on. A pause would end the hold.
-      longWork.begin(List.of());
     }
   }
 
@@ -169,11 +168,12 @@ final class Committer {
         });
   }
 
-  /** Waits until no other long work holds the log, and holds it for these statements. */
+  /** Waits until no other long work holds the log, and holds it until the proposal. */
   void holdLog(List<StatementCommand> next)
       throws Interrupted, LockWaitException, TransactionLostException {
     locks.lockWriter(true);
     longWork.begin(next);
+    longWork.workUntilProposal();
     while (context.holds != null && !session.holdLog(next)) {
       if (longWork.budget().isUsedUp()) {
         throw state.lose(longWork.budget().exceeded());
@@ -210,7 +210,7 @@ final class Committer {
         keepInPlace(entry, result);
       }
       BooleanSupplier proposal = () -> proposer.propose(entry);
-      given = leaderSteps.isEmpty() ? longWork.propose(proposal) : proposeUnderHold(proposal);
+      given = needsHold ? proposeUnderHold(proposal) : longWork.propose(proposal);
       locks.releaseReads();
     } finally {
       longWork.release();
@@ -228,8 +228,8 @@ final class Committer {
             () ->
                 new TransactionLostException(
                     "40001",
-                    "could not serialize access: other writes may have come between the check of a"
-                        + " ranked search and the commit"));
+                    "could not serialize access: other writes may have come between the check of"
+                        + " the steps and the commit"));
   }
 
   private void keepInPlace(byte[] entry, CommandResult result) {

@@ -46,6 +46,7 @@ final class LongWork implements WriterLock.Interruptible {
   // Guarded by this.
   private long lookedNanos;
   private boolean working;
+  private boolean worksUntilProposal;
   private boolean rested;
   private long restsSinceNanos;
   private long restsNanosMax;
@@ -108,7 +109,7 @@ final class LongWork implements WriterLock.Interruptible {
    * a client that has paused longer than that before.
    */
   synchronized void end(long replayNanos) {
-    working = false;
+    working = worksUntilProposal;
     rested = true;
     restsSinceNanos = context.nanoTime.getAsLong();
     long shortPause = TimeUnit.MILLISECONDS.toNanos(context.options.lendAfterMillis());
@@ -116,6 +117,11 @@ final class LongWork implements WriterLock.Interruptible {
         pauseNanos < replayNanos
             ? Math.min(replayNanos, Math.max(shortPause, PAUSE_MARGIN * pauseNanos))
             : 0;
+  }
+
+  /** No request of the client comes before the proposal, so no pause may end a hold on the log. */
+  synchronized void workUntilProposal() {
+    worksUntilProposal = true;
   }
 
   void lockWriter() {
