@@ -55,7 +55,7 @@ public final class AccessStatements {
   static boolean isMeantBy(StatementShape shape) {
     return switch (shape.word(0)) {
       case "GRANT", "REVOKE" -> true;
-      case "CREATE", "ALTER", "DROP" -> isUser(shape.word(1));
+      case "CREATE", "ALTER", "DROP" -> isUser(shape.word(1)) || DatabaseSettings.isMeantBy(shape);
       default -> false;
     };
   }
@@ -96,6 +96,9 @@ public final class AccessStatements {
           && !isClosed(shape.sql().substring(token.start(), token.end()))) {
         throw Refusal.of(Refusal.SYNTAX, shape.word(0) + ": a quote is not closed");
       }
+    }
+    if (DatabaseSettings.isMeantBy(shape)) {
+      return DatabaseSettings.analyze(shape);
     }
     String verb = shape.word(next++);
     return switch (verb) {

@@ -22,6 +22,6 @@ public enum StatementKind {
   MAINTENANCE,
   /** EXPLAIN or EXPLAIN QUERY PLAN of any statement. */
   EXPLAIN,
-  /** CREATE, ALTER or DROP USER or ROLE, GRANT, REVOKE. */
+  /** CREATE, ALTER or DROP USER or ROLE, GRANT, REVOKE, ALTER DATABASE. */
   ACCESS
 }

@@ -20,6 +20,7 @@ import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.SessionTable;
 import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.sql.DatabaseSettings;
 import dev.lockstep.sql.SqlError;
 import dev.lockstep.sql.SqlErrors;
 import dev.lockstep.sql.SqlFailure;
@@ -55,6 +56,7 @@ final class BatchApplier {
   private long schemaVersion;
   private long lastChangeIndex;
   private Users users;
+  private DatabaseSettings settings;
   private MemberList members;
   private int format;
 
@@ -90,6 +92,7 @@ final class BatchApplier {
     this.fullTextWrites = new FullTextWrites(connection);
     this.schemaVersion = connection.writer().schemaVersion();
     this.users = connection.cluster().readUsers();
+    this.settings = DatabaseSettings.read(connection.writer().connection());
     this.members = connection.cluster().readMembers();
     this.format = connection.readFormat();
     sessions.load(connection);
@@ -130,6 +133,11 @@ final class BatchApplier {
   /** Users and rights as of the last commit. */
   Users users() {
     return users;
+  }
+
+  /** The settings as of the last commit. */
+  DatabaseSettings settings() {
+    return settings;
   }
 
   /** Who belongs to the cluster as of the last commit. */
@@ -235,6 +243,7 @@ final class BatchApplier {
       schemaVersion = connection.writer().schemaVersion();
       // GRANT and its kin count as definitions.
       users = connection.cluster().readUsers();
+      settings = DatabaseSettings.read(connection.writer().connection());
       format = connection.readFormat();
       deferringTables = connection.schema().deferringTables();
       fullTextWrites.schemaChanged();

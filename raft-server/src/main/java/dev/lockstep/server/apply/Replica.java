@@ -39,6 +39,7 @@ import dev.lockstep.server.state.StateDirectory;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.state.StateSnapshot;
+import dev.lockstep.sql.DatabaseSettings;
 import dev.lockstep.sql.SqlErrors;
 import dev.lockstep.sql.SqliteBackup;
 import java.io.IOException;
@@ -213,6 +214,11 @@ public final class Replica implements StateMachine, AutoCloseable {
   /** Users and rights, as of the last commit. */
   public Users users() {
     return writer.users();
+  }
+
+  /** The settings of the database, as of the last commit. */
+  public DatabaseSettings settings() {
+    return writer.settings();
   }
 
   /** The latest clock of all applied commands: a proposer never goes back behind it. */

@@ -15,6 +15,7 @@ import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StateDirectory;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.state.WalCheckpoints;
+import dev.lockstep.sql.DatabaseSettings;
 import dev.lockstep.sql.SqlErrors;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ final class StateWriter {
   private volatile int format;
 
   private volatile Users users = Users.NONE;
+  private volatile DatabaseSettings settings;
 
   /** Index of the last entry that was more than a checkpoint. */
   private volatile long lastChangeIndex;
@@ -115,6 +117,10 @@ final class StateWriter {
     return users;
   }
 
+  DatabaseSettings settings() {
+    return settings;
+  }
+
   long lastChangeIndex() {
     return lastChangeIndex;
   }
@@ -153,6 +159,7 @@ final class StateWriter {
   /** Shows everybody what is stored. Whoever waits for an index is to find all as of then. */
   private void seeApplied() {
     users = applier.users();
+    settings = applier.settings();
     members = applier.members();
     if (applied != null && applier.format() > format) {
       LOG.info("the cluster has agreed on format {}", applier.format());

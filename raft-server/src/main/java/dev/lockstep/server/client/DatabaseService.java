@@ -26,6 +26,7 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.ServiceLimits;
 import dev.lockstep.server.request.ServiceOptions;
 import dev.lockstep.server.request.Workers;
+import dev.lockstep.server.write.AutoAnalyze;
 import dev.lockstep.server.write.SizeLimit;
 import dev.lockstep.server.write.Writes;
 import java.security.SecureRandom;
@@ -58,6 +59,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   private final Workers workers;
   private final ReaderPool readers;
   private final Writes writes;
+  private final AutoAnalyze autoAnalyze;
   private final SlowStatements slow;
   private final Conversations conversations = new Conversations();
   private final SharedParts shared;
@@ -88,6 +90,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     this.readers = new ReaderPool(replica::currentFile, limits.readersMax(), limits.workQueueMax());
     SizeLimit size = new SizeLimit(limits.databaseBytesMax(), readers, workers);
     this.writes = new Writes(database, freshness, size, others, measurements);
+    this.autoAnalyze = new AutoAnalyze(database);
     this.slow =
         new SlowStatements(
             database, workers, limits.slowStatementMillis(), limits.slowStatementParameters());
@@ -238,6 +241,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   public void describe(Map<String, String> values) {
     conversations.describe(values);
     writes.describe(values);
+    values.put("setting.autoAnalyze", database.replica().settings().autoAnalyze() ? "on" : "off");
     values.put("workers.active", String.valueOf(workers.active()));
     values.put("workers.queued", String.valueOf(workers.queued()));
     values.put("readers.inUse", String.valueOf(readers.leased()));
@@ -264,6 +268,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     // Those who wait for a reader are answered; then what runs may end.
     readers.close();
     writes.close();
+    autoAnalyze.close();
     workers.close(WORKERS_STOP_MILLIS);
   }
 
@@ -272,6 +277,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
       long now = System.nanoTime();
       readers.sweep(now);
       writes.sweep(now);
+      autoAnalyze.sweep(now);
       // Slow statements are counted by the second, which is two sweeps.
       secondHalf = !secondHalf;
       if (secondHalf) {

@@ -14,6 +14,7 @@ import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.sql.AccessStatements;
+import dev.lockstep.sql.DatabaseSettings;
 import dev.lockstep.sql.NextValueFunction;
 import dev.lockstep.sql.ReservedNumbers;
 import dev.lockstep.sql.SqlError;
@@ -310,6 +311,10 @@ public final class ScriptRunner {
     String sql = statement.call().sql();
     if (AccessStatements.mustRemove(sql)) {
       return removeUser(statement, run);
+    }
+    if (DatabaseSettings.isChange(sql) && connection.hasAgreedOn(DatabaseSettings.FORMAT)) {
+      connection.defining();
+      DatabaseSettings.createTable(connection.writer());
     }
     RebuildGuard guard = run.script().rebuilds();
     RebuildGuard.Before before = guard.before(connection, sql, run.script().statementsRun());

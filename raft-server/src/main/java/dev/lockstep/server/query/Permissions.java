@@ -10,6 +10,7 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.Analysis;
 import dev.lockstep.sql.AnalyzedStatement;
+import dev.lockstep.sql.DatabaseSettings;
 import dev.lockstep.sql.RequiredRights;
 import dev.lockstep.sql.SqliteReader;
 import dev.lockstep.sql.StatementAnalyzer;
@@ -152,7 +153,9 @@ public final class Permissions {
     for (int i = 0; i < analyses.size(); i++) {
       for (AnalyzedStatement statement : analyses.get(i).statements()) {
         check(statement, i);
-        if (statement.access() != null) {
+        if (DatabaseSettings.isChange(statement.sql())) {
+          checkFormatHasSettings();
+        } else if (statement.access() != null) {
           checkNodesCanLogIn();
         }
         if (logs(statement) && !lacksSession) {
@@ -218,6 +221,16 @@ public final class Permissions {
         && statement.access().passwordOnly()
         && caller.kind() == Caller.Kind.USER
         && caller.user().equals(statement.access().user());
+  }
+
+  private void checkFormatHasSettings() throws RefusedException {
+    if (database.replica().format() < DatabaseSettings.FORMAT) {
+      throw refused(
+          "55000",
+          "ALTER DATABASE is available when all members run a version that reads format "
+              + DatabaseSettings.FORMAT
+              + "; 'lockstep status' says which do not");
+    }
   }
 
   /** With the first user everybody has to log in, the nodes too. */

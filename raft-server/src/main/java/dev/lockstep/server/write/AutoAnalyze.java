@@ -1,0 +1,213 @@
+package dev.lockstep.server.write;
+
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.command.CloseSession;
+import dev.lockstep.server.command.CommandProposal;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.command.OpenSession;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.StatementCommand.Kind;
+import dev.lockstep.server.command.StatementCommand.Rows;
+import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.SqliteReader;
+import dev.lockstep.sql.TableStatistics;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the planner's statistics current while this node leads and {@code auto_analyze} is on. It
+ * measures one table after the other on a reader, and proposes the numbers if the stored ones are
+ * far off. The entry holds the numbers, so it scans nothing and stores the same on every replica;
+ * an ANALYZE with a limit would estimate them from the shape of each replica's own b-trees.
+ *
+ * <p>One table is in work at a time, on a thread of its own. Safe for use by several threads.
+ */
+public final class AutoAnalyze implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(AutoAnalyze.class);
+
+  /** After a table it rests so many times as long as it has measured: 2 % of one processor. */
+  private static final int REST_FACTOR = 50;
+
+  private static final long STOP_SECONDS = 5;
+  private static final long INTERRUPT_MILLIS = 10;
+
+  private final ServedDatabase database;
+  private final ExecutorService thread =
+      Executors.newSingleThreadExecutor(
+          task -> {
+            Thread made = new Thread(task, "lockstep-analyze");
+            made.setDaemon(true);
+            return made;
+          });
+
+  /** Done when the last table is measured, and the log has decided about its entry. */
+  private CompletableFuture<?> work = CompletableFuture.completedFuture(null);
+
+  /** The table that was measured last; empty between two rounds over all tables. */
+  private volatile String lastTable = "";
+
+  /** The replica's last change when the latest round began; -1 if another round is due anyway. */
+  private volatile long roundIndex = -1;
+
+  private volatile long restsUntilNanos = System.nanoTime();
+
+  /** The reader that is measuring, or null. Guarded by this, like {@link #work}. */
+  private SqliteReader measuring;
+
+  public AutoAnalyze(ServedDatabase database) {
+    this.database = database;
+  }
+
+  /** Begins with the next table if that is due. Called now and then; does not block. */
+  public synchronized void sweep(long nanoTime) {
+    if (thread.isShutdown() || !work.isDone() || nanoTime - restsUntilNanos < 0 || !isWanted()) {
+      return;
+    }
+    if (lastTable.isEmpty()) {
+      long changeIndex = database.replica().lastChangeIndex();
+      if (changeIndex == roundIndex) {
+        return;
+      }
+      roundIndex = changeIndex;
+    }
+    work =
+        CompletableFuture.supplyAsync(this::measureNext, thread)
+            .thenCompose(
+                statistics ->
+                    statistics == null || !isWanted()
+                        ? CompletableFuture.completedFuture(null)
+                        : propose(statistics));
+  }
+
+  private boolean isWanted() {
+    return database.replica().settings().autoAnalyze()
+        && database.leads()
+        && database.unavailable() == null
+        && database.fullDisk().isEmpty();
+  }
+
+  /** Returns null unless there are statistics to store. */
+  private TableStatistics measureNext() {
+    long begun = System.nanoTime();
+    try (SqliteReader reader = SqliteReader.open(database.replica().currentFile())) {
+      setMeasuring(reader);
+      try {
+        String table = TableStatistics.tableAfter(lastTable, reader.connection());
+        lastTable = table == null ? "" : table;
+        if (table == null) {
+          return null;
+        }
+        TableStatistics statistics = TableStatistics.measure(table, reader.connection());
+        return statistics.differMuchFromStored(reader.connection()) ? statistics : null;
+      } finally {
+        setMeasuring(null);
+      }
+    } catch (SQLException | RuntimeException e) {
+      // Mostly the table or an index has just been dropped, or the node stops.
+      LOG.info("table {} was not analyzed: {}", lastTable, e.toString());
+      return null;
+    } finally {
+      long now = System.nanoTime();
+      restsUntilNanos = now + REST_FACTOR * (now - begun);
+    }
+  }
+
+  private synchronized void setMeasuring(SqliteReader reader) {
+    measuring = reader;
+  }
+
+  /** Writes in a session of its own. If that fails, the next round finds the table again. */
+  private CompletableFuture<Object> propose(TableStatistics statistics) {
+    List<StatementCommand> definitions =
+        statistics.definitions().stream()
+            .map(sql -> new StatementCommand(new StatementCall(sql), Kind.DEFINITION, Rows.NONE, 0))
+            .toList();
+    SessionId session = SessionId.random();
+    String name = database.name();
+    long term = database.log().status().term();
+    long now = database.clockMillis();
+    Background write =
+        new Background(
+            new ExecuteCommand(name, session, 1, now, database.nextSeed(), false, definitions)
+                .encode());
+    database.log().propose(term, new Background(new OpenSession(name, session, now).encode()));
+    database.log().propose(term, write);
+    database.log().propose(term, new Background(new CloseSession(name, session, now).encode()));
+    return write.outcome.whenComplete(
+        (outcome, never) -> {
+          if (outcome instanceof CommandResult.Executed) {
+            LOG.info("table {} has new statistics", statistics.table());
+          } else {
+            LOG.info("the statistics of table {} were not stored: {}", statistics.table(), outcome);
+            roundIndex = -1;
+          }
+        });
+  }
+
+  /** Interrupts the measuring, and waits a few seconds at most for its end. Idempotent. */
+  @Override
+  public void close() {
+    synchronized (this) {
+      thread.shutdown();
+    }
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS);
+    try {
+      // SQLite forgets an interrupt that comes between two statements.
+      do {
+        interrupt();
+      } while (!thread.awaitTermination(INTERRUPT_MILLIS, TimeUnit.MILLISECONDS)
+          && System.nanoTime() - deadline < 0);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (SQLException e) {
+      LOG.warn("the analysis of a table was not interrupted", e);
+    }
+  }
+
+  private synchronized void interrupt() throws SQLException {
+    if (measuring != null) {
+      measuring.interrupt();
+    }
+  }
+
+  /** An entry for which no client waits. */
+  private static final class Background implements CommandProposal {
+    private final byte[] entry;
+
+    /** Its {@link CommandResult} or {@link LogFailure}. */
+    private final CompletableFuture<Object> outcome = new CompletableFuture<>();
+
+    Background(byte[] entry) {
+      this.entry = entry;
+    }
+
+    @Override
+    public byte[] command() {
+      return entry;
+    }
+
+    @Override
+    public boolean isBackground() {
+      return true;
+    }
+
+    @Override
+    public void applied(long index, CommandResult result) {
+      outcome.complete(result);
+    }
+
+    @Override
+    public void failed(LogFailure failure) {
+      outcome.complete(failure);
+    }
+  }
+}
