@@ -80,7 +80,7 @@ final class ApplyMemoryTest {
         new Thread(
             () -> {
               try {
-                step.complete(transaction.step("SELECT count(*) FROM t"));
+                step.complete(transaction.step("UPDATE t SET v = 0"));
               } catch (TransactionLostException | RuntimeException | Error e) {
                 step.completeExceptionally(e);
               }
@@ -90,7 +90,7 @@ final class ApplyMemoryTest {
             (type, database, table, row) -> {
               if (client.getState() == Thread.State.NEW) {
                 client.start();
-                await().until(() -> client.getState() == Thread.State.WAITING);
+                await().until(cluster.leader.replica.access().lock()::isWaitedFor);
                 throw new OutOfMemoryError("for a test");
               }
             });

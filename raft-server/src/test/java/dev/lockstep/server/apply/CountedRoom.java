@@ -2,12 +2,9 @@ package dev.lockstep.server.apply;
 
 import dev.lockstep.sql.QueryRoom;
 
-/**
- * Counts a transaction's memory without limiting it. With such a room, a transaction that has only
- * read moves to a snapshot when it runs {@link #LARGE_READ}.
- */
+/** Counts a transaction's memory without limiting it. */
 public final class CountedRoom implements QueryRoom {
-  /** Computes a value that is too large for the writer, and returns a small one. */
+  /** Computes a value that needs the largest room, and returns a small one. */
   public static final String LARGE_READ =
       "SELECT typeof(zeroblob(" + (QueryRoom.MEDIUM_BYTES + 1) + "))";
 

@@ -94,8 +94,9 @@ final class ForeignKeysOffTest {
     proposed.step("INSERT INTO album VALUES (22, 2)");
     proposed.commit();
     TestTransaction rebuild = cluster.beginWithoutForeignKeys(alice);
-    rebuild.step(REBUILD[0]);
+    rebuild.send(REBUILD[0]);
     cluster.deliverAll();
+    rebuild.answer();
     for (String sql : List.of(REBUILD).subList(1, REBUILD.length)) {
       rebuild.step(sql);
     }

@@ -39,7 +39,10 @@ final class GeneratedFollower {
   private int directories;
   private Path directory;
   private Replica replica;
+
+  /** Null unless it runs transactions. */
   private LeaderParts parts;
+
   private ProvisionalTransaction open;
 
   /** What happens to the replica while it applies the log. */
@@ -101,14 +104,16 @@ final class GeneratedFollower {
 
   private Replica open(Disk disk) {
     Replica opened = Replica.open(TestReplica.options(directory), disk, SessionLimits.DEFAULT);
-    parts = new LeaderParts(opened, TransactionOptions.DEFAULT);
+    parts = fate == Fate.DISTURBED ? new LeaderParts(opened, TransactionOptions.DEFAULT) : null;
     opened.leadershipGained(GeneratedLeader.TERM);
     open = null;
     return opened;
   }
 
   private void close() {
-    parts.close();
+    if (parts != null) {
+      parts.close();
+    }
     replica.close();
   }
 

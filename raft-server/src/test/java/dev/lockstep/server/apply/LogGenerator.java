@@ -404,10 +404,10 @@ final class LogGenerator implements AutoCloseable {
         .encode();
   }
 
-  /** Moves to a snapshot, and mixes reads there with questions about the schema. */
+  /** Mixes reads on a snapshot with questions about the schema. */
   private void readsOnSnapshot(ProvisionalTransaction transaction)
       throws SQLException, TransactionLostException, LockWaitException {
-    counts.add("moves to a snapshot");
+    counts.add("reads on a snapshot");
     step(transaction, new Call(CountedRoom.LARGE_READ, List.of()));
     for (int i = dice.between(1, 3); i > 0; i--) {
       if (dice.percent(25)) {

@@ -10,6 +10,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Cause;
 import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Failed;
+import dev.lockstep.server.transaction.TransactionMode;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -176,13 +177,13 @@ final class CertificationTest {
   }
 
   @Test
-  void whatStoodOnAProposalThatCameToNothingIsLost() throws Exception {
+  void nothingStandsOnAProposalThatComesToNothing() throws Exception {
     String update = "UPDATE setting SET a = a + 1";
     makeKnown(READ, "UPDATE child SET a = a + 1");
     TestTransaction first = cluster.begin(bob);
     first.step(update);
     first.commit();
-    TestTransaction second = cluster.begin(alice);
+    TestTransaction second = cluster.begin(alice, TransactionMode.OPTIMISTIC);
     second.step(READ);
     second.step("INSERT INTO target VALUES (1)");
     second.commit();
@@ -190,7 +191,7 @@ final class CertificationTest {
     cluster.fail(1);
     cluster.deliverAll();
 
-    assertLost(second.committed());
+    assertThat(second.committed()).isEqualTo(CommandResult.Done.INSTANCE);
   }
 
   @Test
