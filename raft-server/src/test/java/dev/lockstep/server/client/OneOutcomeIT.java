@@ -203,8 +203,8 @@ final class OneOutcomeIT {
       client.execute("DROP TABLE IF EXISTS payment");
       client.execute("CREATE TABLE payment(id)");
       client.inTransaction(1, "INSERT INTO payment VALUES (1)");
-      // This needs the whole table, which the first one lends because it is idle.
-      busy.inTransaction(1, "INSERT INTO payment SELECT 2");
+      // This reads the whole table, so the commit of the first one has to wait for it.
+      busy.inTransaction(1, "INSERT INTO payment SELECT count(*) + 2 FROM payment");
       busy.send(77, busy.call("INSERT INTO payment " + SLOW).transaction(1).build());
       // Else the commit could come first, and would not wait.
       await()

@@ -94,6 +94,10 @@ final class ShortMemoryIT {
             .redirectOutput(directory.resolve("log").toFile())
             .start();
     await().atMost(PATIENCE).ignoreExceptions().until(() -> "LEADER".equals(status().get("role")));
+    // Large entries need it.
+    await()
+        .atMost(PATIENCE)
+        .until(() -> status().get("format").equals(status().get("format.agreed")));
     term = status().get("term");
   }
 

@@ -47,7 +47,7 @@ final class WriteTrialTest {
       Waiter proposal;
       try (WriteTrial trial = new WriteTrial(cluster.registry(), write, StepCost.NONE, 0)) {
         assertThat(trial.run()).isInstanceOf(Executed.class);
-        proposal = propose(cluster, trial, write.clockMillis());
+        proposal = propose(cluster, trial);
       }
 
       cluster.deliverAll();
@@ -63,7 +63,6 @@ final class WriteTrialTest {
     final SessionId alice;
     final SessionId bob;
     private final WriteTrial trial;
-    private final long clockMillis;
     Waiter proposal;
 
     MadeIndex(Path directory) throws Exception {
@@ -77,12 +76,11 @@ final class WriteTrialTest {
           TestReplica.execute(
               alice, cluster.nextSequence(alice), "CREATE UNIQUE INDEX by_value ON t(v)");
       trial = new WriteTrial(cluster.registry(), write, StepCost.NONE, 0);
-      clockMillis = write.clockMillis() + 77;
       assertThat(trial.run()).isInstanceOf(Executed.class);
     }
 
     void propose() throws TransactionLostException {
-      proposal = WriteTrialTest.propose(cluster, trial, clockMillis);
+      proposal = WriteTrialTest.propose(cluster, trial);
       trial.close();
     }
 
@@ -92,11 +90,10 @@ final class WriteTrialTest {
     }
   }
 
-  private static Waiter propose(LeaderAndFollower cluster, WriteTrial trial, long clockMillis)
+  private static Waiter propose(LeaderAndFollower cluster, WriteTrial trial)
       throws TransactionLostException {
     Waiter[] proposal = new Waiter[1];
     trial.propose(
-        clockMillis,
         (tried, entry) -> {
           proposal[0] =
               new Waiter(entry) {
