@@ -1,0 +1,95 @@
+package dev.lockstep.server.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.apply.TestReplica;
+import dev.lockstep.server.apply.TestTransaction;
+import dev.lockstep.server.command.CommandResult.Executed;
+import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.execute.ValueLimit;
+import dev.lockstep.sql.StatementCost.Loops;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A recursive statement may never end on another state, and replicas apply every entry to its end.
+ * So the log must give it exactly the state on which the leader has run it.
+ */
+final class ExactStateTest extends TransactionFixture {
+  private static final StepCost RECURSIVE = new StepCost(Loops.RECURSIVE, ValueLimit.NONE, false);
+  private static final String COUNT =
+      "INSERT INTO total WITH RECURSIVE i(x) AS (SELECT 1 UNION ALL SELECT x + 1 FROM i, bound"
+          + " WHERE x <> n) SELECT count(*) FROM i";
+
+  private final Hold hold = new Hold();
+
+  @BeforeEach
+  void createTables() {
+    given("CREATE TABLE bound(n)", "CREATE TABLE total(n)", "INSERT INTO bound VALUES (3)");
+    cluster.registry().useHolds(hold);
+  }
+
+  @Test
+  void logStaysHeldBetweenTheTrialOfAWriteAndItsProposal() throws Exception {
+    ExecuteCommand write = TestReplica.execute(alice, cluster.nextSequence(alice), COUNT);
+    try (WriteTrial trial = new WriteTrial(cluster.registry(), write, RECURSIVE, 0)) {
+      assertThat(trial.run()).isInstanceOf(Executed.class);
+
+      cluster.pass(100);
+      hold.look.run();
+
+      assertThat(hold.held).isTrue();
+    }
+    assertThat(hold.held).isFalse();
+  }
+
+  @Test
+  void commitRunsItsStepsAgainEvenIfKeyRangesShowNoChange() throws Exception {
+    cluster.registry().context().rangesForTests = cluster.leader.parts.analyzer.ranges("SELECT 1");
+    TestTransaction transaction = cluster.begin(alice);
+    transaction
+        .send(
+            () -> {
+              transaction.provisional.expect(RECURSIVE);
+              return transaction.take(List.of(TestReplica.statement(COUNT)));
+            })
+        .answer();
+    given("UPDATE bound SET n = 0");
+
+    assertLost("40001", transaction::commit);
+
+    assertThat(cluster.proposed()).isZero();
+    assertThat(hold.held).isFalse();
+  }
+
+  /** Notes whether the log is held, and keeps nothing back. */
+  private static final class Hold implements LogHold.Source, LogHold {
+    boolean held;
+    Runnable look;
+
+    @Override
+    public LogHold hold(SessionId session, String sql, BooleanSupplier wanted, Runnable newLook) {
+      held = true;
+      look = newLook;
+      return this;
+    }
+
+    @Override
+    public boolean isWaitedFor() {
+      return false;
+    }
+
+    @Override
+    public boolean pass(BooleanSupplier proposal) {
+      return proposal.getAsBoolean();
+    }
+
+    @Override
+    public void close() {
+      held = false;
+    }
+  }
+}

@@ -1,0 +1,26 @@
+package dev.lockstep.server.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.server.apply.TestTransaction;
+import dev.lockstep.server.command.CommandResult.Failed;
+import dev.lockstep.server.execute.TransactionLimits;
+import org.junit.jupiter.api.Test;
+
+/** A query with FOR UPDATE that has locked its rows, and then has become no step. */
+final class RefusedLockingStepTest extends TransactionFixture {
+  @Test
+  void commitProposesNoEntryWithoutSteps() throws Exception {
+    given(
+        "CREATE TABLE job(id INTEGER PRIMARY KEY, body BLOB)",
+        "INSERT INTO job VALUES (1, zeroblob(1000))");
+    TransactionLimits smallResults = new TransactionLimits(1_000, 1_000, 1_000, 10, 10_000, 100);
+    TestTransaction transaction =
+        cluster.begin(
+            new TransactionStart(alice, 5_000, 1, TransactionMode.QUEUED, true, smallResults));
+    assertThat(transaction.step("SELECT body FROM job FOR UPDATE")).isInstanceOf(Failed.class);
+    assertThat(transaction.script).isEmpty();
+
+    assertThat(transaction.commit()).as("an entry is proposed").isFalse();
+  }
+}
