@@ -1,6 +1,5 @@
 package dev.lockstep.server.apply;
 
-import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.server.access.Users;
