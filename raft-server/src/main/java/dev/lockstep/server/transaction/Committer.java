@@ -168,6 +168,12 @@ final class Committer {
         });
   }
 
+  /** A trial is about to run under the present hold. A recursive one is proposed only under it. */
+  void beginTrial() {
+    needsHold = needsExactState && context.holds != null;
+    validatedUnder = longWork.hold();
+  }
+
   /** Waits until no other long work holds the log, and holds it until the proposal. */
   void holdLog(List<StatementCommand> next)
       throws Interrupted, LockWaitException, TransactionLostException {

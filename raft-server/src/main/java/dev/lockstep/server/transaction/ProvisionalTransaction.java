@@ -549,6 +549,7 @@ public final class ProvisionalTransaction {
       return session.run(
           write,
           () -> {
+            committer.beginTrial();
             session.validate();
             return executor.runLocked(step, step.ranges(), List.of(), new BitSet(0)).result();
           });

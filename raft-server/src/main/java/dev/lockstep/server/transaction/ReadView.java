@@ -213,16 +213,6 @@ final class ReadView {
     return result;
   }
 
-  /** Whether all steps have run on one snapshot, or can still do so. */
-  boolean hasOneSnapshot() {
-    synchronized (this) {
-      if (snapshot != null) {
-        return true;
-      }
-    }
-    return haveRunTogether();
-  }
-
   private boolean haveRunTogether() {
     return steps.list().stream().allMatch(step -> step.ranAt == steps.list().get(0).ranAt);
   }

@@ -9,6 +9,7 @@ import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.sql.StatementCost.Loops;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +45,19 @@ final class ExactStateTest extends TransactionFixture {
       assertThat(hold.held).isTrue();
     }
     assertThat(hold.held).isFalse();
+  }
+
+  @Test
+  void triedWriteIsNotProposedOnceItsHoldHasEnded() throws Exception {
+    ExecuteCommand write = TestReplica.execute(alice, cluster.nextSequence(alice), COUNT);
+    List<byte[]> proposed = new ArrayList<>();
+    try (WriteTrial trial = new WriteTrial(cluster.registry(), write, RECURSIVE, 0)) {
+      assertThat(trial.run()).isInstanceOf(Executed.class);
+      hold.close();
+
+      assertLost("40001", () -> trial.propose((tried, entry) -> proposed.add(entry)));
+    }
+    assertThat(proposed).isEmpty();
   }
 
   @Test
@@ -85,6 +99,11 @@ final class ExactStateTest extends TransactionFixture {
     @Override
     public boolean pass(BooleanSupplier proposal) {
       return proposal.getAsBoolean();
+    }
+
+    @Override
+    public boolean isClosed() {
+      return !held;
     }
 
     @Override
