@@ -221,6 +221,10 @@ final class LockingStep {
         context.analyzer.rowRanges(
             key, List.of(identity), steps.hasAppendedTo(table) ? committed.connection() : writer());
     hasOwnRows |= found.isEmpty();
+    if (found.isEmpty() && identity instanceof String) {
+      // No lookup finds a key that quote() has cut at a NUL, so the key alone is locked.
+      rows.add(new Lock(LockMode.ROW, KeyRange.nothingOf(table), identity));
+    }
     found.forEach(
         range ->
             rows.add(

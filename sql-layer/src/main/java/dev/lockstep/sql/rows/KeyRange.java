@@ -54,6 +54,11 @@ public final class KeyRange {
     return new KeyRange(SqlNames.lower(table), null, null, Table.ALL, false);
   }
 
+  /** No column of any row: it names a table, and overlaps no range of that table. */
+  public static KeyRange nothingOf(String table) {
+    return new KeyRange(SqlNames.lower(table), null, null, 0, false);
+  }
+
   /** In lower case; null for {@link #EVERYTHING}. */
   public String table() {
     return table;

@@ -79,6 +79,22 @@ final class ForUpdateIT {
   }
 
   @Test
+  void skipLockedPassesARowWhoseKeyHasANulCharacter() throws SQLException {
+    String query = "SELECT hex(id) FROM job ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED";
+    try (Connection holder = transaction();
+        Connection other = transaction();
+        Statement statement = holder.createStatement()) {
+      statement.execute(
+          "DROP TABLE job; CREATE TABLE job (id TEXT PRIMARY KEY) WITHOUT ROWID;"
+              + " INSERT INTO job VALUES ('a' || char(0) || 'b'), ('c')");
+      holder.commit();
+
+      assertThat(state(holder, query)).isEqualTo("610062");
+      assertThat(state(other, query)).isEqualTo("63");
+    }
+  }
+
+  @Test
   void whoWaitsForARowSeesWhatItsHolderHasMadeOfIt() throws Exception {
     String query = "SELECT state FROM job WHERE id = 1 FOR UPDATE";
     try (Connection holder = transaction();
