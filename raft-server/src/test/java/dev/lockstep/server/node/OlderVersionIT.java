@@ -42,7 +42,7 @@ final class OlderVersionIT {
                     assertThat(refused.status().values().get("members.trouble"))
                         .contains("n2 runs Lockstep ")
                         .contains(
-                            ", which reads up to format 1, and the cluster has agreed on format 2:"
+                            ", which reads up to format 1, and the cluster has agreed on format 3:"
                                 + " start it with the version of the other nodes"));
       }
       assertThat(leader.status().values().get("format.waitsFor")).isEmpty();

@@ -308,7 +308,7 @@ final class TransactionClient {
     }
 
     private boolean isAlive() {
-      return provisional != null && group.nodes.get(member) == node;
+      return provisional != null && node.equals(group.nodes.get(member));
     }
 
     /** Begins the transaction, or goes on with its script, at whoever leads. */
