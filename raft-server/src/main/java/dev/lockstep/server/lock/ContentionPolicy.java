@@ -3,6 +3,7 @@ package dev.lockstep.server.lock;
 import dev.lockstep.sql.rows.KeyRange;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,7 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
  *       what that query read. So two read-modify-write transactions queue, and neither is lost.
  *   <li><b>No locks</b> are taken by transactions whose profile has not written for long.
  *   <li><b>Admission control.</b> If a deadlock ends in 40001, fewer transactions of the profiles
- *       involved may be open at once. Clean commits raise that limit again.
+ *       involved may be open at once. Clean commits raise that limit again. A profile is also
+ *       limited before any loss, by its {@link DeadlockForecast}.
  * </ul>
  *
  * Safe for use by several threads.
@@ -49,8 +51,14 @@ public final class ContentionPolicy {
     private volatile int locksLeft = MEMORY;
     private volatile boolean recurring;
     private volatile boolean needsFullReplay;
+    private final DeadlockForecast forecast = new DeadlockForecast();
+    private final Gate gate;
     private int open;
     private Group group;
+
+    private Profile(Gate gate) {
+      this.gate = gate;
+    }
 
     public boolean takesLocks() {
       return locksLeft > 0;
@@ -77,16 +85,29 @@ public final class ContentionPolicy {
     }
   }
 
+  /** Admits transactions to a number of slots in turn, each of which is a lock. */
+  private static final class Gate {
+    private final long id;
+    private long admitted;
+
+    Gate(long id) {
+      this.id = id;
+    }
+
+    Lock next(int slots) {
+      return new Lock(LockMode.ADMISSION, KeyRange.wholeTable(id + "/" + admitted++ % slots));
+    }
+  }
+
   /** Profiles whose transactions have lost deadlocks to each other. */
   private static final class Group {
     final Set<Profile> members = new HashSet<>();
-    final long id;
+    final Gate gate;
     int limit = Integer.MAX_VALUE;
     int cleanCommits;
-    long admitted;
 
-    Group(long id) {
-      this.id = id;
+    Group(Gate gate) {
+      this.gate = gate;
     }
 
     int open() {
@@ -104,7 +125,7 @@ public final class ContentionPolicy {
         }
       };
 
-  private long groups;
+  private long gates;
 
   /** A hash of a text without its numbers and string literals. */
   public static int shapeOf(String sql) {
@@ -128,7 +149,7 @@ public final class ContentionPolicy {
     int shape = shapeOf(sql);
     Profile profile = profiles.get(shape);
     if (profile == null) {
-      profile = new Profile();
+      profile = new Profile(new Gate(++gates));
       profiles.put(shape, profile);
     } else {
       profile.recurring = true;
@@ -139,12 +160,12 @@ public final class ContentionPolicy {
 
   /** The lock that a new transaction needs before its first step; null if it needs none. */
   public synchronized Lock admission(Profile profile) {
+    int forecast = profile.forecast.limit();
     Group group = profile.group;
-    return group == null
-        ? null
-        : new Lock(
-            LockMode.ADMISSION,
-            KeyRange.wholeTable(group.id + "/" + group.admitted++ % group.limit));
+    if (group != null) {
+      return group.gate.next(Math.min(group.limit, forecast));
+    }
+    return forecast == DeadlockForecast.NO_LIMIT ? null : profile.gate.next(forecast);
   }
 
   /**
@@ -166,6 +187,11 @@ public final class ContentionPolicy {
                     : Math.max(0, profile.updateLocksLeft.getOrDefault(site, PROBATION) - 1)));
   }
 
+  /** A transaction that is over has read these single rows, and then changed them. */
+  public synchronized void learnRewritten(Profile profile, List<KeyRange> rows) {
+    profile.forecast.learn(rows);
+  }
+
   /** A transaction is over. */
   public synchronized void ended(Profile profile) {
     profile.open--;
@@ -181,7 +207,7 @@ public final class ContentionPolicy {
 
   /** A transaction gets 40001 because it has given way to another in a deadlock. */
   public synchronized void lostDeadlock(Profile loser, Profile winner) {
-    Group group = loser.group != null ? loser.group : new Group(++groups);
+    Group group = loser.group != null ? loser.group : new Group(new Gate(++gates));
     for (Profile member :
         winner.group == null ? Set.of(winner) : Set.copyOf(winner.group.members)) {
       member.group = group;

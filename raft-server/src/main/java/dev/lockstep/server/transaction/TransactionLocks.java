@@ -14,8 +14,10 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
  * Turns what a transaction reads and changes into locks. For the working thread, except where it
@@ -40,6 +42,9 @@ final class TransactionLocks {
 
   /** What its queries have read, until it is known to have changed that. */
   private final List<Read> reads = new ArrayList<>();
+
+  /** The single rows that it has read and then changed. */
+  private final Queue<KeyRange> rewritten = new ConcurrentLinkedQueue<>();
 
   private final Map<Site, Boolean> sites = new ConcurrentHashMap<>();
   private volatile Profile profile;
@@ -137,6 +142,9 @@ final class TransactionLocks {
       Read read = each.next();
       if (KeyRange.anyOverlap(changes, List.of(read.range))) {
         sites.put(read.site, true);
+        if (read.range.isOneRow()) {
+          rewritten.add(read.range);
+        }
         each.remove();
       }
     }
@@ -314,6 +322,7 @@ final class TransactionLocks {
       left = true;
       if (profile != null) {
         context.policy.learn(profile, wrote, sites);
+        context.policy.learnRewritten(profile, List.copyOf(rewritten));
         context.policy.ended(profile);
       }
     }

@@ -97,6 +97,18 @@ public final class KeyRange {
     return layout != null && layout.namesOneRow(intervals);
   }
 
+  /** For a range of {@link #isOneRow one row}: a hash of its key, in which keys seldom collide. */
+  public int rowHash() {
+    long hash = table.hashCode();
+    for (Interval interval : intervals) {
+      Object value = interval == null ? null : interval.low();
+      hash += value instanceof byte[] bytes ? Arrays.hashCode(bytes) : Objects.hashCode(value);
+      hash *= 0x9E3779B97F4A7C15L;
+      hash ^= hash >>> 29;
+    }
+    return Long.hashCode(hash);
+  }
+
   /** False if both name their rows by keys, but by keys without a common column. */
   public boolean isComparableWith(KeyRange other) {
     if (layout == null || other.layout == null || !layout.hasAxesOf(other.layout)) {

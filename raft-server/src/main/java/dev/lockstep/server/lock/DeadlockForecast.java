@@ -1,0 +1,90 @@
+package dev.lockstep.server.lock;
+
+import dev.lockstep.sql.rows.KeyRange;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * Estimates how many transactions of one kind can be open at once before deadlocks abort one in a
+ * thousand. Two transactions deadlock if both read and then change the same two rows, in opposite
+ * orders. If two of them have s rows in common on average, that has a probability of about s²/4.
+ * The forecast measures s on finished transactions, so it needs no loss to learn from.
+ *
+ * <p>Only rows of a table of which a transaction changes several count: programs visit different
+ * tables in a fixed order. For one thread at a time.
+ */
+final class DeadlockForecast {
+  /** The result of {@link #limit} if deadlocks are too rare to limit anything. */
+  static final int NO_LIMIT = Integer.MAX_VALUE;
+
+  /** A transaction is compared with so many before it. */
+  private static final int HISTORY = 128;
+
+  private static final int ROWS_MAX = 32;
+  private static final int LIMIT_MAX = 64;
+  private static final double LOSSES_MAX = 0.001;
+
+  /** Of four transactions. Fewer pairs say too little. */
+  private static final int PAIRS_MIN = 6;
+
+  /**
+   * @param rows sorted hashes
+   * @param pairs how many earlier transactions it was compared with
+   * @param shared rows that it has in common with those, in all
+   */
+  private record Sample(int[] rows, int pairs, int shared) {}
+
+  private final Deque<Sample> samples = new ArrayDeque<>();
+  private int pairs;
+  private int shared;
+
+  /** A transaction has ended that has read these single rows, and then changed them. */
+  void learn(List<KeyRange> rewritten) {
+    int[] rows = hashesOfSeveral(rewritten);
+    if (rows.length == 0 && samples.isEmpty()) {
+      return;
+    }
+    int common = 0;
+    for (Sample earlier : samples) {
+      for (int row : rows) {
+        common += Arrays.binarySearch(earlier.rows, row) >= 0 ? 1 : 0;
+      }
+    }
+    pairs += samples.size();
+    shared += common;
+    samples.addLast(new Sample(rows, samples.size(), common));
+    if (samples.size() > HISTORY) {
+      Sample oldest = samples.removeFirst();
+      pairs -= oldest.pairs;
+      shared -= oldest.shared;
+    }
+  }
+
+  private static int[] hashesOfSeveral(List<KeyRange> all) {
+    if (all.size() < 2) {
+      return new int[0];
+    }
+    List<KeyRange> rows = all.subList(0, Math.min(all.size(), ROWS_MAX));
+    return rows.stream()
+        .filter(row -> rows.stream().anyMatch(other -> areNeighbours(row, other)))
+        .mapToInt(KeyRange::rowHash)
+        .distinct()
+        .sorted()
+        .toArray();
+  }
+
+  private static boolean areNeighbours(KeyRange row, KeyRange other) {
+    return row.table().equals(other.table()) && row.rowHash() != other.rowHash();
+  }
+
+  int limit() {
+    if (pairs < PAIRS_MIN || shared == 0) {
+      return NO_LIMIT;
+    }
+    double sharedByPair = (double) shared / pairs;
+    double others = LOSSES_MAX / (sharedByPair * sharedByPair / 4);
+    return others < LIMIT_MAX ? 1 + (int) others : NO_LIMIT;
+  }
+}
