@@ -25,7 +25,7 @@ public record Lock(LockMode mode, KeyRange range, Object rowKey) {
     return range.overlaps(held.range) && (!bothRead || range.isComparableWith(held.range));
   }
 
-  /** For people, without values. */
+  /** For people. */
   String describe() {
     return switch (mode) {
       case WRITER, WRITER_USE -> "the writer";

@@ -79,8 +79,7 @@ final class LockManagerTest {
     holds(alice, LockMode.UPDATE, "a");
     CompletableFuture<Outcome> first = waits(carol, LockMode.UPDATE, "a");
     CompletableFuture<Outcome> second = waits(bob, LockMode.UPDATE, "a");
-    assertThat(manager.waitOf(carol))
-        .isEqualTo(new LockManager.Wait(1, LockMode.UPDATE, "table a", 0));
+    assertThat(manager.waitOf(carol)).isEqualTo(new LockManager.Wait(1, LockMode.UPDATE, "a", 0));
     assertThat(manager.isWaitedFor(alice)).isTrue();
 
     manager.close(alice);

@@ -56,7 +56,7 @@ final class TransactionLocksTest extends TransactionFixture {
     assertThat(same.waits()).isTrue();
     List<TransactionView> views = cluster.registry().views();
     assertThat(views.get(1).waitsFor()).isEqualTo(views.get(0).number());
-    assertThat(views.get(1).waitsOn()).isEqualTo("a row of t");
+    assertThat(views.get(1).waitsOn()).isEqualTo("t [1]");
     assertThat(views.get(1).waitType()).isEqualTo("write");
     first.commit();
     assertThat(same.waits()).isTrue();

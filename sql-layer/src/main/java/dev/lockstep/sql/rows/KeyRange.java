@@ -101,8 +101,7 @@ public final class KeyRange {
   public int rowHash() {
     long hash = table.hashCode();
     for (Interval interval : intervals) {
-      Object value = interval == null ? null : interval.low();
-      hash += value instanceof byte[] bytes ? Arrays.hashCode(bytes) : Objects.hashCode(value);
+      hash += interval == null ? 0 : Objects.hashCode(interval.low());
       hash *= 0x9E3779B97F4A7C15L;
       hash ^= hash >>> 29;
     }
@@ -154,12 +153,23 @@ public final class KeyRange {
     return of(layout, wider, columns, open);
   }
 
-  /** For people, without values. */
+  /** For people: {@code person [7]} by the primary key, {@code person (mail) [a]}, or the table. */
   public String describe() {
     if (table == null) {
       return "the database";
     }
-    return (layout == null ? "table " : isOneRow() ? "a row of " : "rows of ") + table;
+    int[] key = layout == null ? null : layout.keyNamedBy(intervals);
+    if (key == null) {
+      return table;
+    }
+    List<String> names = new ArrayList<>();
+    List<Object> values = new ArrayList<>();
+    for (int axis : key) {
+      names.add(layout.nameOf(layout.axes.get(axis).column()));
+      values.add(intervals[axis].low());
+    }
+    boolean primary = Arrays.equals(key, layout.uniqueKeys.get(0));
+    return table + (primary ? "" : " (" + String.join(", ", names) + ")") + " " + values;
   }
 
   /**

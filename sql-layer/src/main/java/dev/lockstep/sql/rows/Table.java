@@ -115,6 +115,11 @@ final class Table {
 
   /** Whether the intervals give a value other than NULL to each column of a unique key. */
   boolean namesOneRow(Interval[] intervals) {
+    return keyNamedBy(intervals) != null;
+  }
+
+  /** The axes of the first such key; null if there is none. */
+  int[] keyNamedBy(Interval[] intervals) {
     for (int[] key : uniqueKeys) {
       boolean named = true;
       for (int axis : key) {
@@ -122,9 +127,9 @@ final class Table {
             intervals[axis] != null && intervals[axis].isPoint() && intervals[axis].low() != null;
       }
       if (named) {
-        return true;
+        return key;
       }
     }
-    return false;
+    return null;
   }
 }

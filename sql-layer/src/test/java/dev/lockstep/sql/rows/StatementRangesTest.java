@@ -315,13 +315,12 @@ class StatementRangesTest {
   }
 
   @Test
-  void descriptionHasNoValues() throws SQLException {
+  void descriptionNamesTheKeyOfOneRow() throws SQLException {
     KeyRange row = reads("SELECT * FROM sale WHERE store = 1 AND id = 2").get(0);
 
-    assertThat(row.describe()).isEqualTo("a row of sale");
-    assertThat(reads("SELECT * FROM sale WHERE store = 1").get(0).describe())
-        .isEqualTo("rows of sale");
-    assertThat(row.toTable().describe()).isEqualTo("table sale");
+    assertThat(row.describe()).isEqualTo("sale [1, 2]");
+    assertThat(reads("SELECT * FROM sale WHERE store = 1").get(0).describe()).isEqualTo("sale");
+    assertThat(row.toTable().describe()).isEqualTo("sale");
     assertThat(KeyRange.EVERYTHING.describe()).isEqualTo("the database");
   }
 
