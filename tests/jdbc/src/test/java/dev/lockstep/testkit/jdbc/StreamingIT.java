@@ -65,6 +65,13 @@ final class StreamingIT {
     connection = DriverManager.getConnection(cluster.jdbcUrl());
     update("CREATE TABLE IF NOT EXISTS t (id INTEGER PRIMARY KEY, word TEXT)");
     update("DELETE FROM t");
+    // A long write waits for followers that still apply a large commit of the test before.
+    int applied = ofLeader("applied.index");
+    for (String id : cluster.running()) {
+      await()
+          .atMost(PATIENCE)
+          .until(() -> Integer.parseInt(status(id).get("applied.index")) >= applied);
+    }
   }
 
   @AfterEach
