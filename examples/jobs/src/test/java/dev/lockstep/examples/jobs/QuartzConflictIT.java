@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
@@ -81,10 +82,12 @@ final class QuartzConflictIT {
     @Override
     public JobDetail selectJobDetail(Connection connection, JobKey job, ClassLoadHelper classes)
         throws ClassNotFoundException, IOException, SQLException {
-      if (EVENTS.isEmpty()) {
-        otherClient.update("UPDATE qrtz_triggers SET priority = priority + 1");
-      }
-      try {
+      try (Statement statement = connection.createStatement()) {
+        if (EVENTS.isEmpty()) {
+          otherClient.update("UPDATE qrtz_triggers SET priority = priority + 1");
+          // A query would stay on its snapshot. A write loses the transaction, as a failover can.
+          statement.executeUpdate("UPDATE qrtz_job_details SET description = NULL");
+        }
         return super.selectJobDetail(connection, job, classes);
       } catch (SQLException e) {
         EVENTS.add(e.getSQLState());
