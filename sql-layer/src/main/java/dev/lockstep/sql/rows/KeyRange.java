@@ -153,7 +153,7 @@ public final class KeyRange {
     return of(layout, wider, columns, open);
   }
 
-  /** For people: {@code person [7]} by the primary key, {@code person (mail) [a]}, or the table. */
+  /** For people: {@code person [7]} by its rowid, {@code person (mail) [a]}, or the table. */
   public String describe() {
     if (table == null) {
       return "the database";

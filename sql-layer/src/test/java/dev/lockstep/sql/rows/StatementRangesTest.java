@@ -318,7 +318,7 @@ class StatementRangesTest {
   void descriptionNamesTheKeyOfOneRow() throws SQLException {
     KeyRange row = reads("SELECT * FROM sale WHERE store = 1 AND id = 2").get(0);
 
-    assertThat(row.describe()).isEqualTo("sale [1, 2]");
+    assertThat(row.describe()).isEqualTo("sale (store, id) [1, 2]");
     assertThat(reads("SELECT * FROM sale WHERE store = 1").get(0).describe()).isEqualTo("sale");
     assertThat(row.toTable().describe()).isEqualTo("sale");
     assertThat(KeyRange.EVERYTHING.describe()).isEqualTo("the database");
