@@ -56,6 +56,7 @@ final class ReplacedFunctions implements AutoCloseable {
       functions.registerMathematics(connection);
       functions.registerSession(connection, session);
       registerRefused(connection, session);
+      CoercionFunction.register(connection);
       LockFunction.register(connection, context);
       StatisticFunction.register(connection);
       ErrorFunction.register(connection);

@@ -1,5 +1,7 @@
 package dev.lockstep.sql;
 
+import dev.lockstep.sql.value.InvalidValueException;
+import dev.lockstep.sql.value.TypeCheck;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
@@ -106,11 +108,24 @@ public final class SqlErrors {
     if (message.contains(INTERRUPTED)) {
       return classify(new SQLiteException("interrupted", SQLiteErrorCode.SQLITE_INTERRUPT));
     }
+    InvalidValueException invalid =
+        code == SQLiteErrorCode.SQLITE_CONSTRAINT_CHECK
+            ? TypeCheck.violation(message)
+            : InvalidValueException.decode(message);
+    if (invalid != null) {
+      return new SqlFailure(kind(code), of(invalid));
+    }
     if (message.contains(AccessStatements.TABLE)) {
       return new SqlFailure(kind(code), ofAccess(code, message));
     }
     SqlError error = new SqlError(sqlState(code, message), code.code & PRIMARY_CODE_MASK, message);
     return new SqlFailure(kind(code), error);
+  }
+
+  /** The error that clients get for a value that does not fit. */
+  public static SqlError of(InvalidValueException invalid) {
+    return new SqlError(
+        invalid.sqlState(), SQLiteErrorCode.SQLITE_ERROR.code, invalid.getMessage());
   }
 
   /** Whether a text, blob or row was larger than the connection allows. */

@@ -1,0 +1,97 @@
+package dev.lockstep.sql;
+
+import dev.lockstep.sql.value.Coercion;
+import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.value.InvalidValueException;
+import dev.lockstep.sql.value.ParameterCoercion.Use;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.sqlite.Function;
+import org.sqlite.core.Codes;
+
+/**
+ * The SQL functions of {@link Coercion}, such as {@code lockstep_as(x, 'DECIMAL(10,2)')}. A third
+ * argument names the column for messages.
+ */
+final class CoercionFunction extends OwnFunction {
+  private static final int CACHED_TYPES_MAX = 256;
+  private static final int DECLARATION_CHARACTERS_MAX = 200;
+
+  private interface Operation {
+    Object apply(Object value, ColumnType type, String column) throws InvalidValueException;
+  }
+
+  private final Operation operation;
+  private final Map<String, ColumnType> types = new HashMap<>();
+
+  private CoercionFunction(Operation operation) {
+    this.operation = operation;
+  }
+
+  static void register(Connection connection) throws SQLException {
+    register(connection, "lockstep_as", Use.ASSIGN::convert);
+    register(connection, "lockstep_cast", Use.CAST::convert);
+    register(connection, "lockstep_comparand", Use.COMPARE::convert);
+    register(
+        connection, "lockstep_fits", (value, type, column) -> Coercion.fits(value, type) ? 1L : 0L);
+  }
+
+  private static void register(Connection connection, String name, Operation operation)
+      throws SQLException {
+    for (int arguments = 2; arguments <= 3; arguments++) {
+      Function.create(
+          connection,
+          name,
+          new CoercionFunction(operation),
+          arguments,
+          Function.FLAG_DETERMINISTIC);
+    }
+  }
+
+  @Override
+  void call() throws SQLException {
+    try {
+      answer(operation.apply(value(), type(value_text(1)), args() > 2 ? value_text(2) : null));
+    } catch (InvalidValueException e) {
+      error(e.encoded());
+    }
+  }
+
+  private ColumnType type(String declaration) throws InvalidValueException {
+    if (declaration == null || declaration.length() > DECLARATION_CHARACTERS_MAX) {
+      throw new InvalidValueException("22023", "the second argument must name a type");
+    }
+    if (types.size() >= CACHED_TYPES_MAX) {
+      types.clear();
+    }
+    return types.computeIfAbsent(declaration, ColumnType::of);
+  }
+
+  private Object value() throws SQLException {
+    return switch (value_type(0)) {
+      case Codes.SQLITE_INTEGER -> value_long(0);
+      case Codes.SQLITE_FLOAT -> value_double(0);
+      case Codes.SQLITE_TEXT -> value_text(0);
+      // sqlite-jdbc returns null for an empty blob.
+      case Codes.SQLITE_BLOB -> Objects.requireNonNullElse(value_blob(0), new byte[0]);
+      default -> null;
+    };
+  }
+
+  private void answer(Object value) throws SQLException {
+    if (value instanceof Long integer) {
+      result(integer.longValue());
+    } else if (value instanceof Double real) {
+      result(real.doubleValue());
+    } else if (value instanceof String text) {
+      result(text);
+    } else if (value instanceof byte[] bytes) {
+      result(bytes);
+    } else {
+      result();
+    }
+  }
+}

@@ -1,0 +1,291 @@
+package dev.lockstep.sql.value;
+
+import static dev.lockstep.sql.value.InvalidValueException.DATETIME_FORMAT;
+import static dev.lockstep.sql.value.InvalidValueException.INVALID_TEXT;
+import static dev.lockstep.sql.value.InvalidValueException.OUT_OF_RANGE;
+import static dev.lockstep.sql.value.InvalidValueException.TOO_LONG;
+
+import dev.lockstep.sql.SqlNames;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+
+/**
+ * Converts a value to a {@link ColumnType}: it rounds, normalises the spelling, or refuses.
+ * Literals, parameters and computed values all pass through here. Replicas call it while they apply
+ * the log, so its results and messages must not depend on the JDK.
+ *
+ * <p>Values are SQLite's: null, Long, Double, String and byte[]. An input may be a BigDecimal too.
+ */
+public final class Coercion {
+  private static final int SHOWN_CHARACTERS_MAX = 40;
+  private static final int UUID_BYTES = 16;
+  private static final Pattern UUID = Pattern.compile("[0-9a-f]{4}(?:-?[0-9a-f]{4}){7}");
+
+  private Coercion() {}
+
+  /**
+   * The value that a column of the type stores.
+   *
+   * @param column the column's name for messages; may be null
+   */
+  public static Object assign(Object value, ColumnType type, String column)
+      throws InvalidValueException {
+    if (value == null) {
+      return null;
+    }
+    try {
+      return convert(value, type);
+    } catch (InvalidValueException cause) {
+      throw explained(cause, value, type, column);
+    }
+  }
+
+  /** As {@link #assign}, but a long text is cut, and every integer is a boolean. */
+  public static Object cast(Object value, ColumnType type) throws InvalidValueException {
+    if (type.kind() == ColumnType.Kind.BOOLEAN && value instanceof Long integer) {
+      return integer == 0 ? 0L : 1L;
+    }
+    if (type.kind() == ColumnType.Kind.TEXT
+        && assign(value, ColumnType.TEXT, null) instanceof String text) {
+      return cut(text, type.size());
+    }
+    return assign(value, type, null);
+  }
+
+  /**
+   * The value in the form in which SQLite compares it rightly with stored values of the type. The
+   * type's size and scale do not apply.
+   *
+   * @param column the column's name for messages; may be null
+   */
+  public static Object comparand(Object value, ColumnType type, String column)
+      throws InvalidValueException {
+    if (value == null) {
+      return null;
+    }
+    // A time with nanoseconds must find the row in which it was stored with microseconds.
+    int secondScale = Math.max(type.scale(), ColumnType.SECOND_SCALE);
+    try {
+      return switch (type.kind()) {
+        case INTEGER, DECIMAL -> comparableNumber(value);
+        case TEXT -> convert(value, ColumnType.TEXT);
+        case DATE -> comparableDate(Timestamps.parse(dateText(value)));
+        case TIME -> comparableTime(Timestamps.parseTime(dateText(value)), secondScale);
+        case TIMESTAMP -> timestamp(value, secondScale);
+        case BOOLEAN, REAL, UUID, ANY -> convert(value, type);
+      };
+    } catch (InvalidValueException cause) {
+      throw explained(cause, value, type, column);
+    }
+  }
+
+  /** Whether a stored value is already what {@link #assign} would make of it. */
+  public static boolean fits(Object value, ColumnType type) {
+    try {
+      return value == null || value.equals(convert(value, type));
+    } catch (InvalidValueException refused) {
+      return false;
+    }
+  }
+
+  /** The SQL literal of a value. */
+  public static String literal(Object value) {
+    if (value instanceof String text) {
+      return "'" + text.replace("'", "''") + "'";
+    }
+    if (value instanceof byte[] bytes) {
+      return "x'" + HexFormat.of().formatHex(bytes) + "'";
+    }
+    if (value instanceof Double real) {
+      if (!Double.isFinite(real)) {
+        return real.isNaN() ? "NULL" : real > 0 ? "9e999" : "-9e999";
+      }
+      BigDecimal decimal = Decimals.roundTrip(real);
+      return Decimals.isLong(decimal) ? decimal.toPlainString() + ".0" : decimal.toString();
+    }
+    return value == null ? "NULL" : value.toString();
+  }
+
+  private static Object convert(Object value, ColumnType type) throws InvalidValueException {
+    return switch (type.kind()) {
+      case BOOLEAN -> bool(value);
+      case INTEGER -> integer(value, type);
+      case DECIMAL -> decimal(Decimals.of(value), type);
+      case REAL -> real(value);
+      case TEXT -> text(value, type.size());
+      case DATE -> Timestamps.text(Timestamps.parseDate(dateText(value)));
+      case TIME ->
+          Timestamps.text(Timestamps.round(Timestamps.parseTime(dateText(value)), type.scale()));
+      case TIMESTAMP -> timestamp(value, type.scale());
+      case UUID -> uuid(value);
+      case ANY -> value instanceof BigDecimal decimal ? Decimals.stored(decimal) : value;
+    };
+  }
+
+  private static Object bool(Object value) throws InvalidValueException {
+    if (value instanceof Number number
+        && (number.doubleValue() == 0 || number.doubleValue() == 1)) {
+      return number.longValue();
+    }
+    return switch (value instanceof String text ? SqlNames.lower(text.trim()) : "") {
+      case "true", "t", "yes", "y", "on", "1" -> 1L;
+      case "false", "f", "no", "n", "off", "0" -> 0L;
+      default -> throw new InvalidValueException(INVALID_TEXT, "expected true or false");
+    };
+  }
+
+  private static Object integer(Object value, ColumnType type) throws InvalidValueException {
+    Long integer = value instanceof Long given ? given : roundedToLong(value);
+    long max = type.integerMax();
+    if (integer == null || integer > max || integer < -max - 1) {
+      throw new InvalidValueException(
+          OUT_OF_RANGE, "the number is not between " + (-max - 1) + " and " + max);
+    }
+    return integer;
+  }
+
+  /** Null if the number does not fit 64 bits. */
+  private static Long roundedToLong(Object value) throws InvalidValueException {
+    BigDecimal exact =
+        value instanceof Double real && Double.isFinite(real)
+            ? new BigDecimal(real)
+            : Decimals.of(value);
+    BigDecimal rounded = exact.setScale(0, RoundingMode.HALF_UP);
+    if (value instanceof String && rounded.compareTo(exact) != 0) {
+      throw new InvalidValueException(INVALID_TEXT, "the text is not a whole number");
+    }
+    return Decimals.isLong(rounded) ? rounded.longValue() : null;
+  }
+
+  private static Object decimal(BigDecimal exact, ColumnType type) throws InvalidValueException {
+    if (type.scale() == ColumnType.UNLIMITED) {
+      return Decimals.stored(exact);
+    }
+    BigDecimal rounded =
+        exact.scale() > type.scale() ? exact.setScale(type.scale(), RoundingMode.HALF_UP) : exact;
+    if (rounded.signum() != 0 && Decimals.integerDigits(rounded) > type.integerDigitsMax()) {
+      throw new InvalidValueException(
+          OUT_OF_RANGE,
+          "the number has more than " + type.integerDigitsMax() + " digits before the point");
+    }
+    return type.scale() == 0 ? integer(rounded, ColumnType.BIGINT) : Decimals.stored(rounded);
+  }
+
+  private static Object real(Object value) throws InvalidValueException {
+    if (value instanceof Double) {
+      return value;
+    }
+    BigDecimal exact = Decimals.of(value);
+    double real = Decimals.nearestReal(exact);
+    if (Double.isInfinite(real) || (real == 0 && exact.signum() != 0)) {
+      throw new InvalidValueException(OUT_OF_RANGE, "the number is out of range");
+    }
+    return real;
+  }
+
+  private static Object text(Object value, int charactersMax) throws InvalidValueException {
+    if (value instanceof byte[]) {
+      if (charactersMax == ColumnType.UNLIMITED) {
+        return value;
+      }
+      throw new InvalidValueException(INVALID_TEXT, "expected a text");
+    }
+    Object exact =
+        value instanceof Double real && Double.isFinite(real) ? Decimals.roundTrip(real) : value;
+    String text = exact instanceof BigDecimal decimal ? decimal.toPlainString() : exact.toString();
+    String kept = cut(text, charactersMax);
+    // The standard drops surplus blanks without an error.
+    for (int i = kept.length(); i < text.length(); i++) {
+      if (text.charAt(i) != ' ') {
+        throw new InvalidValueException(
+            TOO_LONG, "the text has " + text.codePointCount(0, text.length()) + " characters");
+      }
+    }
+    return kept;
+  }
+
+  private static String cut(String text, int charactersMax) {
+    boolean fits =
+        charactersMax == ColumnType.UNLIMITED
+            || text.length() <= charactersMax
+            || text.codePointCount(0, text.length()) <= charactersMax;
+    return fits ? text : text.substring(0, text.offsetByCodePoints(0, charactersMax));
+  }
+
+  private static String timestamp(Object value, int scale) throws InvalidValueException {
+    return Timestamps.text(Timestamps.round(Timestamps.parse(dateText(value)), scale));
+  }
+
+  /** Numbers are refused: they could be seconds, milliseconds or Julian days. */
+  private static String dateText(Object value) throws InvalidValueException {
+    if (value instanceof String text) {
+      return text;
+    }
+    throw new InvalidValueException(DATETIME_FORMAT, "dates and times must be texts");
+  }
+
+  private static String uuid(Object value) throws InvalidValueException {
+    String text = value instanceof String given ? SqlNames.lower(given) : "";
+    if (value instanceof byte[] bytes && bytes.length == UUID_BYTES) {
+      text = HexFormat.of().formatHex(bytes);
+    } else if (text.startsWith("{") && text.endsWith("}")) {
+      text = text.substring(1, text.length() - 1);
+    }
+    if (!UUID.matcher(text).matches()) {
+      throw new InvalidValueException(INVALID_TEXT, "expected 32 hexadecimal digits");
+    }
+    return new StringBuilder(text.replace("-", ""))
+        .insert(20, '-')
+        .insert(16, '-')
+        .insert(12, '-')
+        .insert(8, '-')
+        .toString();
+  }
+
+  private static Object comparableNumber(Object value) throws InvalidValueException {
+    return value instanceof Long || value instanceof Double
+        ? value
+        : Decimals.comparable(Decimals.of(value));
+  }
+
+  /** The text of a moment after midnight sorts between the texts of two dates. */
+  private static String comparableDate(LocalDateTime moment) throws InvalidValueException {
+    return moment.toLocalTime().equals(LocalTime.MIDNIGHT)
+        ? Timestamps.text(moment.toLocalDate())
+        : Timestamps.text(moment);
+  }
+
+  /** {@code LocalTime.MAX} cannot be rounded, but is a common upper bound. */
+  private static String comparableTime(LocalTime time, int scale) throws InvalidValueException {
+    return Timestamps.text(time.equals(LocalTime.MAX) ? time : Timestamps.round(time, scale));
+  }
+
+  private static InvalidValueException explained(
+      InvalidValueException cause, Object value, ColumnType type, String column) {
+    String target = column == null ? "" : "column " + column + " of ";
+    return new InvalidValueException(
+        cause.sqlState(),
+        shown(value)
+            + " does not fit "
+            + target
+            + "type "
+            + type.sql()
+            + ": "
+            + cause.getMessage());
+  }
+
+  private static String shown(Object value) {
+    if (value instanceof byte[] bytes) {
+      return "a blob of " + bytes.length + " bytes";
+    }
+    String whole = value instanceof String text ? text : literal(value);
+    String beginning = cut(whole, SHOWN_CHARACTERS_MAX);
+    // SQLite would end the message at a NUL character.
+    String shown = beginning.replace('\0', ' ') + (beginning.equals(whole) ? "" : "...");
+    return value instanceof String ? literal(shown) : shown;
+  }
+}

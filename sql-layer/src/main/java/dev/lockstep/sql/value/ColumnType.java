@@ -1,0 +1,165 @@
+package dev.lockstep.sql.value;
+
+import dev.lockstep.sql.SqlNames;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a declaration such as {@code DECIMAL(10,2)} means in the standard mode. Log entries name
+ * these types, so the meaning of a declaration must never change.
+ *
+ * @param size the bits of an integer, the precision of a decimal, or the characters of a text
+ * @param scale the digits after the point of a decimal, or of the seconds of a time
+ */
+public record ColumnType(Kind kind, int size, int scale) {
+  /** The types that differ in more than size and scale. */
+  public enum Kind {
+    BOOLEAN,
+    INTEGER,
+    DECIMAL,
+    REAL,
+    TEXT,
+    DATE,
+    TIME,
+    /** With or without a time zone: both are stored in UTC. */
+    TIMESTAMP,
+    UUID,
+    /** Blobs, JSON and unknown types, whose values are never converted. */
+    ANY
+  }
+
+  /** The size or scale of a type that declares none. */
+  public static final int UNLIMITED = -1;
+
+  /** PostgreSQL keeps microseconds. */
+  static final int SECOND_SCALE = 6;
+
+  static final int SECOND_SCALE_MAX = 9;
+  private static final int WHOLE_UNITS_SCALE_MAX = 6;
+  private static final int PRECISION_MAX = 1000;
+
+  public static final ColumnType BOOLEAN = unlimited(Kind.BOOLEAN);
+  public static final ColumnType SMALLINT = new ColumnType(Kind.INTEGER, Short.SIZE, 0);
+  public static final ColumnType INTEGER = new ColumnType(Kind.INTEGER, Integer.SIZE, 0);
+  public static final ColumnType BIGINT = new ColumnType(Kind.INTEGER, Long.SIZE, 0);
+  public static final ColumnType NUMERIC = unlimited(Kind.DECIMAL);
+  public static final ColumnType REAL = unlimited(Kind.REAL);
+  public static final ColumnType TEXT = unlimited(Kind.TEXT);
+  public static final ColumnType DATE = unlimited(Kind.DATE);
+  public static final ColumnType TIME = new ColumnType(Kind.TIME, UNLIMITED, SECOND_SCALE);
+  public static final ColumnType TIMESTAMP =
+      new ColumnType(Kind.TIMESTAMP, UNLIMITED, SECOND_SCALE);
+  public static final ColumnType UUID = unlimited(Kind.UUID);
+  public static final ColumnType ANY = unlimited(Kind.ANY);
+
+  private static final Pattern NUMBERS =
+      Pattern.compile("\\(\\s*+(\\d{1,9})\\s*+(?:,\\s*+(\\d{1,9})\\s*+)?\\)");
+  private static final Pattern PARENTHESES = Pattern.compile("\\([^()]*+\\)");
+  private static final Pattern BLANKS = Pattern.compile("\\s++");
+
+  private static ColumnType unlimited(Kind kind) {
+    return new ColumnType(kind, UNLIMITED, UNLIMITED);
+  }
+
+  public static ColumnType decimal(int precision, int scale) {
+    return new ColumnType(Kind.DECIMAL, precision, scale);
+  }
+
+  /**
+   * The type of a table's column.
+   *
+   * @param rowidOrStrict whether the column is the rowid or belongs to a STRICT table. SQLite
+   *     allows no BIGINT there, so INTEGER has 64 bits
+   */
+  public static ColumnType ofColumn(String declaration, boolean rowidOrStrict) {
+    ColumnType type = of(declaration);
+    return rowidOrStrict && type.kind == Kind.INTEGER ? BIGINT : type;
+  }
+
+  /** The type of a declaration; {@link #ANY} if it is empty or unknown. */
+  public static ColumnType of(String declaration) {
+    Matcher numbers = NUMBERS.matcher(declaration);
+    boolean sized = numbers.find();
+    int size = sized ? Integer.parseInt(numbers.group(1)) : UNLIMITED;
+    int scale = sized && numbers.group(2) != null ? Integer.parseInt(numbers.group(2)) : 0;
+    String words = PARENTHESES.matcher(declaration).replaceAll(" ");
+    String name = SqlNames.upper(BLANKS.matcher(words).replaceAll(" ").trim());
+    return switch (name) {
+      case "BOOLEAN", "BOOL" -> BOOLEAN;
+      case "BIT" -> size <= 1 ? BOOLEAN : ANY;
+      case "TINYINT", "SMALLINT", "INT2", "SMALLSERIAL", "SERIAL2" -> SMALLINT;
+      case "INT", "INTEGER", "INT4", "MEDIUMINT", "SERIAL", "SERIAL4" -> INTEGER;
+      case "BIGINT", "INT8", "LONG", "BIGSERIAL", "SERIAL8" -> BIGINT;
+      case "DECIMAL", "DEC", "NUMERIC", "NUMBER" ->
+          sized ? decimal(Math.min(size, PRECISION_MAX), Math.min(scale, PRECISION_MAX)) : NUMERIC;
+      case "MONEY" -> decimal(19, 2);
+      case "DATE" -> DATE;
+      case "TIME", "TIME WITHOUT TIME ZONE" -> TIME.withSecondScale(size);
+      case "TIMESTAMP",
+          "DATETIME",
+          "TIMESTAMPTZ",
+          "TIMESTAMP WITH TIME ZONE",
+          "TIMESTAMP WITH LOCAL TIME ZONE",
+          "TIMESTAMP WITHOUT TIME ZONE" ->
+          TIMESTAMP.withSecondScale(size);
+      case "UUID" -> UUID;
+      default -> byAffinity(name, size);
+    };
+  }
+
+  private ColumnType withSecondScale(int digits) {
+    return digits == UNLIMITED
+        ? this
+        : new ColumnType(kind, UNLIMITED, Math.min(digits, SECOND_SCALE_MAX));
+  }
+
+  /** SQLite's rules for other names, except that POINT and INTERVAL are no integers. */
+  private static ColumnType byAffinity(String name, int size) {
+    if (name.contains("[") || name.endsWith(" ARRAY")) {
+      return ANY;
+    }
+    if (name.contains("INT")) {
+      return name.contains("SIGNED") ? BIGINT : ANY;
+    }
+    if (name.contains("CHAR")) {
+      return size > 0 ? new ColumnType(Kind.TEXT, size, UNLIMITED) : TEXT;
+    }
+    if (name.contains("CLOB") || name.contains("TEXT")) {
+      return TEXT;
+    }
+    return name.contains("REAL") || name.contains("FLOA") || name.contains("DOUB") ? REAL : ANY;
+  }
+
+  /**
+   * Whether this is a decimal whose values are whole numbers of a unit such as a cent, with at most
+   * 15 digits. SQLite can compute with those as integers.
+   */
+  public boolean hasWholeUnits() {
+    return kind == Kind.DECIMAL && scale >= 1 && scale <= WHOLE_UNITS_SCALE_MAX;
+  }
+
+  /** The digits that a decimal with a scale may have before the point. */
+  int integerDigitsMax() {
+    int precision = size == UNLIMITED ? PRECISION_MAX : size;
+    return (hasWholeUnits() ? Math.min(precision, Decimals.DIGITS_MAX) : precision) - scale;
+  }
+
+  /** The greatest value of an integer type. */
+  long integerMax() {
+    return Long.MAX_VALUE >> (Long.SIZE - size);
+  }
+
+  /** A declaration of this type. */
+  public String sql() {
+    return switch (kind) {
+      case INTEGER -> size == Short.SIZE ? "SMALLINT" : size == Integer.SIZE ? "INTEGER" : "BIGINT";
+      case DECIMAL ->
+          scale == UNLIMITED
+              ? "NUMERIC"
+              : "DECIMAL(" + (size == UNLIMITED ? PRECISION_MAX : size) + "," + scale + ")";
+      case TEXT -> size == UNLIMITED ? "TEXT" : "VARCHAR(" + size + ")";
+      case TIME, TIMESTAMP -> scale == SECOND_SCALE ? kind.name() : kind + "(" + scale + ")";
+      case BOOLEAN, REAL, DATE, UUID, ANY -> kind.name();
+    };
+  }
+}

@@ -1,0 +1,133 @@
+package dev.lockstep.sql.value;
+
+import static dev.lockstep.sql.value.InvalidValueException.INVALID_TEXT;
+import static dev.lockstep.sql.value.InvalidValueException.OUT_OF_RANGE;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.regex.Pattern;
+
+/**
+ * Converts between exact decimals and SQLite's numbers. It avoids {@code Double.toString} and
+ * {@code BigDecimal.valueOf(double)}, whose results differ between JDKs.
+ */
+public final class Decimals {
+  /** Every decimal of this many digits can be recovered from the nearest double. */
+  public static final int DIGITS_MAX = 15;
+
+  private static final MathContext DIGITS = new MathContext(DIGITS_MAX, RoundingMode.HALF_EVEN);
+  private static final int LONG_DIGITS = 19;
+
+  /** Doubles have their full precision between these powers of ten. */
+  static final int EXPONENT_MAX = 300;
+
+  /** The lengths are limited because the work of parsing and rounding grows with their square. */
+  private static final Pattern NUMBER =
+      Pattern.compile(
+          "[+-]?(?:\\d{1,1000}+(?:\\.\\d{0,1000}+)?|\\.\\d{1,1000}+)(?:[eE][+-]?\\d{1,3})?");
+
+  private static final double[] POWERS_OF_TEN = {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6};
+  private static final double UNITS_LIMIT = 1e15;
+
+  private Decimals() {}
+
+  /** The decimal that a value stands for. A double is rounded to 15 digits, as in PostgreSQL. */
+  public static BigDecimal of(Object value) throws InvalidValueException {
+    if (value instanceof Long integer) {
+      return BigDecimal.valueOf(integer.longValue());
+    }
+    if (value instanceof Double real) {
+      return ofReal(real);
+    }
+    if (value instanceof BigDecimal decimal) {
+      return decimal;
+    }
+    if (value instanceof String text && NUMBER.matcher(text.trim()).matches()) {
+      return new BigDecimal(text.trim());
+    }
+    throw new InvalidValueException(INVALID_TEXT, "the value is not a number");
+  }
+
+  private static BigDecimal ofReal(double real) throws InvalidValueException {
+    if (!Double.isFinite(real)) {
+      throw new InvalidValueException(OUT_OF_RANGE, "the number is not finite");
+    }
+    for (int scale = 0; scale < POWERS_OF_TEN.length; scale++) {
+      double units = Math.rint(real * POWERS_OF_TEN[scale]);
+      if (Math.abs(units) < UNITS_LIMIT && units / POWERS_OF_TEN[scale] == real) {
+        return BigDecimal.valueOf((long) units, scale);
+      }
+    }
+    return new BigDecimal(real).round(DIGITS).stripTrailingZeros();
+  }
+
+  /**
+   * The Long or Double that SQLite stores for a decimal.
+   *
+   * @throws InvalidValueException 22003 if neither keeps all its digits
+   */
+  public static Object stored(BigDecimal decimal) throws InvalidValueException {
+    BigDecimal stripped = decimal.stripTrailingZeros();
+    if (isLong(stripped)) {
+      return stripped.longValue();
+    }
+    if (stripped.precision() > DIGITS_MAX) {
+      throw new InvalidValueException(
+          OUT_OF_RANGE, "the number has more than " + DIGITS_MAX + " digits");
+    }
+    if (Math.abs(integerDigits(stripped)) > EXPONENT_MAX) {
+      throw new InvalidValueException(OUT_OF_RANGE, "the number is out of range");
+    }
+    return nearestReal(stripped);
+  }
+
+  /**
+   * A number that compares with every stored decimal as the given decimal does. For a decimal with
+   * too many digits, this is a double that lies strictly between its two stored neighbours.
+   */
+  static Object comparable(BigDecimal decimal) throws InvalidValueException {
+    BigDecimal stripped = decimal.stripTrailingZeros();
+    int integerDigits = integerDigits(stripped);
+    if (integerDigits > LONG_DIGITS && stripped.precision() <= DIGITS_MAX) {
+      return nearestReal(stripped);
+    }
+    boolean amongLongs = integerDigits > DIGITS_MAX && integerDigits <= LONG_DIGITS;
+    if (stripped.precision() <= DIGITS_MAX || amongLongs) {
+      return stored(stripped);
+    }
+    return Math.nextUp(
+        nearestReal(stripped.round(new MathContext(DIGITS_MAX, RoundingMode.FLOOR))));
+  }
+
+  static double nearestReal(BigDecimal decimal) {
+    int scale = decimal.scale();
+    return decimal.precision() <= DIGITS_MAX && scale >= 0 && scale < POWERS_OF_TEN.length
+        ? (double) decimal.scaleByPowerOfTen(scale).longValue() / POWERS_OF_TEN[scale]
+        : Double.parseDouble(decimal.toString());
+  }
+
+  /** A short decimal whose nearest double is the given finite one. */
+  static BigDecimal roundTrip(double real) {
+    BigDecimal exact = new BigDecimal(real);
+    for (int digits = DIGITS_MAX; ; digits++) {
+      BigDecimal rounded = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));
+      if (nearestReal(rounded) == real) {
+        return rounded.stripTrailingZeros();
+      }
+    }
+  }
+
+  /** Whether a decimal has no digits after the point, and fits 64 bits. */
+  static boolean isLong(BigDecimal decimal) {
+    int digits = integerDigits(decimal);
+    return decimal.scale() <= 0
+        && (digits < LONG_DIGITS
+            || (digits == LONG_DIGITS && decimal.toBigInteger().bitLength() < Long.SIZE));
+  }
+
+  /** The digits before the point; negative if zeros follow the point. */
+  static int integerDigits(BigDecimal decimal) {
+    return decimal.precision() - decimal.scale();
+  }
+}

@@ -1,0 +1,42 @@
+package dev.lockstep.sql.value;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A value does not fit a type, or cannot be computed. The SQLSTATEs are PostgreSQL's. */
+public final class InvalidValueException extends Exception {
+  public static final String TOO_LONG = "22001";
+  public static final String OUT_OF_RANGE = "22003";
+  public static final String DATETIME_FORMAT = "22007";
+  public static final String DATETIME_OVERFLOW = "22008";
+  public static final String INVALID_TEXT = "22P02";
+
+  private static final long serialVersionUID = 1L;
+  private static final String PREFIX = "lockstep:";
+
+  /** Users can write such a text too, so classes that would end a connection are left out. */
+  private static final Pattern ENCODED =
+      Pattern.compile(PREFIX + "((?:2[123B]|42)[0-9A-Z]{3}|0AL01):(.*)", Pattern.DOTALL);
+
+  private final String sqlState;
+
+  public InvalidValueException(String sqlState, String message) {
+    super(message, null, false, false);
+    this.sqlState = sqlState;
+  }
+
+  public String sqlState() {
+    return sqlState;
+  }
+
+  /** SQLSTATE and message in one text, because an SQL function can fail with a text only. */
+  public String encoded() {
+    return PREFIX + sqlState + ":" + getMessage();
+  }
+
+  /** The reverse of {@link #encoded}; null for any other message of SQLite. */
+  public static InvalidValueException decode(String message) {
+    Matcher parts = ENCODED.matcher(message);
+    return parts.matches() ? new InvalidValueException(parts.group(1), parts.group(2)) : null;
+  }
+}

@@ -1,0 +1,128 @@
+package dev.lockstep.sql.value;
+
+import static dev.lockstep.sql.value.InvalidValueException.DATETIME_FORMAT;
+import static dev.lockstep.sql.value.InvalidValueException.DATETIME_OVERFLOW;
+
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads dates and times in the spellings of ISO 8601, and writes the one spelling that is stored:
+ * {@code 2026-01-31 23:59:59.120}, in UTC, with as few groups of three digits as the fraction
+ * needs. Such texts sort by time, and the driver writes the same.
+ */
+public final class Timestamps {
+  private static final String DATE = "(?<year>\\d{4})-(?<month>\\d\\d?)-(?<day>\\d\\d?)";
+  private static final String TIME =
+      "(?<hour>\\d\\d?):(?<minute>\\d\\d)(?::(?<second>\\d\\d)(?:\\.(?<fraction>\\d++))?)?";
+  private static final String ZONE = " ?(?:[Zz]|UTC|(?<offset>[+-]\\d\\d(?::?\\d\\d){0,2}))?";
+  private static final Pattern WITH_DATE = Pattern.compile(DATE + "(?:[ Tt]" + TIME + ")?" + ZONE);
+  private static final Pattern WITH_TIME = Pattern.compile("(?:" + DATE + "[ Tt])?" + TIME + ZONE);
+
+  private static final int YEAR_MAX = 9999;
+
+  /** PostgreSQL counts from here, and rounds halves away from it. */
+  private static final int EPOCH_YEAR = 2000;
+
+  private Timestamps() {}
+
+  /** The moment in UTC that a date or timestamp stands for. */
+  public static LocalDateTime parse(String text) throws InvalidValueException {
+    Matcher fields = match(WITH_DATE, text, "2026-01-31 or 2026-01-31 23:59:59");
+    LocalDateTime local = date(fields).atTime(time(fields));
+    String offset = fields.group("offset");
+    try {
+      return offset == null ? local : local.minusSeconds(ZoneOffset.of(offset).getTotalSeconds());
+    } catch (DateTimeException e) {
+      throw new InvalidValueException(DATETIME_OVERFLOW, "there is no such time zone offset");
+    }
+  }
+
+  /** The date as it is written, whatever time and zone follow. */
+  static LocalDate parseDate(String text) throws InvalidValueException {
+    Matcher fields = match(WITH_DATE, text, "2026-01-31");
+    return date(fields).atTime(time(fields)).toLocalDate();
+  }
+
+  /** The time of day as it is written, whatever date and zone surround it. */
+  static LocalTime parseTime(String text) throws InvalidValueException {
+    return time(match(WITH_TIME, text, "23:59:59"));
+  }
+
+  private static Matcher match(Pattern pattern, String text, String example)
+      throws InvalidValueException {
+    Matcher fields = pattern.matcher(text.trim());
+    if (!fields.matches()) {
+      throw new InvalidValueException(DATETIME_FORMAT, "expected a text like " + example);
+    }
+    return fields;
+  }
+
+  private static LocalDate date(Matcher fields) throws InvalidValueException {
+    try {
+      return LocalDate.of(number(fields, "year"), number(fields, "month"), number(fields, "day"));
+    } catch (DateTimeException e) {
+      throw new InvalidValueException(DATETIME_OVERFLOW, "there is no such day");
+    }
+  }
+
+  private static LocalTime time(Matcher fields) throws InvalidValueException {
+    String fraction = fields.group("fraction");
+    int nanos = fraction == null ? 0 : Integer.parseInt(fraction + "00000000", 0, 9, 10);
+    try {
+      return LocalTime.of(
+          number(fields, "hour"), number(fields, "minute"), number(fields, "second"), nanos);
+    } catch (DateTimeException e) {
+      throw new InvalidValueException(DATETIME_OVERFLOW, "there is no such time of day");
+    }
+  }
+
+  private static int number(Matcher fields, String name) {
+    String digits = fields.group(name);
+    return digits == null ? 0 : Integer.parseInt(digits);
+  }
+
+  /** Rounds the seconds to a number of digits after the point. */
+  static LocalDateTime round(LocalDateTime moment, int scale) {
+    boolean halfUp = scale >= ColumnType.SECOND_SCALE || moment.getYear() >= EPOCH_YEAR;
+    return moment.plusNanos(roundingNanos(moment.getNano(), scale, halfUp));
+  }
+
+  /** The same for a time of day, which must not reach the next day. */
+  static LocalTime round(LocalTime time, int scale) throws InvalidValueException {
+    long nanos = time.toNanoOfDay() + roundingNanos(time.getNano(), scale, true);
+    if (nanos > LocalTime.MAX.toNanoOfDay()) {
+      throw new InvalidValueException(DATETIME_OVERFLOW, "the time would be rounded to 24:00:00");
+    }
+    return LocalTime.ofNanoOfDay(nanos);
+  }
+
+  private static int roundingNanos(int nanos, int scale, boolean halfUp) {
+    int unit = 1;
+    for (int digit = scale; digit < ColumnType.SECOND_SCALE_MAX; digit++) {
+      unit *= 10;
+    }
+    int rest = nanos % unit;
+    return rest * 2 > unit || (rest * 2 == unit && halfUp) ? unit - rest : -rest;
+  }
+
+  public static String text(LocalDate date) throws InvalidValueException {
+    if (date.getYear() < 1 || date.getYear() > YEAR_MAX) {
+      throw new InvalidValueException(DATETIME_OVERFLOW, "the year is not between 1 and 9999");
+    }
+    return date.toString();
+  }
+
+  public static String text(LocalTime time) {
+    return time.getSecond() == 0 && time.getNano() == 0 ? time + ":00" : time.toString();
+  }
+
+  public static String text(LocalDateTime moment) throws InvalidValueException {
+    return text(moment.toLocalDate()) + " " + text(moment.toLocalTime());
+  }
+}

@@ -1,0 +1,97 @@
+package dev.lockstep.sql.value;
+
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The CHECK constraint of a typed column. {@link Coercion} converts and refuses values before they
+ * get here; the constraint guarantees the stored form on which arithmetic and comparisons rely. It
+ * uses only cheap functions of SQLite, so that other programs can read and write the file.
+ *
+ * <p>A comment marks the constraint. A name would not do, because SQLite also reports the unnamed
+ * constraints that follow under that name.
+ */
+public final class TypeCheck {
+  private static final String MARKER = "/* lockstep ";
+  private static final Pattern FAILURE =
+      Pattern.compile(
+          "CHECK constraint failed: /\\* lockstep (\\S++) \\*/[^\"]*+\"((?:[^\"]++|\"\")*+)\"");
+
+  private TypeCheck() {}
+
+  /** The constraint for a column; null if the type admits all values. */
+  public static String constraint(String column, ColumnType type) {
+    String condition = condition(type);
+    if (condition == null) {
+      return null;
+    }
+    String quoted = '"' + column.replace("\"", "\"\"") + '"';
+    return "CHECK (" + MARKER + type.sql() + " */ " + condition.replace("$", quoted) + ")";
+  }
+
+  /** Whether the text of a constraint comes from {@link #constraint}. */
+  public static boolean isTypeCheck(String constraint) {
+    return constraint.startsWith("CHECK (" + MARKER);
+  }
+
+  /** The error to report if SQLite's message says that such a constraint failed; else null. */
+  public static InvalidValueException violation(String message) {
+    Matcher failure = FAILURE.matcher(message);
+    if (!failure.lookingAt()) {
+      return null;
+    }
+    String sqlState =
+        switch (ColumnType.of(failure.group(1)).kind()) {
+          case INTEGER, DECIMAL, REAL -> InvalidValueException.OUT_OF_RANGE;
+          case TEXT -> InvalidValueException.TOO_LONG;
+          case DATE, TIME, TIMESTAMP -> InvalidValueException.DATETIME_FORMAT;
+          case BOOLEAN, UUID, ANY -> InvalidValueException.INVALID_TEXT;
+        };
+    String column = failure.group(2).replace("\"\"", "\"");
+    return new InvalidValueException(
+        sqlState, "the value does not fit column " + column + " of type " + failure.group(1));
+  }
+
+  /** The condition, with {@code $} for the column. */
+  private static String condition(ColumnType type) {
+    return switch (type.kind()) {
+      case BOOLEAN -> "$ IN (0, 1)";
+      case INTEGER ->
+          type.equals(ColumnType.BIGINT)
+              ? "$ = $ | 0"
+              : "$ = $ | 0 AND $ BETWEEN " + (-type.integerMax() - 1) + " AND " + type.integerMax();
+      case DECIMAL -> decimal(type);
+      case TEXT -> type.size() == ColumnType.UNLIMITED ? null : "length($) <= " + type.size();
+      case DATE -> "$ GLOB '????-[01]?-[0-3]?'";
+      case TIME -> time("??:??:??");
+      case TIMESTAMP -> time("????-??-?? ??:??:??");
+      case UUID -> "$ GLOB '????????-????-????-????-????????????'";
+      case REAL, ANY -> null;
+    };
+  }
+
+  /** Texts and blobs are greater than all numbers, so the upper bound excludes them. */
+  private static String decimal(ColumnType type) {
+    int digits =
+        type.scale() == ColumnType.UNLIMITED
+            ? Decimals.EXPONENT_MAX
+            : Math.min(type.integerDigitsMax(), Decimals.EXPONENT_MAX);
+    String range = "$ > -1e" + digits + " AND $ < 1e" + digits;
+    if (type.hasWholeUnits()) {
+      return "$ = round($ * 1e" + type.scale() + ") / 1e" + type.scale() + " AND " + range;
+    }
+    return type.scale() == 0 ? "$ = $ | 0 AND " + range : range;
+  }
+
+  /** A fraction has whole groups of three digits, of which the last is not zero. */
+  private static String time(String pattern) {
+    return "$ GLOB '"
+        + pattern
+        + "' OR $ GLOB '"
+        + pattern
+        + ".???*' AND length($) % 3 = "
+        + (pattern.length() + 1) % 3
+        + " AND $ NOT GLOB '*000'";
+  }
+}
