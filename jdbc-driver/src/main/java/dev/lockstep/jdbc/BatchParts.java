@@ -12,15 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Cuts a batch into requests before anything is sent: one, if a message can hold it. Each part is
- * as large as a message to a node of any version allows, in bytes, statements and rows. An entry
- * that is larger by itself is a part of its own.
+ * Splits a batch into as few requests as possible before anything is sent. Each part stays within
+ * the limits on bytes, statements and rows that nodes of every version accept. A single batch entry
+ * above that size becomes a part of its own.
  */
 final class BatchParts {
-  /** Bytes of a request besides its statements and the names of key columns. */
+  /** The overhead of a request, excluding its statements and the names of key columns. */
   private static final int HEADER_BYTES = 256;
 
-  /** Bytes of a statement besides its text and its rows. */
+  /** The overhead of a statement, excluding its SQL and parameter rows. */
   private static final int CALL_BYTES = 16;
 
   private final int bytesMax;
@@ -38,7 +38,7 @@ final class BatchParts {
   }
 
   /**
-   * The calls in their order; one with more rows than fit becomes several.
+   * Splits the calls, preserving their order. A call with too many rows becomes several calls.
    *
    * @throws SQLException 54000 if an entry is larger than a message by itself
    */
@@ -61,12 +61,15 @@ final class BatchParts {
     return parts;
   }
 
-  /** Whether a message has the room for all, and only takes fewer statements or rows. */
+  /**
+   * Returns whether the whole batch fits one message by size, ignoring the limits on statement and
+   * row counts.
+   */
   boolean wouldFitOneMessage() {
     return bytesOfAll <= bytesMax;
   }
 
-  /** Two halves of a part that is divisible. */
+  /** Splits a part into two halves. Requires {@link #isDivisible}. */
   static List<List<StatementCall>> halves(List<StatementCall> calls) {
     if (calls.size() > 1) {
       int half = calls.size() / 2;
@@ -84,7 +87,10 @@ final class BatchParts {
     return calls.size() > 1 || calls.get(0).parameterRows().size() > 1;
   }
 
-  /** By a bound that costs no encoding: nearly all batches are small. */
+  /**
+   * Returns whether the calls surely fit one request. Uses an upper bound that needs no encoding,
+   * because nearly all batches are small.
+   */
   private boolean isCertainlyOne(List<StatementCall> calls) {
     if (calls.size() > Limits.STATEMENTS_MAX) {
       return false;

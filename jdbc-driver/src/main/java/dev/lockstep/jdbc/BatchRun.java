@@ -15,9 +15,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One execution of a batch: as one request, or as several if it is larger than a request may be. In
- * a transaction it takes effect as a whole even then; without one, each request does by itself.
- * Used once.
+ * One execution of a batch, split into several requests if it is too large for one. Inside a
+ * transaction the batch is still atomic; outside, only each request is guaranteed to be. Not
+ * reusable.
  */
 final class BatchRun {
   private static final String SAVEPOINT = "\"lockstep batch\"";
@@ -38,10 +38,10 @@ final class BatchRun {
   /** Whether the batch is a part of the application's transaction. */
   private final boolean inTransaction;
 
-  /** Whether one request is enough. */
+  /** Whether the batch is sent as a single request. */
   private boolean whole = true;
 
-  /** Entries that have had their effect, from the first on. */
+  /** The number of leading batch entries that have taken effect. */
   private int counted;
 
   BatchRun(LockstepConnection connection, Sender sender) {
@@ -50,7 +50,7 @@ final class BatchRun {
     this.inTransaction = connection.isTransactional();
   }
 
-  /** What was executed; also after a failure. */
+  /** Returns the requests that succeeded. Valid after a failure too. */
   List<Execution> executions() {
     return List.copyOf(executions);
   }
@@ -58,10 +58,10 @@ final class BatchRun {
   /**
    * Runs the calls.
    *
-   * @return the rows changed, for each row of parameters
-   * @throws BatchUpdateException with counts of the entries that have had their effect: none,
-   *     unless the batch was too large for one request. As many counts as entries would say that
-   *     the others were tried after the failure.
+   * @return the update count of each parameter row
+   * @throws BatchUpdateException by default with the counts of only those entries that took effect:
+   *     none, unless the batch was split. In JDBC, a full array of counts would mean that execution
+   *     continued after the failure.
    */
   long[] execute(List<StatementCall> calls, GeneratedKeys keys) throws BatchUpdateException {
     counts = new long[calls.stream().mapToInt(call -> call.parameterRows().size()).sum()];
@@ -88,7 +88,7 @@ final class BatchRun {
     }
   }
 
-  /** What became of the batch, in words that agree with the counts. */
+  /** Describes for the error message how much of the failed batch was stored. */
   private String fate(List<StatementCall> calls, SQLException failure) {
     String stored = "the first " + counted + " of " + counts.length + " entries are stored";
     if (SqlState.OUTCOME_UNKNOWN.code().equals(failure.getSQLState())) {
@@ -105,7 +105,7 @@ final class BatchRun {
     return counted == counts.length ? "the batch is stored" : stored + ", the others are not";
   }
 
-  /** Which entry has failed, where that is known; of a batch in several requests it is not. */
+  /** Names the failed entry for the error message. Empty if unknown, as for a split batch. */
   private String place(List<StatementCall> calls, SQLException failure) {
     if (!whole || !(failure.getCause() instanceof NodeFailure answer) || !answer.isOfAStatement()) {
       return "";
@@ -149,9 +149,9 @@ final class BatchRun {
   }
 
   /**
-   * Makes one of several requests in autocommit mode.
+   * Runs the parts in a transaction of their own, to keep the batch atomic in autocommit mode.
    *
-   * @return false if a limit for transactions forbids it, or a conflict; nothing was done then
+   * @return false if a transaction limit or a conflict prevented this; nothing was changed then
    */
   private boolean runInTransaction(BatchParts parts) throws SQLException {
     connection.control(TransactionControl.BEGIN);
@@ -187,13 +187,13 @@ final class BatchRun {
   private void run(List<StatementCall> part, boolean transactional) throws SQLException {
     Execution execution;
     try {
-      // A transaction keeps its steps, and may send them again.
+      // Pre-encode the rows in a transaction, which retains its requests for replay.
       execution =
           sender.send(transactional ? part.stream().map(StatementCall::encoded).toList() : part);
     } catch (SQLException e) {
       boolean tooLarge = e.getCause() instanceof NodeFailure answer && answer.isEntryTooLarge();
       if (tooLarge && !transactional && BatchParts.isDivisible(part)) {
-        // The one answer of a node that says: nothing was done, and smaller writes may go.
+        // Only this error guarantees that nothing was applied and that smaller writes may succeed.
         whole = false;
         for (List<StatementCall> half : BatchParts.halves(part)) {
           run(half, false);
@@ -213,7 +213,7 @@ final class BatchRun {
     sender.send(List.of(new StatementCall(verb + SAVEPOINT)));
   }
 
-  /** Leaves nothing of the batch in the transaction, or else nothing of the transaction. */
+  /** Rolls back to the batch's savepoint, or rolls back the whole transaction if that fails. */
   private void undo(SQLException failure) {
     counted = 0;
     executions.clear();
@@ -227,7 +227,7 @@ final class BatchRun {
       try {
         connection.client().endTransaction(failure);
       } catch (SQLException lost) {
-        // Its connection is closed, and it is rolled back.
+        // The connection is closed, which rolls the transaction back.
         failure.addSuppressed(lost);
       }
     }
@@ -236,7 +236,7 @@ final class BatchRun {
   private void count(List<StatementCall> calls, List<StatementResult> results) {
     for (int i = 0; i < calls.size(); i++) {
       int rows = calls.get(i).parameterRows().size();
-      // A text of several statements has several results: which are whose is not known then.
+      // A multi-statement text has several results, so results cannot be matched to calls then.
       boolean known =
           results.size() == calls.size() && results.get(i).updateCounts().length == rows;
       for (int row = 0; row < rows; row++) {

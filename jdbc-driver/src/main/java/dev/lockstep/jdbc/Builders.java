@@ -8,11 +8,13 @@ import java.sql.ShardingKey;
 import javax.sql.PooledConnection;
 import javax.sql.PooledConnectionBuilder;
 
-/** The builders of JDBC 4.3: a user and a password, and keys of shards, which there are none of. */
+/**
+ * The connection builders of JDBC 4.3. They accept a user and a password, and reject sharding keys.
+ */
 final class Builders {
   private Builders() {}
 
-  /** Who a connection is asked for by. */
+  /** The credentials and sharding keys that a builder has been given. */
   private static final class Request {
     private boolean named;
     private String user;
@@ -41,7 +43,7 @@ final class Builders {
     }
   }
 
-  /** Of {@link javax.sql.DataSource}. */
+  /** The builder for {@link javax.sql.DataSource}. */
   static final class OfConnections implements ConnectionBuilder {
     private final LockstepDataSource source;
     private final Request request = new Request();
@@ -83,7 +85,7 @@ final class Builders {
     }
   }
 
-  /** Of {@link javax.sql.ConnectionPoolDataSource}. */
+  /** The builder for {@link javax.sql.ConnectionPoolDataSource}. */
   static final class OfPooledConnections implements PooledConnectionBuilder {
     private final LockstepDataSource source;
     private final Request request = new Request();

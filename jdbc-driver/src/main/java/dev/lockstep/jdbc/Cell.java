@@ -6,8 +6,8 @@ import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.Values;
 
 /**
- * One column of the row that a result stands on. There is one cell for a result, pointed at the
- * column in question, so that reading a number makes no object.
+ * A view of one column of a result set's current row. Each result set reuses a single cell, so that
+ * reading a number allocates nothing.
  */
 final class Cell {
   private final ColumnFacts facts;
@@ -17,9 +17,7 @@ final class Cell {
   private DeclaredType type;
   private int storageClass;
 
-  /**
-   * @param facts tell the names of columns behind aliases
-   */
+  /** Creates a cell that uses {@code facts} to resolve column aliases. */
   Cell(ColumnFacts facts) {
     this.facts = facts;
   }
@@ -33,7 +31,7 @@ final class Cell {
     return this;
   }
 
-  /** A constant of {@link Values}. */
+  /** Returns the value's SQLite storage class, a constant of {@link Values}. */
   int storageClass() {
     return storageClass;
   }
@@ -42,7 +40,7 @@ final class Cell {
     return storageClass == Values.NULL;
   }
 
-  /** What the column was declared as. */
+  /** Returns the column's declared type. */
   DeclaredType type() {
     return type;
   }
@@ -52,27 +50,27 @@ final class Cell {
     return row.value(index);
   }
 
-  /** Only for {@link Values#INTEGER}. */
+  /** Returns the value, whose storage class must be {@link Values#INTEGER}. */
   long integer() {
     return row.integer(index);
   }
 
-  /** Only for {@link Values#REAL}. */
+  /** Returns the value, whose storage class must be {@link Values#REAL}. */
   double real() {
     return row.real(index);
   }
 
-  /** Only for {@link Values#TEXT}. */
+  /** Returns the value, whose storage class must be {@link Values#TEXT}. */
   String text() {
     return (String) row.value(index);
   }
 
-  /** Only for {@link Values#BLOB}. */
+  /** Returns the value, whose storage class must be {@link Values#BLOB}. */
   byte[] blob() {
     return (byte[]) row.value(index);
   }
 
-  /** For messages. */
+  /** Returns the column label, for error messages. */
   String name() {
     return column.label();
   }
@@ -87,7 +85,7 @@ final class Cell {
     return facts.nameInTable(index);
   }
 
-  /** For messages: the value, or the beginning of it. */
+  /** Returns the value for error messages, truncated if it is long. */
   String shown() {
     if (storageClass == Values.BLOB) {
       return "a blob";

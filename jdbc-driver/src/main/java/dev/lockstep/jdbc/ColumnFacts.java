@@ -8,8 +8,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * What the cluster knows of the columns of a result beyond what comes with it: it is asked once,
- * when an application first wants to know.
+ * Metadata of result columns that the result itself does not carry. Fetched from the cluster on
+ * first use and then cached.
  */
 final class ColumnFacts {
   private final LockstepConnection connection;
@@ -17,19 +17,23 @@ final class ColumnFacts {
   private final int statement;
   private final List<Column> columns;
 
-  /** One for each column, or none if nothing is known; null until it was asked for. */
+  /** One description per column; empty if unavailable, and null until first requested. */
   private List<DescribedColumn> described;
 
-  /** Names behind aliases; null until one was asked for. */
+  /** The real names of aliased columns; null until first requested. */
   private String[] names;
 
-  /** The property {@code integerObjects}, which every integer asks for; null until the first. */
+  /**
+   * Caches the property {@code integerObjects}, which is needed for every integer; initially null.
+   */
   private Boolean longs;
 
   /**
-   * @param sql the text that was executed; null if it is not known
-   * @param statement the number of the statement in the text, from 0
-   * @param columns those of the result
+   * Creates the metadata for the result of an executed statement.
+   *
+   * @param sql the executed text, or null if unknown
+   * @param statement the zero-based index of the statement in the text
+   * @param columns the result's columns
    */
   ColumnFacts(LockstepConnection connection, String sql, int statement, List<Column> columns) {
     this.connection = connection;
@@ -39,16 +43,16 @@ final class ColumnFacts {
     this.described = sql == null ? List.of() : null;
   }
 
-  /** Of a statement with one text that was described already. */
+  /** Creates the metadata for a statement that the node has already described. */
   ColumnFacts(LockstepConnection connection, String sql, List<DescribedColumn> described) {
     this(connection, sql, 0, described.stream().map(DescribedColumn::column).toList());
     this.described = described;
   }
 
   /**
-   * The name that a column has in its table, whatever the query calls it; else its label.
+   * Returns a column's name in its table, ignoring any alias, or its label if the name is unknown.
    *
-   * @param index from 0
+   * @param index the zero-based column index
    */
   String nameInTable(int index) {
     Column column = columns.get(index);
@@ -86,7 +90,10 @@ final class ColumnFacts {
     return longs && isOfTable(index);
   }
 
-  /** Others keep their classes: JDBC says what the results of metadata have. */
+  /**
+   * Returns whether the column comes from a table. Other columns keep their default Java classes,
+   * because JDBC prescribes the types of metadata results.
+   */
   private boolean isOfTable(int index) {
     return !columns.get(index).table().isEmpty();
   }
@@ -95,9 +102,7 @@ final class ColumnFacts {
     return connection != null && connection.settings().get(property);
   }
 
-  /**
-   * @param index from 0
-   */
+  /** Returns the type and nullability of the column at a zero-based index. */
   ValueInfo info(int index) throws SQLException {
     List<DescribedColumn> known = described();
     return known.isEmpty() ? ValueInfo.UNKNOWN : known.get(index).info();
@@ -116,7 +121,10 @@ final class ColumnFacts {
     return described;
   }
 
-  /** What has become of the statement since it was executed tells nothing of its result. */
+  /**
+   * Asks the node to describe the statement. Returns an empty list if the schema has changed since
+   * execution, so that the description no longer matches the result.
+   */
   private List<DescribedColumn> ask() throws SQLException {
     Described answer;
     try {

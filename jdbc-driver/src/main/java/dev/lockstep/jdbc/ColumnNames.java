@@ -6,27 +6,26 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The names that columns of a result have in their tables, where the query gives them others.
- * SQLite tells the table of a column, but not its name behind an alias, so that is read from the
- * text.
+ * Finds the real names of aliased result columns by parsing the query. SQLite reports a column's
+ * table, but not the name behind an alias.
  */
 final class ColumnNames {
-  /** What may follow the list of a query's columns. Not WINDOW, which may be a column. */
+  /** The keywords that end a select list. WINDOW is omitted because it can be a column name. */
   private static final Set<String> ENDS =
       Set.of("FROM", "WHERE", "GROUP", "HAVING", "ORDER", "LIMIT", "UNION", "INTERSECT", "EXCEPT");
 
   private ColumnNames() {}
 
   /**
-   * The names, or null for each column that has no alias, or is no column of a table.
+   * Returns each column's real name, or null for expressions and columns without an alias.
    *
-   * @param statement number of the statement in the text, from 0
-   * @param count columns of the result
+   * @param statement the zero-based index of the statement in the text
+   * @param count the number of result columns
    */
   static String[] of(String sql, int statement, int count) {
     String[] names = new String[count];
     List<List<SqlToken>> items = items(statement(SqlToken.of(sql), statement));
-    // What stands for several columns can only be counted past from both ends.
+    // A * expands to an unknown number of columns, so match the other items from both ends.
     int star = 0;
     while (star < items.size() && !isStar(items.get(star))) {
       star++;
@@ -62,7 +61,7 @@ final class ColumnNames {
     return passed == number ? tokens.subList(start, tokens.size()) : List.of();
   }
 
-  /** The items of what is selected or returned. */
+  /** Splits the SELECT or RETURNING list into its items. */
   private static List<List<SqlToken>> items(List<SqlToken> tokens) {
     List<List<SqlToken>> items = new ArrayList<>();
     int start = startOfList(tokens);
@@ -82,12 +81,14 @@ final class ColumnNames {
     return items;
   }
 
-  /** Not the word in {@code IS DISTINCT FROM}. */
+  /** Returns whether the token ends the list. The FROM in {@code IS DISTINCT FROM} does not. */
   private static boolean isEnd(List<SqlToken> tokens, int index) {
     return ENDS.contains(tokens.get(index).keyword()) && !tokens.get(index - 1).is("DISTINCT");
   }
 
-  /** Behind RETURNING, or else the first SELECT; 0 if there is none. */
+  /**
+   * Returns the token index after RETURNING, or else after the first SELECT; 0 if neither exists.
+   */
   private static int startOfList(List<SqlToken> tokens) {
     int select = 0;
     int depth = 0;
@@ -112,7 +113,7 @@ final class ColumnNames {
     return last >= 0 && item.get(last).is("*") && (last == 0 || item.get(last - 1).is("."));
   }
 
-  /** The last of names with points between, if an alias follows and nothing else. */
+  /** Returns {@code column} for an item like {@code [table.]column [AS] alias}, otherwise null. */
   private static String name(List<SqlToken> item) {
     int last = 0;
     while (last + 2 < item.size() && item.get(last).isName() && item.get(last + 1).is(".")) {

@@ -14,10 +14,10 @@ import java.util.Set;
 final class ComparedColumns {
   private final List<SqlToken> tokens;
 
-  /** All names in the text, {@link SqlText#folded}. */
+  /** All identifiers in the statement, case-folded by {@link SqlText#folded}. */
   private final Set<String> names = new HashSet<>();
 
-  /** One for each parameter; null if it is compared with no column. */
+  /** For each parameter, the column that it is compared with, or null. */
   private final List<String> columns = new ArrayList<>();
 
   private ComparedColumns(List<SqlToken> tokens) {
@@ -30,9 +30,7 @@ final class ComparedColumns {
     return compared;
   }
 
-  /**
-   * @param parameter from 1
-   */
+  /** Returns whether the parameter at a one-based index is compared with this column. */
   boolean isCompared(int parameter, String table, String column) {
     return parameter <= columns.size()
         && SqlText.folded(column).equals(columns.get(parameter - 1))
@@ -96,7 +94,7 @@ final class ComparedColumns {
     return after > parameter + 1 ? nameFrom(after) : listed(parameter);
   }
 
-  /** The column of a parameter in a list of parameters. */
+  /** Returns the column compared with a parameter in an IN list or row value, or null. */
   private String listed(int parameter) {
     int open = parameter;
     int place = 0;
@@ -135,7 +133,9 @@ final class ComparedColumns {
     return is(index, "=") || is(index, "<") || is(index, ">") || is(index, "!") || is(index, "IS");
   }
 
-  /** The index before the comparison that ends here; the same one if none does. */
+  /**
+   * Returns the index before the operator that ends at {@code end}, or {@code end} if none does.
+   */
   private int beforeOperator(int end) {
     int index = is(end, "NOT") && is(end - 1, "IS") ? end - 1 : end;
     while (isOperator(index)) {
@@ -154,7 +154,7 @@ final class ComparedColumns {
         : null;
   }
 
-  /** The last of names with points between. */
+  /** Returns the last part of the dotted name at {@code start}, or null if it is not a column. */
   private String nameFrom(int start) {
     int index = start;
     while (is(index + 1, ".")) {

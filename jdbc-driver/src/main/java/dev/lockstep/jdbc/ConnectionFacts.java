@@ -8,7 +8,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.util.List;
 
-/** A connection as its metadata sees it. */
+/** Adapts a connection to the interface that the database metadata needs. */
 final class ConnectionFacts implements MetaDataSource {
   private final LockstepConnection connection;
 
@@ -53,7 +53,7 @@ final class ConnectionFacts implements MetaDataSource {
 
   @Override
   public ResultSet resultOf(List<Column> columns, List<Object[]> rows) {
-    // Clients close a result of metadata by closing its statement, so it has one of its own.
+    // Clients close a metadata result by closing its statement, so each result gets its own.
     LockstepStatement owner = new LockstepStatement(connection);
     return owner.resultSet(new RowSet(false, columns, RowBatch.of(rows), 0), null, 0, 0);
   }

@@ -18,16 +18,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A property of a connection: its name in URLs and {@link java.util.Properties}, its default, how
- * its text is read, and what it means. {@link #ALL} feeds the parser, {@code getPropertyInfo} and
- * the documentation.
+ * A connection property: its name in URLs and {@link java.util.Properties}, its default, its parser
+ * and its description. {@link #ALL} feeds the URL parser, {@code getPropertyInfo} and the
+ * documentation.
  *
- * @param <T> what the text is read as
+ * @param <T> the type of the parsed value
  */
 final class ConnectionProperty<T> {
   private static final Pattern SIZE = Pattern.compile("([0-9]{1,9})([kKmM]?)");
 
-  /** Of the rows that a node sends in one answer to a step. */
+  /** The maximum size of the rows in one response within a transaction. */
   private static final int RESULT_SIZE_MAX = 15 << 20;
 
   static final ConnectionProperty<String> USER =
@@ -328,7 +328,7 @@ final class ConnectionProperty<T> {
           "What a BatchUpdateException counts: the entries that took effect, or all, with"
               + " EXECUTE_FAILED for the others.");
 
-  /** All of them, in the order of documentation. */
+  /** All properties, in the order in which they are documented. */
   static final List<ConnectionProperty<?>> ALL =
       List.of(
           USER,
@@ -382,11 +382,11 @@ final class ConnectionProperty<T> {
     this.description = description;
   }
 
-  /** How a text is read. */
+  /** A parser for property values, with a description of the values that it accepts. */
   private record Syntax<T>(Parser<T> parser, String allowed, List<String> choices) {}
 
   private interface Parser<T> {
-    /** Null if the text is none of the allowed ones. */
+    /** Returns the parsed value, or null if the text is invalid. */
     T parse(String text);
   }
 
@@ -408,10 +408,10 @@ final class ConnectionProperty<T> {
   }
 
   /**
-   * Reads a value.
+   * Parses a value.
    *
-   * @throws IllegalArgumentException if the text is not allowed; the message says what is, and not
-   *     the text, which may be a password that was given to the wrong property
+   * @throws IllegalArgumentException if the text is invalid. The message omits the text, which may
+   *     be a password given to the wrong property
    */
   T parse(String text) {
     T value = syntax.parser().parse(text);
@@ -554,7 +554,7 @@ final class ConnectionProperty<T> {
     return ALL.stream().filter(property -> property.name.equals(name)).findFirst().orElse(null);
   }
 
-  /** The name that a misspelt one was most probably meant to be. */
+  /** Returns the property name that is closest to a misspelled name. */
   static String nearestName(String name) {
     return ALL.stream()
         .map(ConnectionProperty::name)
@@ -562,12 +562,12 @@ final class ConnectionProperty<T> {
         .orElseThrow();
   }
 
-  /** Whether a name is a misspelt property, and no part of some value. */
+  /** Returns whether a name looks like a misspelled property rather than a fragment of a value. */
   static boolean resemblesOne(String name) {
     return distance(name, nearestName(name)) <= name.length() / 4;
   }
 
-  /** Levenshtein's distance, letters of both cases being alike. */
+  /** Returns the case-insensitive Levenshtein distance. */
   private static int distance(String from, String to) {
     String a = from.toLowerCase(Locale.ROOT);
     String b = to.toLowerCase(Locale.ROOT);

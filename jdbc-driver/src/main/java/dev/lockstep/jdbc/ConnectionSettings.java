@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What a connection is to be like: where, and with which properties. */
+/** The parsed configuration of a connection: nodes, database and properties. */
 final class ConnectionSettings {
   private static final String MILLIS = "Millis";
 
@@ -26,7 +26,7 @@ final class ConnectionSettings {
   private final List<NodeAddress> nodes;
   private final String database;
 
-  /** Where the node that is to run in this process keeps its data; null if it runs elsewhere. */
+  /** The data location of the embedded node, or null if the connection is not embedded. */
   private final String place;
 
   private final Map<String, String> texts = new HashMap<>();
@@ -40,7 +40,7 @@ final class ConnectionSettings {
     this.place = null;
   }
 
-  /** For a node inside this process. */
+  /** Creates the settings for an embedded node, which runs in this process. */
   ConnectionSettings(String url, String place) {
     this.url = url;
     this.nodes = List.of();
@@ -48,7 +48,7 @@ final class ConnectionSettings {
     this.place = place;
   }
 
-  /** Whether a property of this name can be set; of another driver, too. */
+  /** Returns whether the name is a property of this driver or a known one of another driver. */
   static boolean isProperty(String name) {
     return ConnectionProperty.named(name) != null
         || ConnectionProperty.named(withoutMillis(name)) != null
@@ -68,7 +68,7 @@ final class ConnectionSettings {
     ConnectionProperty<?> property = ConnectionProperty.named(name);
     String value = text;
     if (property == null && name.endsWith(MILLIS)) {
-      // Each time can also be given in milliseconds, by a name that says so.
+      // Every duration can also be given in milliseconds, with the suffix "Millis" on its name.
       property = ConnectionProperty.named(withoutMillis(name));
       value = text + "ms";
     }
@@ -91,7 +91,7 @@ final class ConnectionSettings {
     }
   }
 
-  @SuppressWarnings("unchecked") // only what the property's own parser returned is put in
+  @SuppressWarnings("unchecked") // the map holds only results of the property's own parser
   <T> T get(ConnectionProperty<T> property) {
     Object value = values.get(property.name());
     return value == null ? property.parse(property.defaultText()) : (T) value;
@@ -102,7 +102,7 @@ final class ConnectionSettings {
     return texts.getOrDefault(property.name(), property.defaultText());
   }
 
-  /** Something asked for has no meaning here: connections say so. */
+  /** Records a warning about an ignored setting, for {@code Connection.getWarnings()}. */
   void warn(String warning) {
     warnings.add(warning);
   }
@@ -129,7 +129,7 @@ final class ConnectionSettings {
     return nodes;
   }
 
-  /** Null if the node does not run in this process. */
+  /** Returns the embedded node's data location, or null if the connection is not embedded. */
   String place() {
     return place;
   }
@@ -139,9 +139,9 @@ final class ConnectionSettings {
   }
 
   /**
-   * How to connect; starts the node if it is to run in this process.
+   * Builds the client's options, and starts the node if the connection is embedded.
    *
-   * @param loginTimeoutMillis a limit from elsewhere for the time to connect, 0 for none
+   * @param loginTimeoutMillis the login timeout of the DriverManager or data source, or 0 for none
    */
   ClientOptions clientOptions(int loginTimeoutMillis) throws SQLException {
     int login =

@@ -13,39 +13,36 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * Reads {@code jdbc:lockstep://host[:port],[host[:port]…]/database[?name=value&…]}, and {@code
+ * Parses {@code jdbc:lockstep://host[:port],[host[:port]…]/database[?name=value&…]} and {@code
  * jdbc:lockstep:embedded:place[?name=value&…]}. Host, database, place, names and values may be
- * percent-encoded; an IPv6 address stands in brackets.
+ * percent-encoded; an IPv6 address goes in brackets.
  *
- * <p>What is wrong is told by its place, never by its text: pools and frameworks log the message,
- * and a password may have come to any part of the URL by a character that is not encoded.
+ * <p>Error messages locate a mistake but never quote the URL. Pools and frameworks log these
+ * messages, and an unescaped character can shift a password into any part of the URL.
  */
 final class ConnectionUrl {
   static final String PREFIX = "jdbc:lockstep:";
 
-  /**
-   * Also accepted after {@link #PREFIX}: some tools know a SQLite database by this text in its URL.
-   */
+  /** Optional after {@link #PREFIX}, because some tools detect SQLite by this text in the URL. */
   private static final String ALIAS = "sqlite:";
 
-  /** After {@link #PREFIX} for a node inside this process: a directory, or a name in memory. */
+  /** Follows {@link #PREFIX} in an embedded URL, before the directory or in-memory name. */
   private static final String EMBEDDED = "embedded:";
 
   private static final int HOSTS_MAX = 64;
 
   private ConnectionUrl() {}
 
-  /** Whether a URL is one of ours; cheap. */
+  /** Returns whether the URL has this driver's prefix. Does not parse the rest. */
   static boolean isAccepted(String url) {
     return url != null && url.regionMatches(true, 0, PREFIX, 0, PREFIX.length());
   }
 
   /**
-   * Reads a URL.
+   * Parses a URL.
    *
-   * @param properties override those of the URL
-   * @throws SQLException 08001 with a message that says what is wrong where, if the URL is not a
-   *     valid one; 22023 if a property is not
+   * @param properties override the properties in the URL
+   * @throws SQLException 08001 if the URL is malformed, 22023 if a property is invalid
    */
   static ConnectionSettings parse(String url, Properties properties) throws SQLException {
     String rest = url.substring(PREFIX.length());
@@ -98,7 +95,7 @@ final class ConnectionUrl {
     return settings;
   }
 
-  /** With the defaults that a Properties object may have, which its entries do not show. */
+  /** Copies the properties including their defaults, which {@code entrySet()} omits. */
   private static Properties allOf(Properties properties) {
     Properties all = new Properties();
     if (properties != null) {
@@ -123,9 +120,9 @@ final class ConnectionUrl {
   }
 
   /**
-   * Reads one node.
+   * Parses one {@code host[:port]}.
    *
-   * @param which how it is called in messages
+   * @param which names the node in error messages
    */
   private static NodeAddress node(String text, String which) throws SQLException {
     if (text.isEmpty()) {
@@ -198,9 +195,9 @@ final class ConnectionUrl {
   }
 
   /**
-   * Percent-decoding; unlike in forms, a plus sign means itself.
+   * Decodes percent escapes. Unlike in HTML forms, a plus sign is not a space.
    *
-   * @param what how the text is called in messages
+   * @param what names the text in error messages
    */
   private static String decode(String text, String what) throws SQLException {
     if (text.indexOf('%') < 0) {

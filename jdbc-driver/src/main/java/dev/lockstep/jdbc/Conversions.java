@@ -31,25 +31,25 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * From the value in a column to what the application asked for. A NULL becomes null, zero or false.
- * What cannot be converted is an error and never silently something else.
+ * Converts column values to the Java types that the application asks for. NULL becomes null, zero
+ * or false. A value that cannot be converted causes an error, never a silently wrong result.
  */
 final class Conversions {
   private static final BigDecimal LONG_MIN = BigDecimal.valueOf(Long.MIN_VALUE);
   private static final BigDecimal LONG_MAX = BigDecimal.valueOf(Long.MAX_VALUE);
 
-  /** Digits of a number that {@code getLong} reads from a text; more are no number of SQLite's. */
+  /** The maximum length of a text that is parsed as a number, far above any SQLite number. */
   private static final int NUMBER_CHARACTERS_MAX = 10_000;
 
-  /** Digits after the point that a number is written out to. */
+  /** The largest scale to which a decimal is padded. */
   private static final int SCALE_MAX = 10_000;
 
-  /** One conversion to an object. */
+  /** Converts a cell to one Java class. */
   interface Conversion {
     Object convert(Cell cell, MomentFormat moments) throws SQLException;
   }
 
-  /** What {@code getObject(column, class)} can return. */
+  /** The conversions for the classes that {@code getObject(column, class)} supports. */
   private static final Map<Class<?>, Conversion> BY_CLASS =
       Map.ofEntries(
           Map.entry(Object.class, Conversions::toObject),
@@ -122,7 +122,7 @@ final class Conversions {
     };
   }
 
-  /** Also what SQLite makes of an infinite number in a column for texts. */
+  /** Parses a double, including the "Inf" that SQLite stores for infinity in a text column. */
   private static double real(Cell cell, String text) throws SQLException {
     return switch (text) {
       case "Inf", "+Inf" -> Double.POSITIVE_INFINITY;
@@ -152,7 +152,7 @@ final class Conversions {
     return value == null ? null : withDeclaredScale(cell.type(), value);
   }
 
-  /** SQLite forgets zeros at the end; the column's declaration tells of them. */
+  /** Restores the trailing zeros of the column's declared scale, which SQLite does not store. */
   private static BigDecimal withDeclaredScale(DeclaredType type, BigDecimal value) {
     boolean decimal = type.jdbcType() == Types.DECIMAL || type.jdbcType() == Types.NUMERIC;
     if (decimal
@@ -165,7 +165,7 @@ final class Conversions {
     return value;
   }
 
-  /** Rounds to so many digits after the point. */
+  /** Returns the value rounded to {@code scale} decimal places. */
   static BigDecimal toBigDecimal(Cell cell, int scale) throws SQLException {
     BigDecimal value = toBigDecimal(cell);
     if (value == null) {
@@ -254,7 +254,7 @@ final class Conversions {
     return time(local(cell, there).toLocalTime(), there.zone());
   }
 
-  /** With its milliseconds, which {@link Time#valueOf} leaves out. */
+  /** Converts a time and keeps its milliseconds, which {@link Time#valueOf} would drop. */
   private static Time time(LocalTime time, ZoneId zone) {
     return new Time(LocalDate.EPOCH.atTime(time).atZone(zone).toInstant().toEpochMilli());
   }
@@ -303,8 +303,8 @@ final class Conversions {
   }
 
   /**
-   * The value as the column's declared type has it. One that is not of that type, which SQLite
-   * allows, comes as it is stored, and so does one of an expression.
+   * Converts a value to the Java class of its column's declared type. Values of expressions, and
+   * values that do not match the declared type (which SQLite allows), are returned as stored.
    */
   static Object toObject(Cell cell, MomentFormat moments) throws SQLException {
     int stored = cell.storageClass();
@@ -334,7 +334,7 @@ final class Conversions {
     };
   }
 
-  /** An integer as {@link Integer} if it fits: what users of SQLite's driver are used to. */
+  /** Returns the stored value. As in sqlite-jdbc, an integer is an {@link Integer} if it fits. */
   private static Object asStored(Cell cell) {
     return switch (cell.storageClass()) {
       case Values.INTEGER -> {

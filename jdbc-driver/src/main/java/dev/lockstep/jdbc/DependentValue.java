@@ -4,16 +4,17 @@ import dev.lockstep.protocol.ValueInfo;
 import java.sql.SQLException;
 
 /**
- * The value of a parameter whose form depends on what the parameter meets: SQLite would lose a part
- * of it in one column and not in another, or not find its row again.
+ * A parameter value whose representation depends on the column that it is stored in or compared
+ * with. A fixed representation would lose precision in some columns, or fail to match the row that
+ * the value was read from.
  */
 interface DependentValue {
-  /** Where a parameter stands. */
+  /** The context in which a statement uses a parameter. */
   interface Place {
     /** Whether the statement can store a parameter; one that only reads or deletes cannot. */
     boolean mayStore();
 
-    /** What the parameter meets; its nullability is known only where it is stored in a column. */
+    /** Returns the parameter's inferred type. Nullability is known only if the value is stored. */
     ValueInfo info() throws SQLException;
 
     /** Whether the parameter is compared with this column of a table. */
@@ -21,9 +22,9 @@ interface DependentValue {
   }
 
   /**
-   * The value as it is sent.
+   * Returns the value to send for this context.
    *
-   * @throws SQLException 22003 if it is to be stored in a column that would keep another one
+   * @throws SQLException 22003 if the target column cannot store the value exactly
    */
   Object at(Place place) throws SQLException;
 }

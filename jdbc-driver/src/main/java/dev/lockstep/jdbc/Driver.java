@@ -49,7 +49,7 @@ public final class Driver implements java.sql.Driver {
               ? ConnectionUrl.parse(url, info)
               : new ConnectionSettings(url, List.of(), "");
     } catch (SQLException e) {
-      // Asked while a person is still typing the URL: the defaults are an answer, too.
+      // Tools call this while the user is still typing the URL, so fall back to the defaults.
       settings = new ConnectionSettings(url, List.of(), "");
     }
     DriverPropertyInfo[] all = new DriverPropertyInfo[ConnectionProperty.ALL.size()];

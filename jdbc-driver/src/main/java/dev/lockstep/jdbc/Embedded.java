@@ -8,9 +8,9 @@ import java.util.Iterator;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 
-/** Finds who runs nodes inside this process. */
+/** Locates the service provider that runs embedded nodes in this process. */
 final class Embedded {
-  /** The secret of the node that was opened last, which most processes have only one of. */
+  /** Caches the secret of the last node opened. Most processes have only one node. */
   private static volatile Known last;
 
   private record Known(String secret, ScramPassword password) {}
@@ -18,8 +18,8 @@ final class Embedded {
   private Embedded() {}
 
   /**
-   * The secret that a node asks for; null if it asks for none. Not computed anew for each
-   * connection, which would take it some milliseconds.
+   * Returns the node's secret as a password, or null if the node needs none. The password is cached
+   * because hashing it would cost each connection a few milliseconds.
    */
   static ScramPassword password(EmbeddedNodes.Address address) {
     if (address.secret().isEmpty()) {
@@ -34,15 +34,15 @@ final class Embedded {
   }
 
   /**
-   * Starts the node of a place, or finds it running.
+   * Starts the node for a data location, unless it is already running.
    *
-   * @throws SQLException 08001 if it does not start, or nobody can start it
+   * @throws SQLException 08001 if the node fails to start or no provider is on the class path
    */
   static EmbeddedNodes.Address open(String place) throws SQLException {
     return nodes().open(place);
   }
 
-  /** Looked for with the thread's class loader first, as applications have them in containers. */
+  /** Loads the provider. Tries the context class loader first, for applications in containers. */
   private static EmbeddedNodes nodes() throws SQLException {
     try {
       for (ClassLoader loader :

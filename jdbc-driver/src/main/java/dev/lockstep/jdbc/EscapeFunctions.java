@@ -11,11 +11,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The functions of JDBC's escape {@code {fn …}} (4.3, appendix C) in the words of SQLite. A
- * function is a template: {@code $1} is its first argument.
+ * Translates the functions of the JDBC escape {@code {fn …}} (JDBC 4.3, appendix C) to SQLite. Each
+ * function is a template in which {@code $1} stands for the first argument.
  */
 final class EscapeFunctions {
-  /** The four kinds that {@link java.sql.DatabaseMetaData} lists. */
+  /** The four categories of functions that {@link java.sql.DatabaseMetaData} lists. */
   enum Kind {
     NUMERIC,
     STRING,
@@ -23,12 +23,12 @@ final class EscapeFunctions {
     SYSTEM
   }
 
-  /** The same by number of arguments. */
+  /** A function's category and its templates, keyed by the number of arguments. */
   private record Function(Kind kind, Map<Integer, String> templates) {}
 
   private static final Map<String, Function> FUNCTIONS = new LinkedHashMap<>();
 
-  /** Functions of the appendix that are not served, and why not. */
+  /** The JDBC functions that are not supported, each with the reason. */
   private static final Map<String, String> REFUSED =
       Map.of(
           "RAND", "SQLite's random() takes no seed",
@@ -36,7 +36,7 @@ final class EscapeFunctions {
 
   private static final Pattern ARGUMENT = Pattern.compile("\\$([1-9])");
 
-  /** What may stand twice in a text: it is no parameter and costs nothing. */
+  /** Matches literals and names, which are cheap and safe to repeat, unlike parameters. */
   private static final Pattern SIMPLE = Pattern.compile("[-+]?[\\w.]+|'[^']*'|\"[^\"]*\"");
 
   /** A timestamp as the driver stores it: with its fraction only if there is one. */
@@ -52,9 +52,9 @@ final class EscapeFunctions {
     add(Kind.NUMERIC, "ATAN2", "atan2($1, $2)");
     add(Kind.NUMERIC, "CEILING", "ceil($1)");
     add(Kind.NUMERIC, "COT", "(1.0 / tan($1))");
-    // SQLite's log() is the decimal one.
+    // SQLite's log() is base 10, but JDBC's LOG is the natural logarithm.
     add(Kind.NUMERIC, "LOG", "ln($1)");
-    // SQLite's mod() is one of real numbers, JDBC's one of integers.
+    // SQLite's mod() works on real numbers, but JDBC's MOD on integers.
     add(Kind.NUMERIC, "MOD", "(($1) % ($2))");
     add(Kind.NUMERIC, "PI", "pi()");
     add(Kind.NUMERIC, "POWER", "power($1, $2)");
@@ -63,7 +63,7 @@ final class EscapeFunctions {
         "ROUND",
         "CASE WHEN ($2) < 0 THEN round(($1) / power(10, -($2))) * power(10, -($2))"
             + " ELSE round($1, $2) END");
-    // Of 15 digits, so that 1.15, of which SQLite has 1.149999…, stays 1.15.
+    // Round to 15 digits first, so that 1.15, stored as 1.149999…, truncates to 1.15.
     add(
         Kind.NUMERIC,
         "TRUNCATE",
@@ -81,7 +81,7 @@ final class EscapeFunctions {
     add(Kind.STRING, "INSERT", "(substr($1, 1, ($2) - 1) || ($4) || substr($1, ($2) + ($3)))");
     add(Kind.STRING, "LCASE", "lower($1)");
     add(Kind.STRING, "LEFT", "substr($1, 1, max(0, $2))");
-    // Without the blanks at the end, says the appendix.
+    // JDBC defines LENGTH without trailing blanks.
     add(Kind.STRING, "LENGTH", "length(rtrim($1))", "length(rtrim($1))");
     add(
         Kind.STRING,
@@ -108,7 +108,7 @@ final class EscapeFunctions {
         "CASE WHEN ($1) IS NOT NULL THEN replace(hex(zeroblob($1)), '00', ' ') END");
     add(Kind.STRING, "SUBSTRING", "substr($1, $2, $3)", "substr($1, $2, $3)");
     add(Kind.STRING, "UCASE", "upper($1)");
-    // Not in the appendix, but in every database.
+    // JDBC does not list these functions, but every database has them.
     add(Kind.STRING, "LOWER", "lower($1)");
     add(Kind.STRING, "TRIM", "trim($1)");
     add(Kind.STRING, "UPPER", "upper($1)");
@@ -147,7 +147,7 @@ final class EscapeFunctions {
     add(Kind.TIME_DATE, "SECOND", field("%S"));
     add(Kind.TIME_DATE, "TIMESTAMPADD", "");
     add(Kind.TIME_DATE, "TIMESTAMPDIFF", "");
-    // ISO 8601's weeks, 1 to 53.
+    // The ISO 8601 week number, 1 to 53.
     add(Kind.TIME_DATE, "WEEK", field("%V"));
     add(Kind.TIME_DATE, "YEAR", field("%Y"));
 
@@ -159,7 +159,7 @@ final class EscapeFunctions {
 
   private EscapeFunctions() {}
 
-  /** A function with one template, or with one for each number of arguments it may have. */
+  /** Registers a function. Each further template is for a call with one more argument. */
   private static void add(Kind kind, String name, String... templates) {
     Map<Integer, String> byCount = new LinkedHashMap<>();
     int count =
@@ -174,25 +174,27 @@ final class EscapeFunctions {
     return "CAST(strftime('" + format + "', $1) AS INTEGER)";
   }
 
-  /** The names of a kind as {@link java.sql.DatabaseMetaData} gives them. */
+  /**
+   * Returns the comma-separated function names of a kind, for {@link java.sql.DatabaseMetaData}.
+   */
   static String names(Kind kind) {
     return String.join(
         ",",
         FUNCTIONS.entrySet().stream()
             .filter(entry -> entry.getValue().kind() == kind)
             .map(Map.Entry::getKey)
-            // It has methods of its own: supportsConvert().
+            // CONVERT is reported by supportsConvert() instead.
             .filter(name -> !name.equals("CONVERT"))
             .sorted()
             .toList());
   }
 
   /**
-   * A call in SQLite's words.
+   * Translates a function call to SQLite.
    *
-   * @param text what is in the parentheses, or null if there are none
-   * @throws IllegalArgumentException if the arguments are not the function's; the message says how
-   * @throws SQLException 42883 for a function that JDBC has not, 0AL01 for one that SQLite has not
+   * @param text the text between the parentheses, or null if there are none
+   * @throws IllegalArgumentException if the arguments are wrong
+   * @throws SQLException 42883 if JDBC has no such function, 0AL01 if SQLite cannot support it
    */
   static String call(String name, String text, Escapes.Context context) throws SQLException {
     String upper = name.toUpperCase(Locale.ROOT);
@@ -253,7 +255,7 @@ final class EscapeFunctions {
     return filled(template, arguments);
   }
 
-  /** Lengths and positions in characters, or in bytes of UTF-8. */
+  /** Fills in a template whose lengths and positions count CHARACTERS or OCTETS (UTF-8 bytes). */
   private static String inUnit(String template, List<String> arguments, String unit) {
     return switch (unit.strip().toUpperCase(Locale.ROOT)) {
       case "CHARACTERS" -> filled(template, arguments);
@@ -271,8 +273,8 @@ final class EscapeFunctions {
   }
 
   /**
-   * The template with its arguments, each of which is evaluated once, and in the order of the text,
-   * so that parameters keep their numbers.
+   * Substitutes the arguments into a template. Each argument is evaluated once and in its original
+   * order, so that parameters keep their numbers.
    */
   private static String filled(String template, List<String> arguments) {
     List<Integer> order = new ArrayList<>();
@@ -308,7 +310,7 @@ final class EscapeFunctions {
     return text.startsWith("CASE ") ? "(" + text + ")" : text;
   }
 
-  // ---- functions with words in their arguments
+  // ---- functions that take keywords as arguments
 
   private static String convert(List<String> arguments) throws SQLException {
     checkCount("CONVERT", arguments, 2);
@@ -387,7 +389,7 @@ final class EscapeFunctions {
     return filled(template, arguments.subList(1, 3));
   }
 
-  /** Whole intervals: what is left over is cut off. */
+  /** Returns a template for the number of whole intervals of this length between two timestamps. */
   private static String inMillis(int millis) {
     return "((CAST(round(unixepoch($2, 'subsec') * 1000) AS INTEGER)"
         + " - CAST(round(unixepoch($1, 'subsec') * 1000) AS INTEGER)) / "

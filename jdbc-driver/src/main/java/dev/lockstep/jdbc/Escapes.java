@@ -6,10 +6,9 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Replaces the escapes of JDBC (4.3, section 13.4) in a statement's text by what SQLite
- * understands: dates and times, functions, outer joins, the escape character of LIKE, and limits.
- * In literals, quoted names and comments there are none. A brace elsewhere that begins no escape is
- * an error, as it is in SQLite.
+ * Translates JDBC escapes (JDBC 4.3, section 13.4) to SQLite: dates and times, functions, outer
+ * joins, the LIKE escape character, and limits. Literals, quoted names and comments are left alone.
+ * Any other brace that does not begin an escape is an error, as in SQLite.
  */
 final class Escapes {
   private static final Pattern DATE = Pattern.compile("\\d{4}-\\d{2}-\\d{2}");
@@ -17,13 +16,13 @@ final class Escapes {
   private static final Pattern TIMESTAMP =
       Pattern.compile("\\d{4}-\\d{2}-\\d{2} \\d{2}:\\d{2}(:\\d{2}(\\.\\d{1,9})?)?");
 
-  /** Escapes in escapes; each level is a call. */
+  /** The maximum nesting depth of escapes, which bounds the recursion. */
   private static final int DEPTH_MAX = 100;
 
   /**
-   * What escapes stand for that depends on the connection.
+   * The connection settings that the translation depends on.
    *
-   * @param moments how literals of dates and times are stored, so that they compare with columns
+   * @param moments the storage format, which date and time literals must share with columns
    */
   record Context(MomentFormat moments, String database, String user) {}
 
@@ -38,7 +37,7 @@ final class Escapes {
   }
 
   /**
-   * The text without escapes.
+   * Returns the SQL with all escapes translated.
    *
    * @throws SQLException 42601 if an escape is malformed, 42883 or 0AL01 for what is not supported
    */
@@ -47,9 +46,9 @@ final class Escapes {
   }
 
   /**
-   * The text up to the end, or up to the brace that closes the escape that it is in.
+   * Translates up to the end of the SQL, or up to the closing brace of the current escape.
    *
-   * @param inside whether it is in an escape
+   * @param inside whether the current position is inside an escape
    */
   private String plain(boolean inside) throws SQLException {
     int start = position;
@@ -147,7 +146,7 @@ final class Escapes {
     return moment;
   }
 
-  /** The text in the quotes, with them if asked for. */
+  /** Checks that the content is a string literal, and returns it with or without its quotes. */
   private String literal(int start, String content, boolean quoted) throws SQLException {
     boolean literal =
         content.length() >= 2

@@ -6,16 +6,16 @@ import java.sql.Types;
 import java.util.Arrays;
 
 /**
- * The limit of {@link java.sql.Statement#setMaxFieldSize}: what is longer in a column of texts or
- * bytes is cut, as JDBC wants it. CLOBs, BLOBs and all other types stay whole.
+ * The limit of {@link java.sql.Statement#setMaxFieldSize}. Longer values of character and binary
+ * columns are truncated, as JDBC requires. CLOBs, BLOBs and other types are not affected.
  *
  * @param bytesMax 0 for no limit
  */
 record FieldSize(int bytesMax) {
   static final FieldSize UNLIMITED = new FieldSize(0);
 
-  /** The value that a getter gives. */
-  @SuppressWarnings("unchecked") // a text becomes a text, bytes become bytes
+  /** Truncates the value if the limit applies to its column type. */
+  @SuppressWarnings("unchecked") // the result has the same class as the value
   <T> T cut(T value, DeclaredType type) {
     if (bytesMax == 0 || !isLimited(type)) {
       return value;
@@ -32,7 +32,7 @@ record FieldSize(int bytesMax) {
         || type.jdbcType() == Types.VARBINARY;
   }
 
-  /** Whole characters only. */
+  /** Truncates the text at a character boundary. */
   private String cut(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     if (bytes.length <= bytesMax) {

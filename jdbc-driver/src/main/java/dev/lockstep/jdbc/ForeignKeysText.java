@@ -5,22 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A text that switches foreign keys with {@code PRAGMA foreign_keys}, alone or around other
- * statements, as scripts do that make a table anew.
+ * An SQL text that sets {@code PRAGMA foreign_keys}, alone or around other statements, as scripts
+ * that rebuild a table do.
  *
- * @param before the settings before the other statements
- * @param statements the text between the settings; empty if there is none
- * @param after the settings behind the other statements
+ * @param before the values set before the other statements
+ * @param statements the SQL between the pragmas; empty if there is none
+ * @param after the values set after the other statements
  */
 record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> after) {
   private static final String NAME = "foreign_keys";
   private static final int UNDERSCORE = NAME.indexOf('_');
 
-  /**
-   * Reads a text.
-   *
-   * @return null if it neither begins nor ends with such a setting
-   */
+  /** Parses the SQL, or returns null if it neither begins nor ends by setting the pragma. */
   static ForeignKeysText of(String sql) {
     List<List<SqlToken>> all = statementsOf(sql);
     List<Boolean> before = new ArrayList<>();
@@ -40,7 +36,7 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
     return new ForeignKeysText(before, rest, after);
   }
 
-  /** Whether a text asks for the setting, and does nothing else. */
+  /** Returns whether the SQL only queries {@code PRAGMA foreign_keys}. */
   static boolean isQuestion(String sql) {
     List<List<SqlToken>> all = statementsOf(sql);
     return all.size() == 1 && valueIndex(all.get(0)) == all.get(0).size();
@@ -50,7 +46,9 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
     return before.contains(false) || after.contains(false);
   }
 
-  /** Whether the name is anywhere in a text: cheap, for it is asked of every statement. */
+  /**
+   * Returns whether the SQL contains "foreign_keys". A cheap filter that runs on every statement.
+   */
   static boolean mayBe(String sql) {
     for (int i = sql.indexOf('_'); i >= 0; i = sql.indexOf('_', i + 1)) {
       if (sql.regionMatches(true, i - UNDERSCORE, NAME, 0, NAME.length())) {
@@ -60,7 +58,7 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
     return false;
   }
 
-  /** What is between semicolons; a trigger comes in pieces, of which none is a PRAGMA. */
+  /** Splits the tokens at semicolons. Splitting a trigger is harmless, as it contains no PRAGMA. */
   private static List<List<SqlToken>> statementsOf(String sql) {
     List<List<SqlToken>> all = new ArrayList<>();
     List<SqlToken> statement = new ArrayList<>();
@@ -86,7 +84,7 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
     return statement.get(statement.size() - 1).end();
   }
 
-  /** The index behind {@code PRAGMA main.foreign_keys}, or -1 if it is another statement. */
+  /** Returns the index after {@code PRAGMA [main.]foreign_keys}, or -1 for other statements. */
   private static int valueIndex(List<SqlToken> statement) {
     if (!statement.get(0).is("PRAGMA")) {
       return -1;
@@ -100,7 +98,7 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
     return found ? name + 1 : -1;
   }
 
-  /** What a statement sets; null if it sets nothing, or to what SQLite would not understand. */
+  /** Returns the value that a statement sets the pragma to, or null if it sets no valid value. */
   private static Boolean settingOf(List<SqlToken> statement) {
     int next = valueIndex(statement);
     if (next < 0 || next >= statement.size()) {

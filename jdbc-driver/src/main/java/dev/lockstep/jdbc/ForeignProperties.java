@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Properties of other drivers that users and tools bring along. What asks for something that is so
- * here anyway is accepted; what only tunes another product is accepted with a warning; what asks
- * for something that would not be given is refused, never passed over.
+ * Handles properties of other drivers that users and tools pass along. A property that matches
+ * Lockstep's behavior is accepted, and one that only tunes the other product is ignored with a
+ * warning. A property that Lockstep cannot honor is rejected, never silently ignored.
  */
 final class ForeignProperties {
-  /** By which sqlite-jdbc is told how to open a file: flags, of which the lowest is READONLY. */
+  /** The sqlite-jdbc property with the flags for opening a file. The lowest bit is READONLY. */
   private static final String OPEN_MODE = "open_mode";
 
-  /** Of sqlite-jdbc: how one file is stored, cached and locked, and how dates are written. */
+  /** The sqlite-jdbc properties for storage, caching, locking and date formats. */
   private static final Set<String> SQLITE_TUNING =
       Set.of(
           "application_id",
@@ -53,7 +53,7 @@ final class ForeignProperties {
           "user_version",
           "wal_autocheckpoint");
 
-  /** Of sqlite-jdbc: what statements mean. Only these values are so here. */
+  /** The sqlite-jdbc properties that change SQL semantics, with the values that match Lockstep. */
   private static final Map<String, Set<String>> SQLITE_MEANING =
       Map.of(
           "case_sensitive_like", Set.of("false", "off", "0", "no"),
@@ -65,7 +65,7 @@ final class ForeignProperties {
           "read_uncommitted", Set.of("false", "off", "0", "no"),
           "recursive_triggers", Set.of("false", "off", "0", "no"));
 
-  /** Of pgjdbc and others: how the client works, of no influence on what it does. */
+  /** Properties of pgjdbc and other drivers that tune the client without affecting results. */
   private static final Set<String> CLIENT_TUNING =
       Set.of(
           "assumeMinServerVersion",
@@ -81,15 +81,15 @@ final class ForeignProperties {
           "sendBufferSize",
           "tcpNoDelay");
 
-  /** What switches TLS on in other drivers, which all look at the certificate then. */
+  /** Properties that enable TLS, with certificate verification, in other drivers. */
   private static final Set<String> SWITCHES = Set.of("ssl", "useSSL", "requireSSL");
 
-  /** Ways in which drivers are asked not to encrypt. */
+  /** The values that disable TLS in other drivers. */
   private static final Set<String> NO_TLS = Set.of("false", "disable", "disabled");
 
   private ForeignProperties() {}
 
-  /** Whether another driver that is known here has a property of this name. */
+  /** Returns whether the name is a recognized property of another driver. */
   static boolean isKnown(String name) {
     return isOfTls(name)
         || name.equals("hexkey_mode")
@@ -107,10 +107,10 @@ final class ForeignProperties {
   }
 
   /**
-   * Takes a property of another driver.
+   * Applies a property of another driver.
    *
-   * @return false if no driver that is known here has it
-   * @throws SQLException if what it asks for is not given here
+   * @return false if the property is not recognized
+   * @throws SQLException if Lockstep cannot honor the property
    */
   static boolean take(ConnectionSettings settings, String name, String value) throws SQLException {
     String asked = value.strip().toLowerCase(Locale.ROOT);

@@ -5,13 +5,15 @@ import dev.lockstep.jdbc.metadata.SqlToken;
 import java.util.List;
 
 /**
- * An {@code INTEGER PRIMARY KEY} with a sequence as its default. Such a column is the rowid, whose
- * default SQLite ignores.
+ * Detects an {@code INTEGER PRIMARY KEY} with a sequence as its default. Such a column is the
+ * rowid, whose default SQLite ignores.
  */
 final class IgnoredSequence {
   private IgnoredSequence() {}
 
-  /** What to tell whoever defines such a column; null if the text defines none. */
+  /**
+   * Returns a warning if the SQL defines a rowid column with a sequence default, otherwise null.
+   */
   static String warning(List<SqlToken> text) {
     for (int i = 0; i < text.size(); i++) {
       String column = areAt(text, i, "CREATE", "TABLE") ? columnOf(text, i) : null;

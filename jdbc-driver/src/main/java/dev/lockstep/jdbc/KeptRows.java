@@ -8,27 +8,27 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The rows of a result that can be scrolled: those that were come to are kept, as they came over
- * the wire. Used by one thread at a time.
+ * The row cache of a scrollable result set. Keeps all rows read so far in their wire encoding. Not
+ * thread-safe.
  */
 final class KeptRows {
-  /** The batch of a row that was removed. */
+  /** The batch index that marks a removed row. */
   private static final int REMOVED = -2;
 
   private final RowStream rows;
   private final List<RowBatch> batches = new ArrayList<>();
 
-  /** For each row that was come to, its batch and its place in there. */
+  /** For each cached row, the index of its batch and its offset in that batch. */
   private int[] batchOf = new int[16];
 
   private int[] positionOf = new int[16];
   private int count;
   private int lastNumber;
 
-  /** The index of the batch that came last, behind which single rows may stand. */
+  /** The index of the last fetched batch. Single-row batches of updated rows may follow it. */
   private int lastBatch;
 
-  /** The batch of the row that was gone to last. */
+  /** The index of the current row's batch. */
   private int current = -1;
 
   private RowReader reader;
@@ -60,7 +60,7 @@ final class KeptRows {
     return true;
   }
 
-  /** The number of rows, all of which are read for that. */
+  /** Reads all remaining rows and returns the total number of rows. */
   int count(int fetchSize) throws SQLException {
     readTo(Integer.MAX_VALUE, fetchSize);
     return count;
@@ -88,7 +88,7 @@ final class KeptRows {
     return count >= number;
   }
 
-  /** From now on the row is another one, which is gone to. */
+  /** Replaces a row's values and makes it the current row. */
   void replace(int number, RowBatch row) {
     current = batches.size();
     batches.add(row);
@@ -98,14 +98,14 @@ final class KeptRows {
     positionOf[number - 1] = reader.position();
   }
 
-  /** From now on there is nothing in the row's place. */
+  /** Marks a row as removed. The other rows keep their numbers. */
   void remove(int number) {
     batchOf[number - 1] = REMOVED;
     current = REMOVED;
     reader = null;
   }
 
-  /** The row that was gone to last; null if it was removed. */
+  /** Returns the current row, or null if it was removed. */
   RowReader row() {
     return reader;
   }

@@ -12,7 +12,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which generated keys the application asks for, in its three ways. */
+/** Converts JDBC's three ways to request generated keys: by flag, column index or column name. */
 final class KeyRequests {
   private KeyRequests() {}
 
@@ -25,9 +25,9 @@ final class KeyRequests {
   }
 
   /**
-   * By the columns' places in the table, counted from 1: their names are asked for.
+   * Resolves one-based column indexes to names by querying the table's metadata.
    *
-   * @param sql names the table
+   * @param sql the statement that names the table
    */
   static GeneratedKeys of(Connection connection, String sql, int[] columnIndexes)
       throws SQLException {
@@ -36,7 +36,7 @@ final class KeyRequests {
     }
     String table = insertedTable(sql);
     if (table == null) {
-      // Without rows to insert there are no keys, as for the other two ways.
+      // The statement inserts nothing and will return no keys, as with the other overloads.
       return GeneratedKeys.KEY;
     }
     DatabaseMetaData metaData = connection.getMetaData();
@@ -48,7 +48,7 @@ final class KeyRequests {
       }
     }
     if (columns.isEmpty()) {
-      // The statement itself says what is wrong with the table.
+      // The table was not found. Executing the statement will report the error.
       return GeneratedKeys.KEY;
     }
     List<String> names = new ArrayList<>();

@@ -24,11 +24,11 @@ import java.util.Properties;
 import java.util.concurrent.Executor;
 
 /**
- * A connection to a database of the cluster, not to a node: it outlives the loss of a leader. Used
- * by one thread at a time, but {@link #close}, {@link #abort} and the getters by any.
+ * A connection to a database of the cluster rather than to one node, so it survives the loss of a
+ * leader. Not thread-safe, except for {@link #close}, {@link #abort} and the getters.
  */
 final class LockstepConnection extends UnsupportedConnection implements Self {
-  /** The one schema of a database. */
+  /** The name of a database's only schema. */
   static final String SCHEMA = "main";
 
   private final ConnectionSettings settings;
@@ -42,7 +42,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   private volatile LockstepStatement active;
   private SQLWarning warnings;
 
-  /** Number of the transaction, as far as savepoints are concerned. */
+  /** Counts transactions, to detect savepoints whose transaction has ended. */
   private long transaction;
 
   private int lastSavepoint;
@@ -63,9 +63,9 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   }
 
   /**
-   * Connects.
+   * Opens a connection.
    *
-   * @param loginTimeoutMillis a limit from elsewhere for the time to connect, 0 for none
+   * @param loginTimeoutMillis the login timeout of the DriverManager or data source, or 0 for none
    */
   static LockstepConnection open(ConnectionSettings settings, int loginTimeoutMillis)
       throws SQLException {
@@ -77,7 +77,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     return client;
   }
 
-  /** Makes it what it was when it was opened: for its next user, by whom it is lent. */
+  /** Restores the connection's initial state before a pool hands it to the next user. */
   void reset() throws SQLException {
     checkOpen();
     typed.forget();
@@ -106,7 +106,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     return moments;
   }
 
-  /** Whether decimals may lose digits in their columns. */
+  /** Returns whether a decimal that its column cannot hold is rounded instead of rejected. */
   boolean roundsDecimals() {
     return settings.get(ConnectionProperty.DECIMALS);
   }
@@ -121,7 +121,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
 
   // ---- statements
 
-  /** Runs a statement's request as a step of the transaction, or by itself. */
+  /** Runs a statement's request in the current transaction, or in autocommit mode. */
   Execution execute(LockstepStatement statement, Request request) throws SQLException {
     checkOpen();
     TransactionControl control =
@@ -135,7 +135,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
         : executeNow(statement, request);
   }
 
-  /** Where a text has to do with foreign keys, the connection's setting is looked after here. */
+  /** Executes one SQL text, handling {@code PRAGMA foreign_keys} as a setting of the connection. */
   private Execution executeText(LockstepStatement statement, Request request) throws SQLException {
     String sql = request.calls().get(0).sql();
     if (!ForeignKeysText.mayBe(sql)) {
@@ -184,7 +184,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
       throw SqlState.WRONG_KIND_OF_RESULT.exception("No results were returned by the query.");
     }
     if (control == TransactionControl.COMMIT && !isTransactional()) {
-      // Scripts for other databases end so, and all that they did is committed.
+      // Only warn: scripts for other databases often end with COMMIT, and their work is committed.
       warn(new SQLWarning("there is no transaction to commit", SqlState.NO_TRANSACTION.code()));
     } else {
       control(control);
@@ -192,17 +192,17 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     return Execution.ofNothing(request);
   }
 
-  /** Whether programs are told another name of the database than SQLite. */
+  /** Returns whether the connection reports a database product name other than SQLite. */
   boolean passesForAnother() {
     return !settings.get(ConnectionProperty.DATABASE_PRODUCT_NAME).equals("SQLite");
   }
 
-  /** Whether what is executed belongs to a transaction, which begins with it if need be. */
+  /** Returns whether the next statement runs in a transaction, which it begins if necessary. */
   boolean isTransactional() {
     return !autoCommit || typed.isOpen();
   }
 
-  /** Begins or ends a transaction as a statement does. */
+  /** Executes a BEGIN, COMMIT or ROLLBACK statement. */
   void control(TransactionControl control) throws SQLException {
     if (!autoCommit && control != TransactionControl.BEGIN) {
       transaction++;
@@ -210,7 +210,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     typed.control(control, !autoCommit);
   }
 
-  /** Stops what the statement is doing, unless another statement is at work. */
+  /** Cancels the running request, unless it belongs to a different statement. */
   void cancel(LockstepStatement statement) throws SQLException {
     LockstepStatement working = active;
     if (working == null || working == statement) {
@@ -276,7 +276,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     return new LockstepPreparedStatement(this, sql, keys);
   }
 
-  /** Another kind of result than the one there is is answered by a warning, as JDBC wants it. */
+  /** Applies the result set options. An unsupported type is downgraded with a warning, per JDBC. */
   private void checkKind(LockstepStatement statement, int type, int concurrency, int holdability)
       throws SQLException {
     checkConstant(type, ResultSet.TYPE_FORWARD_ONLY, ResultSet.TYPE_SCROLL_SENSITIVE);
@@ -428,7 +428,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     return TRANSACTION_SERIALIZABLE;
   }
 
-  /** All levels are served by the highest one, which there always is. */
+  /** Accepts every isolation level, but transactions are always serializable. */
   @Override
   public void setTransactionIsolation(int level) throws SQLException {
     checkNoTransaction("the isolation level");
@@ -511,7 +511,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     return null;
   }
 
-  /** There are no catalogs; JDBC wants the call to be ignored then. */
+  /** Does nothing, as JDBC requires of a driver without catalogs. */
   @Override
   public void setCatalog(String catalog) throws SQLException {
     checkOpen();
@@ -571,7 +571,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     return copy;
   }
 
-  /** Also the zone in which timestamps are stored: mappers have to know it. */
+  /** Also supports {@code timeZone}, since ORMs need the zone in which timestamps are stored. */
   @Override
   public String getClientInfo(String name) throws SQLException {
     checkOpen();
@@ -580,7 +580,7 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
         : clientInfo.getProperty(name);
   }
 
-  /** Only the application's name means anything; another property is kept, with a warning. */
+  /** Sets {@code ApplicationName}. Any other property is ignored with a warning. */
   @Override
   public void setClientInfo(String name, String value) throws SQLClientInfoException {
     if (isClosed()) {

@@ -16,11 +16,11 @@ import javax.sql.PooledConnection;
 import javax.sql.PooledConnectionBuilder;
 
 /**
- * Connections by properties instead of a URL: for pools and containers that create data sources by
- * name. Either {@link #setUrl} or the names of servers and database are needed. Set up by one
- * thread; connections may be taken by several then.
+ * A data source configured through bean properties, for pools and containers. Requires either
+ * {@link #setUrl} or the server and database names. Configure it from one thread; afterwards any
+ * thread may open connections.
  *
- * <p>Also a source of {@link PooledConnection}s, for pools that want these.
+ * <p>Also provides {@link PooledConnection}s for pools that use them.
  */
 public final class LockstepDataSource implements DataSource, ConnectionPoolDataSource, Self {
   private static final String DEFAULT_SERVER = "localhost";
@@ -33,7 +33,7 @@ public final class LockstepDataSource implements DataSource, ConnectionPoolDataS
   private int loginTimeoutSeconds;
   private PrintWriter logWriter;
 
-  /** Used by pools and containers. */
+  /** Creates a data source to be configured through its setters. */
   public LockstepDataSource() {}
 
   /** A data source for a URL. */
@@ -71,7 +71,7 @@ public final class LockstepDataSource implements DataSource, ConnectionPoolDataS
     return new Builders.OfPooledConnections(this);
   }
 
-  /** There are no shards. */
+  /** Always throws, because Lockstep has no shards. */
   @Override
   public ShardingKeyBuilder createShardingKeyBuilder() throws SQLException {
     throw SqlState.NOT_SUPPORTED.exception("DataSource.createShardingKeyBuilder is not supported");
@@ -94,7 +94,7 @@ public final class LockstepDataSource implements DataSource, ConnectionPoolDataS
     return LockstepConnection.open(ConnectionUrl.parse(target, with), loginTimeoutSeconds * 1_000);
   }
 
-  /** The URL as set, or one made of the names of servers and database. */
+  /** Returns the configured URL, or a URL built from the server and database names. */
   public String getUrl() {
     if (url != null) {
       return url;
@@ -294,7 +294,7 @@ public final class LockstepDataSource implements DataSource, ConnectionPoolDataS
     return logWriter;
   }
 
-  /** Kept, but not written to: the driver logs with java.util.logging. */
+  /** Stores the writer but never uses it. The driver logs through java.util.logging. */
   @Override
   public void setLogWriter(PrintWriter writer) {
     logWriter = writer;

@@ -8,11 +8,11 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * What the parameters of a statement meet: a column, an operand, an argument. SQLite itself takes
- * any value for any parameter.
+ * The types of a statement's parameters, inferred from the columns, operators and functions that
+ * they are used with. SQLite itself accepts any value for any parameter.
  */
 final class LockstepParameterMetaData implements ParameterMetaData, Self {
-  /** What the cluster says. */
+  /** Fetches the parameter types from the cluster. */
   interface Source {
     List<ValueInfo> parameters() throws SQLException;
   }
@@ -20,9 +20,7 @@ final class LockstepParameterMetaData implements ParameterMetaData, Self {
   private final int count;
   private final Source source;
 
-  /**
-   * @param source asked when more than their number is wanted
-   */
+  /** Creates metadata that consults {@code source} for everything but the parameter count. */
   LockstepParameterMetaData(int count, Source source) {
     this.count = count;
     this.source = source;
@@ -47,7 +45,7 @@ final class LockstepParameterMetaData implements ParameterMetaData, Self {
     return type(parameter).isNumber();
   }
 
-  /** Digits or characters; 0 if there is no limit, or none is known. */
+  /** Returns the maximum number of digits or characters, or 0 if unlimited or unknown. */
   @Override
   public int getPrecision(int parameter) throws SQLException {
     int size = type(parameter).size();

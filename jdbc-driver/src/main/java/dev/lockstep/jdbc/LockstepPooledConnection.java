@@ -13,10 +13,10 @@ import javax.sql.PooledConnection;
 import javax.sql.StatementEventListener;
 
 /**
- * A connection that a pool lends by handles. Closing the handle makes the connection what it was
- * when it was opened, and tells the pool; an error after which the connection is closed is told as
- * well. A new handle takes the connection from the one before. Used by one thread at a time, but
- * {@link #close} and the listeners by any.
+ * A physical connection that a pool lends out through handles. Closing a handle resets the
+ * connection and notifies the pool, which is also notified of fatal errors. A new handle
+ * invalidates the previous one. Not thread-safe, except for {@link #close} and the listener
+ * methods.
  */
 final class LockstepPooledConnection implements PooledConnection {
   private final LockstepConnection connection;
@@ -42,7 +42,7 @@ final class LockstepPooledConnection implements PooledConnection {
     return handle.proxy();
   }
 
-  /** The handle was closed by the application. */
+  /** Resets the connection and notifies the pool after the application has closed its handle. */
   void released() throws SQLException {
     try {
       if (!connection.isClosed()) {
@@ -55,9 +55,7 @@ final class LockstepPooledConnection implements PooledConnection {
     tell(ConnectionEventListener::connectionClosed, null);
   }
 
-  /**
-   * The application has met an error; only one that has closed the connection is of interest, once.
-   */
+  /** Notifies the pool of an error, but only once and only if the error closed the connection. */
   void failed(SQLException error) {
     if (connection.isClosed() && toldOfError.compareAndSet(false, true)) {
       tell(ConnectionEventListener::connectionErrorOccurred, error);
@@ -70,7 +68,7 @@ final class LockstepPooledConnection implements PooledConnection {
     listeners.forEach(listener -> method.accept(listener, event));
   }
 
-  /** Closes the connection itself. */
+  /** Closes the physical connection. */
   @Override
   public void close() {
     connection.close();
@@ -86,7 +84,7 @@ final class LockstepPooledConnection implements PooledConnection {
     listeners.remove(listener);
   }
 
-  /** Nothing to be told: preparing a statement costs nothing, so none is kept for the pool. */
+  /** Does nothing. Preparing a statement is free, so statements are not pooled. */
   @Override
   public void addStatementEventListener(StatementEventListener listener) {}
 

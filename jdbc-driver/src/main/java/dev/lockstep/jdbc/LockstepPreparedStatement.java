@@ -31,11 +31,11 @@ import java.util.Calendar;
 import java.util.List;
 
 /**
- * A statement with parameters. Nothing is sent before it is executed; the nodes remember what they
- * have compiled. Used by one thread at a time.
+ * A prepared statement. Preparing sends no request, since the nodes cache compiled statements
+ * themselves. Not thread-safe.
  */
 final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
-  /** What a parameter holds that was not set. */
+  /** Marks a parameter that has not been set. */
   private static final Object UNSET = new Object();
 
   private final String sql;
@@ -44,7 +44,7 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
   private final List<Object[]> batch = new ArrayList<>();
   private Described description;
 
-  /** Read from the text when a value asks for it. */
+  /** Parsed lazily from the SQL when a {@link DependentValue} needs it. */
   private ComparedColumns comparedColumns;
 
   /** Whether a parameter was ever set to a {@link DependentValue}. */
@@ -116,14 +116,14 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     if (!dependent) {
       return rows;
     }
-    // The schema may be another one than when it was asked for.
+    // Drop the cached description, since the schema may have changed.
     description = null;
     List<Object[]> sent = new ArrayList<>(rows.size());
     for (Object[] row : rows) {
       try {
         sent.add(sent(row));
       } catch (SQLException e) {
-        // Other failures are those of the statement, such as a missing table.
+        // Only data errors concern one entry. Others, like a missing table, concern the statement.
         boolean ofEntry = e instanceof SQLDataException;
         BatchUpdateException failure =
             new BatchUpdateException(
@@ -144,14 +144,14 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   private StatementCall call() throws SQLException {
     Object[] row = row();
-    // The schema may be another one when it is asked for again.
+    // Drop the cached description, since the schema may change before its next use.
     description = null;
     return row.length == 0
         ? new StatementCall(sql)
         : new StatementCall(sql, List.<Object[]>of(row));
   }
 
-  /** What the parameters are set to, as they are sent. */
+  /** Returns the current parameter values, converted for sending. */
   Object[] row() throws SQLException {
     return sent(given());
   }
@@ -214,7 +214,7 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     Arrays.fill(values, UNSET);
   }
 
-  /** What the query will return; null if the statement returns no rows. Asks a node once. */
+  /** Returns the result columns, or null if the statement returns no rows. May query a node. */
   @Override
   public ResultSetMetaData getMetaData() throws SQLException {
     List<DescribedColumn> described = description().columns();
@@ -225,14 +225,14 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
             new ColumnFacts(lockstepConnection(), sql, described));
   }
 
-  /** Asks a node when it is asked for more than their number. */
+  /** Returns metadata that queries a node only if more than the parameter count is needed. */
   @Override
   public ParameterMetaData getParameterMetaData() throws SQLException {
     checkOpen();
     return new LockstepParameterMetaData(values.length, () -> description().parameters());
   }
 
-  /** What the cluster says of the statement; asked again after it was executed. */
+  /** Returns the node's description of this statement, cached until the next execution. */
   private Described description() throws SQLException {
     checkOpen();
     if (description == null) {
@@ -450,7 +450,7 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
     set(index, Parameters.ofAscii(value, Parameters.checkedLength(length)));
   }
 
-  /** In UTF-8, as {@link #setAsciiStream}. */
+  /** Reads the stream as UTF-8, like {@link #setAsciiStream}. */
   @Override
   @Deprecated
   public void setUnicodeStream(int index, InputStream value, int length) throws SQLException {

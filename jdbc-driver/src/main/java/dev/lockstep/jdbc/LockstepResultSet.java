@@ -28,9 +28,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The columns of the row that a result is on. All getters go through {@link #cell}, which checks
- * that there is a row and such a column, and remembers whether the value is NULL; {@link
- * Conversions} does the rest. Used by one thread at a time, but {@link #close} by any.
+ * The result set's column getters. All of them go through {@link #cell}, which checks the row and
+ * column and records whether the value is NULL; {@link Conversions} does the rest. Not thread-safe,
+ * except for {@link #close}.
  */
 final class LockstepResultSet extends UpdatableResultSet implements Self {
   private static final int UUID_LENGTH = 36;
@@ -59,9 +59,11 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
   }
 
   /**
-   * @param facts for its metadata
-   * @param scrolls whether it can be read in any direction; then all rows stay in memory
-   * @param editor changes the rows; null if that is not wanted
+   * Creates a result set.
+   *
+   * @param facts the source of column metadata
+   * @param scrolls whether the result is scrollable, which keeps all rows in memory
+   * @param editor applies row changes; null for a read-only result
    */
   LockstepResultSet(
       LockstepStatement statement,
@@ -83,7 +85,7 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
     }
   }
 
-  // ---- the gate to the columns
+  // ---- column access
 
   private Cell cell(int column) throws SQLException {
     checkOpen();
@@ -104,7 +106,7 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
     if (indexByLabel == null) {
       indexByLabel = new HashMap<>();
       List<Column> columns = rows.columns();
-      // Backwards, so that of columns with the same label the first one counts.
+      // Iterate backwards, so that the first column wins if labels repeat.
       for (int i = columns.size(); i > 0; i--) {
         indexByLabel.put(columns.get(i - 1).label().toLowerCase(Locale.ROOT), i);
       }
@@ -122,7 +124,7 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
     return wasNull;
   }
 
-  // ---- by number
+  // ---- getters by column index
 
   @Override
   public String getString(int column) throws SQLException {
@@ -224,7 +226,10 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
         : fieldSize.cut(value, cell.type());
   }
 
-  /** Who takes the database for another one expects of it what that has for such a column. */
+  /**
+   * Returns whether to read the column as a UUID. Applications expect that if the driver reports
+   * another database's product name.
+   */
   private boolean isUuid(DeclaredType type) {
     return type.name().equalsIgnoreCase("UUID")
         && statement != null
@@ -292,14 +297,14 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
     return Conversions.toUrl(cell(column));
   }
 
-  /** In UTF-8, as {@link #getAsciiStream}. */
+  /** Returns the text in UTF-8, like {@link #getAsciiStream}. */
   @Override
   @Deprecated
   public InputStream getUnicodeStream(int column) throws SQLException {
     return getAsciiStream(column);
   }
 
-  // ---- by label
+  // ---- getters by column label
 
   @Override
   public String getString(String label) throws SQLException {
@@ -464,7 +469,7 @@ final class LockstepResultSet extends UpdatableResultSet implements Self {
     return metaData;
   }
 
-  /** Null for a result that belongs to no statement: keys where there are none. */
+  /** Returns null for the empty result of {@code getGeneratedKeys()}, which has no statement. */
   @Override
   public Statement getStatement() throws SQLException {
     checkOpen();

@@ -9,17 +9,15 @@ import java.sql.Types;
 import java.util.List;
 
 /**
- * What the columns of a result are: by their declared types, and where there is none, by what the
- * cluster says of the statement. Never by the rows.
+ * Describes result columns by their declared types, or else by the types that the cluster infers
+ * from the statement. Never inspects the rows.
  */
 final class LockstepResultSetMetaData implements ResultSetMetaData, Self {
   private final List<Column> columns;
   private final ColumnFacts facts;
   private final DeclaredType[] types;
 
-  /**
-   * @param facts what is asked for when it is needed
-   */
+  /** Creates metadata that loads further details from {@code facts} on demand. */
   LockstepResultSetMetaData(List<Column> columns, ColumnFacts facts) {
     this.facts = facts;
     this.columns = columns;
@@ -54,7 +52,7 @@ final class LockstepResultSetMetaData implements ResultSetMetaData, Self {
   @Override
   public String getColumnClassName(int column) throws SQLException {
     DeclaredType type = type(column);
-    // Only of a declared type getObject makes what belongs to it.
+    // getObject() converts values only for columns with a declared type.
     boolean asStored =
         !isDeclared(column - 1)
             || (type.isMoment() && facts.givesMomentsAsStored())
@@ -138,7 +136,7 @@ final class LockstepResultSetMetaData implements ResultSetMetaData, Self {
     return columns.get(index(column)).table();
   }
 
-  /** The one schema, or empty for an expression. */
+  /** Returns "main", or an empty string if the column is an expression. */
   @Override
   public String getSchemaName(int column) throws SQLException {
     return getTableName(column).isEmpty() ? "" : LockstepConnection.SCHEMA;

@@ -4,7 +4,7 @@ import dev.lockstep.jdbc.client.SqlState;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 
-/** A point of a transaction to go back to. */
+/** A JDBC savepoint, valid only in the transaction that created it. */
 final class LockstepSavepoint implements Savepoint {
   private final int id;
   private final String name;
@@ -12,8 +12,10 @@ final class LockstepSavepoint implements Savepoint {
   private boolean released;
 
   /**
-   * @param name the application's name, or null if it gave none
-   * @param transaction number of the connection's transaction that it belongs to
+   * Creates a savepoint.
+   *
+   * @param name the name given by the application, or null
+   * @param transaction the connection's number for the current transaction
    */
   LockstepSavepoint(int id, String name, long transaction) {
     this.id = id;
@@ -37,7 +39,7 @@ final class LockstepSavepoint implements Savepoint {
     return name;
   }
 
-  /** The name in SQL. */
+  /** Returns the quoted name for use in SQL. */
   String quotedName() {
     return SqlText.quotedName(name == null ? "lockstep_" + id : name);
   }

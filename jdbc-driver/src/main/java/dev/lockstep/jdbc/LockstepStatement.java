@@ -20,12 +20,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Statements given as text. Used by one thread at a time, but {@link #cancel} and {@link #close} by
- * any.
- */
+/** A JDBC statement. Not thread-safe, except for {@link #cancel} and {@link #close}. */
 class LockstepStatement implements Statement, Self {
-  /** Longest query timeout in seconds: the protocol counts milliseconds. */
+  /** The longest query timeout that fits the protocol's {@code int} of milliseconds. */
   private static final int TIMEOUT_SECONDS_MAX = Integer.MAX_VALUE / 1000;
 
   private final LockstepConnection connection;
@@ -39,14 +36,14 @@ class LockstepStatement implements Statement, Self {
   private boolean scrolls;
   private boolean updatable;
 
-  /** The text whose results are there; null for those of a batch. */
+  /** The SQL that produced the current results; null after a batch. */
   private String executed;
 
   private boolean poolable;
   private boolean closeOnCompletion;
   private SQLWarning warnings;
 
-  /** What the application has of it if it is lent, null if it is not. */
+  /** The proxy that the application holds if the connection is pooled, otherwise null. */
   private Statement lent;
 
   private volatile boolean cancelled;
@@ -130,7 +127,7 @@ class LockstepStatement implements Statement, Self {
     return Math.max(0, results.updateCount());
   }
 
-  /** Executes and shows the first result; true if it has rows. */
+  /** Executes the call, moves to its first result, and returns whether that is a result set. */
   final boolean execute(StatementCall call, Expectation expectation, GeneratedKeys keys)
       throws SQLException {
     checkOpen();
@@ -177,7 +174,7 @@ class LockstepStatement implements Statement, Self {
     }
   }
 
-  /** The text as it is sent. */
+  /** Translates JDBC escapes, validates the SQL, and returns the text to send. */
   final String prepared(String sql) throws SQLException {
     if (sql == null) {
       throw SqlState.INVALID_ARGUMENT.exception("the statement's text is null");
@@ -226,9 +223,8 @@ class LockstepStatement implements Statement, Self {
   }
 
   /**
-   * Runs the batch as one command: it takes effect as a whole or not at all. Only one that is
-   * larger than 16 MiB or 65,536 statements becomes several commands; in a transaction it is a
-   * whole even then.
+   * Runs the batch atomically as one command. A batch above 16 MiB or 65,536 statements is split
+   * into several commands, but remains atomic inside a transaction.
    */
   @Override
   public long[] executeLargeBatch() throws SQLException {
@@ -291,9 +287,9 @@ class LockstepStatement implements Statement, Self {
   }
 
   /**
-   * A result over rows of this statement.
+   * Creates a result set that belongs to this statement.
    *
-   * @param number of the statement in the text, from 0
+   * @param number the zero-based index of the producing statement in the SQL text
    */
   final LockstepResultSet resultSet(
       StatementResult.RowSet rows, Execution execution, int rowsAtOnce, int number) {
@@ -311,7 +307,7 @@ class LockstepStatement implements Statement, Self {
         this, stream, rowsAtOnce, connection.moments(), facts, scrolls, editor);
   }
 
-  /** Told by each result of this statement. */
+  /** Called when a result set of this statement closes, to implement {@code closeOnCompletion}. */
   final void resultClosed(LockstepResultSet result) throws SQLException {
     if (closeOnCompletion && !closed && results.areAllClosed(result)) {
       close();
@@ -358,12 +354,12 @@ class LockstepStatement implements Statement, Self {
     return connection;
   }
 
-  /** The application sees it, and its results name it, as another statement from now on. */
+  /** Sets the pool's proxy, which result sets then return from {@code getStatement()}. */
   final void lendAs(Statement statement) {
     lent = statement;
   }
 
-  /** The statement as the application sees it. */
+  /** Returns the statement that the application holds: the pool's proxy, or else this object. */
   final Statement seen() {
     return lent == null ? this : lent;
   }
@@ -427,7 +423,7 @@ class LockstepStatement implements Statement, Self {
     escapeProcessing = enable;
   }
 
-  /** JDBC's own refuses names with a quote in them, which SQLite allows. */
+  /** Also accepts names that contain a quote, which SQLite allows but JDBC's default rejects. */
   @Override
   public String enquoteIdentifier(String identifier, boolean alwaysQuote) throws SQLException {
     if (identifier.indexOf('"') < 0 || identifier.indexOf('\0') >= 0) {
@@ -448,7 +444,7 @@ class LockstepStatement implements Statement, Self {
     return fieldSize.bytesMax();
   }
 
-  /** For results that are made from now on. */
+  /** Affects only result sets created after this call. */
   @Override
   public void setMaxFieldSize(int max) throws SQLException {
     checkOpen();
@@ -471,7 +467,7 @@ class LockstepStatement implements Statement, Self {
     return ResultSet.FETCH_FORWARD;
   }
 
-  /** A hint, of which only the one direction means anything. */
+  /** Validates the hint and ignores it. Rows are always fetched forward. */
   @Override
   public void setFetchDirection(int direction) throws SQLException {
     checkOpen();
@@ -484,12 +480,12 @@ class LockstepStatement implements Statement, Self {
     }
   }
 
-  /** Gives results that can be read in any direction. */
+  /** Makes this statement's result sets scrollable. */
   final void scroll() {
     scrolls = true;
   }
 
-  /** Gives results whose rows can be changed, if they are those of a table. */
+  /** Makes this statement's result sets updatable if their rows come from a single table. */
   final void makeUpdatable() {
     updatable = true;
   }

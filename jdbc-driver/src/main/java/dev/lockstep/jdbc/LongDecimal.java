@@ -9,21 +9,21 @@ import java.math.BigInteger;
 import java.sql.SQLException;
 
 /**
- * A decimal with more digits than SQLite's numbers always keep. A column for texts keeps all of
- * them, a column for numbers those of a REAL.
+ * A decimal with more digits than SQLite's numbers are guaranteed to preserve. A text column keeps
+ * all digits, but a numeric column only as many as a REAL.
  *
- * @param value the number, or one that compares as it does with those that SQLite can keep
- * @param text its digits as they were given, or all of them
- * @param isText whether it is sent as text wherever no column decides
+ * @param value the number, or an approximation that compares the same with every SQLite number
+ * @param text the number with all its digits
+ * @param isText whether to send the value as text unless the column type requires otherwise
  */
 record LongDecimal(BigDecimal value, String text, boolean isText) implements DependentValue {
-  /** Each decimal of so many digits comes back from the REAL that is nearest to it. */
+  /** Decimals with up to this many digits survive a round trip through a REAL. */
   private static final int DIGITS_OF_A_REAL = 15;
 
   /**
-   * The same of the text that SQLite 3.54 makes of a REAL for a column of texts, if the number is
-   * neither small nor large, or has few digits: the text has 17, and the last ones are not always
-   * zeros. Found by trying.
+   * The number of digits that survive when SQLite 3.54 converts a REAL for a text column, within
+   * the bounds on exponent and scale below. SQLite writes 17 digits, and the last ones are not
+   * always zeros. Determined empirically.
    */
   private static final int DIGITS_OF_A_TEXT = 13;
 
@@ -31,12 +31,12 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
   private static final int EXPONENT_MAX = 18;
   private static final int SCALE_ALWAYS_KEPT = 5;
 
-  /** Longer texts of digits are read by nobody as a number. */
+  /** Longer strings are never treated as numbers. */
   private static final int CHARACTERS_MAX = 10_000;
 
   private static final int SHOWN_MAX = 60;
 
-  /** A REAL has all integers up to here. */
+  /** A REAL represents every integer up to this magnitude exactly. */
   private static final BigDecimal EXACT_INTEGER_MAX = BigDecimal.valueOf(1L << 53);
 
   private static final BigDecimal LONG_MIN = BigDecimal.valueOf(Long.MIN_VALUE);
@@ -50,7 +50,7 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
     this(new BigDecimal(value), value.toString(), true);
   }
 
-  /** Whether a REAL is the decimal for every column. */
+  /** Returns whether sending the decimal as a REAL preserves it in every type of column. */
   static boolean isRealAnywhere(BigDecimal value) {
     BigDecimal stripped = ManyDigits.withoutZeros(value);
     long exponent = (long) stripped.precision() - stripped.scale();
@@ -60,8 +60,8 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
   }
 
   /**
-   * The text, or what stands for it if it is such a decimal: libraries set texts for columns of
-   * decimals, and SQLite makes numbers of them.
+   * Returns a {@code LongDecimal} if the string is a number that could lose digits, otherwise the
+   * string itself. Libraries bind strings to decimal columns, and SQLite converts them to numbers.
    */
   static Object of(String text) {
     boolean fewDigits = text.length() <= DIGITS_OF_A_REAL;
@@ -81,7 +81,7 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
     } catch (NumberFormatException e) {
       return text;
     }
-    // With a point or an exponent SQLite takes an integer for a REAL first.
+    // SQLite first parses an integer as a REAL if it is written with a point or an exponent.
     boolean kept =
         isLong(value)
             ? value.scale() == 0 || value.abs().compareTo(EXACT_INTEGER_MAX) <= 0
@@ -101,7 +101,7 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
       return text;
     }
     boolean stored = info.nullability() != Nullability.UNKNOWN;
-    // A STRICT table has columns that take all values as they are.
+    // An ANY column of a STRICT table stores every value unchanged.
     boolean any = ValueInfo.UNKNOWN.type().equalsIgnoreCase(info.type());
     if (!stored || any || affinity == Affinity.NONE) {
       return anywhere();
@@ -110,7 +110,7 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
       return value.longValueExact();
     }
     double real = value.doubleValue();
-    // Who declares a column as REAL or DOUBLE wants the nearest number.
+    // Rounding is expected in a column that is declared REAL or DOUBLE.
     boolean held = affinity == Affinity.REAL ? !Double.isInfinite(real) : isExact(value, real);
     if (!held) {
       throw SqlState.NUMBER_OUT_OF_RANGE.exception(
@@ -124,7 +124,9 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
     return real;
   }
 
-  /** A number if that is exact; else the digits as text, of which SQLite makes what it can. */
+  /**
+   * Returns the value for an unknown column: a double if exact and not given as text, else text.
+   */
   Object anywhere() {
     double real = value.doubleValue();
     return !isText && isExact(value, real) ? (Object) real : text;

@@ -4,19 +4,18 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 
 /**
- * Numbers with thousands of digits, which applications hand over by mistake, in the time of their
- * length. Java takes a division for each zero at their end, and the square of the length to read
- * them.
+ * Fast operations on numbers with thousands of digits, which applications pass by mistake. {@link
+ * BigDecimal} needs one division per trailing zero, and quadratic time to parse them.
  */
 final class ManyDigits {
-  /** A REAL is found by so many at most, and whether anything but zeros follows. */
+  /** The nearest REAL depends only on this many digits, and on whether the rest are all zeros. */
   private static final int THAT_COUNT = 800;
 
   private static final int FEW = 50;
 
   private ManyDigits() {}
 
-  /** As {@link BigDecimal#stripTrailingZeros}. */
+  /** Equivalent to {@link BigDecimal#stripTrailingZeros}, but fast for long numbers. */
   static BigDecimal withoutZeros(BigDecimal value) {
     if (value.precision() <= FEW || value.unscaledValue().testBit(0)) {
       return value.stripTrailingZeros();
@@ -26,7 +25,7 @@ final class ManyDigits {
     int zerosMax = value.precision() - 1;
     for (int zeros = Integer.highestOneBit(zerosMax); zeros > 0; zeros >>= 1) {
       if (digits.getLowestSetBit() < zeros) {
-        // 10 to the n has n factors of two.
+        // Not divisible by 10^n, since it is not even divisible by 2^n.
         continue;
       }
       BigInteger[] divided = digits.divideAndRemainder(BigInteger.TEN.pow(zeros));
@@ -41,10 +40,10 @@ final class ManyDigits {
   }
 
   /**
-   * A number that compares with all numbers of SQLite as the text's does, and has the same nearest
-   * REAL.
+   * Parses a number approximately. The result has the same nearest REAL as the exact value, and
+   * compares the same with every SQLite number.
    *
-   * @throws NumberFormatException if it is none
+   * @throws NumberFormatException if the text is not a number
    */
   static BigDecimal near(String text) {
     if (text.length() <= THAT_COUNT) {

@@ -11,12 +11,12 @@ import java.util.Arrays;
 
 /** A blob whose bytes are in memory. Positions count from 1, as everywhere in JDBC. */
 final class MemoryBlob implements Blob {
-  /** The blob's bytes and room behind them; null when it is freed. */
+  /** The blob's bytes, followed by spare capacity; null after {@link #free}. */
   private byte[] bytes;
 
   private int length;
 
-  /** Takes over the array: the caller does not change it any more. */
+  /** Takes ownership of the array, which the caller must not modify afterwards. */
   MemoryBlob(byte[] bytes) {
     this.bytes = bytes;
     this.length = bytes.length;
@@ -87,7 +87,7 @@ final class MemoryBlob implements Blob {
     return count;
   }
 
-  /** What is written is in the blob at once. */
+  /** Returns an unbuffered stream that writes directly to this blob. */
   @Override
   public OutputStream setBinaryStream(long position) throws SQLException {
     start(position);
@@ -110,7 +110,7 @@ final class MemoryBlob implements Blob {
     };
   }
 
-  /** A blob that is not longer stays as it is. */
+  /** Has no effect if the blob is not longer than {@code newLength}. */
   @Override
   public void truncate(long newLength) throws SQLException {
     checkNotFreed();

@@ -15,11 +15,11 @@ import java.sql.NClob;
 import java.sql.SQLException;
 
 /**
- * A text whose characters are in memory. Positions count from 1, as everywhere in JDBC. Its streams
- * of bytes are in UTF-8, of which ASCII is a part.
+ * An in-memory CLOB. Positions count from 1, as everywhere in JDBC. The ASCII streams use UTF-8, a
+ * superset of ASCII.
  */
 final class MemoryClob implements NClob {
-  /** Null when it is freed. */
+  /** The content; null after {@link #free}. */
   private StringBuilder text;
 
   MemoryClob(String text) {
@@ -84,7 +84,7 @@ final class MemoryClob implements NClob {
     return length;
   }
 
-  /** What is written is in the text when the stream is closed: till then characters may be cut. */
+  /** Returns a stream that is buffered until closed, since a write may end inside a character. */
   @Override
   public OutputStream setAsciiStream(long position) throws SQLException {
     start(position);
@@ -101,7 +101,7 @@ final class MemoryClob implements NClob {
     };
   }
 
-  /** What is written is in the text at once. */
+  /** Returns an unbuffered writer that writes directly to this CLOB. */
   @Override
   public Writer setCharacterStream(long position) throws SQLException {
     start(position);
@@ -130,7 +130,7 @@ final class MemoryClob implements NClob {
     }
   }
 
-  /** A text that is not longer stays as it is. */
+  /** Has no effect if the text is not longer than {@code length}. */
   @Override
   public void truncate(long length) throws SQLException {
     checked().setLength(Math.min(text.length(), notNegative(length)));

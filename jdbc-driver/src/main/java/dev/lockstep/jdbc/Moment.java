@@ -24,15 +24,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A date, a time of day, or both, as SQLite's date functions write and read them: text like {@code
- * 2026-01-31 23:59:59.123}, also with a {@code T}, a {@code Z} or an offset; or a number, which is
- * seconds or milliseconds since 1970, or a Julian day.
+ * A date, a time of day, or both, in the forms that SQLite's date functions use: text like {@code
+ * 2026-01-31 23:59:59.123}, optionally with {@code T}, {@code Z} or an offset; seconds or
+ * milliseconds since 1970; or a Julian day.
  *
- * @param local what is written; a time without a date is on 2000-01-01, as in SQLite
- * @param offset what the text says of its zone, or null if it says nothing
+ * @param local the date and time as written; a time alone is on 2000-01-01, as in SQLite
+ * @param offset the offset from UTC, or null if the text has none
  */
 record Moment(LocalDateTime local, ZoneOffset offset) {
-  /** Possessive throughout, so that a long text of blanks is read once, and not again and again. */
+  /** All quantifiers are possessive, to avoid backtracking on long runs of blanks. */
   private static final Pattern TEXT =
       Pattern.compile(
           "\\s*+(?:(\\d{4})-(\\d{2})-(\\d{2}))?+"
@@ -41,31 +41,31 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
 
   private static final LocalDate DATE_OF_A_TIME = LocalDate.of(2000, 1, 1);
 
-  /** A greater number than any time in seconds up to the year 5138 is one in milliseconds. */
+  /** Numbers below this bound are epoch seconds (up to the year 5138), larger ones milliseconds. */
   private static final long SECONDS_MAX = 100_000_000_000L;
 
-  /** Julian day of the end of the year 9999, SQLite's last. */
+  /** The Julian day at the end of 9999, the last year that SQLite supports. */
   private static final double JULIAN_DAY_MAX = 5_373_484.5;
 
   private static final double JULIAN_DAY_OF_1970 = 2_440_587.5;
   private static final long MILLIS_OF_DAY = 86_400_000L;
 
-  /** Where java.util.GregorianCalendar changes from the Julian calendar. */
+  /** The instant at which java.util.GregorianCalendar switches from the Julian calendar. */
   private static final long GREGORIAN_MILLIS = -12_219_292_800_000L;
 
   private static final LocalDate GREGORIAN_DATES = LocalDate.of(1582, 10, 15);
 
   private static final long MILLIS_OF_SECOND = 1_000;
 
-  /** Characters of {@code 2026-01-31} and of {@code 23:59:59}. */
+  /** The lengths of {@code 2026-01-31} and of {@code 23:59:59}. */
   private static final int DATE_CHARACTERS = 10;
 
   private static final int TIME_CHARACTERS = 8;
 
-  /** A timestamp counts its whole seconds in milliseconds, which must be a long. */
+  /** The bound on epoch milliseconds, with room for a Timestamp to round to whole seconds. */
   private static final long MILLIS_MAX = Long.MAX_VALUE - MILLIS_OF_SECOND;
 
-  /** Null if the text is not a moment. */
+  /** Parses a date, a time or both. Returns null if the text is invalid. */
   static Moment of(String text) {
     Matcher matcher = TEXT.matcher(text);
     if (!matcher.matches() || !isWhole(matcher)) {
@@ -87,19 +87,19 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
     }
   }
 
-  /** Whether there is a date or a time, and something between them if there are both. */
+  /** Returns whether the match has a date or a time, and a separator if it has both. */
   private static boolean isWhole(Matcher matcher) {
     return matcher.group(4) == null
         ? matcher.group(1) != null
         : matcher.group(1) == null || matcher.start(4) > matcher.end(3);
   }
 
-  /** Seconds or milliseconds, by their size; null if the number is beyond all dates. */
+  /** Reads a number as epoch seconds or milliseconds, by magnitude. Null if out of range. */
   static Moment of(long number) {
     return number > -SECONDS_MAX && number < SECONDS_MAX ? ofSeconds(number) : ofMillis(number);
   }
 
-  /** A Julian day or seconds, by their size; null if the number is beyond all dates. */
+  /** Reads a number as a Julian day or epoch seconds, by magnitude. Null if out of range. */
   static Moment of(double number) {
     if (number >= 0 && number <= JULIAN_DAY_MAX) {
       return ofJulianDay(number);
@@ -107,19 +107,19 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
     return Math.abs(number) < SECONDS_MAX ? ofMillis(Math.round(number * 1000)) : null;
   }
 
-  /** Null if the number is beyond what {@link java.sql.Timestamp} can say. */
+  /** Converts epoch seconds. Returns null outside the range of {@link Timestamp}. */
   static Moment ofSeconds(long number) {
     return number > -MILLIS_MAX / MILLIS_OF_SECOND && number < MILLIS_MAX / MILLIS_OF_SECOND
         ? of(Instant.ofEpochSecond(number))
         : null;
   }
 
-  /** Null if the number is beyond what {@link java.sql.Timestamp} can say. */
+  /** Converts epoch milliseconds. Returns null outside the range of {@link Timestamp}. */
   static Moment ofMillis(long number) {
     return number > -MILLIS_MAX && number < MILLIS_MAX ? of(Instant.ofEpochMilli(number)) : null;
   }
 
-  /** Null if the number is beyond what {@link java.sql.Timestamp} can say. */
+  /** Converts a Julian day. Returns null outside the range of {@link Timestamp}. */
   static Moment ofJulianDay(double number) {
     double millis = (number - JULIAN_DAY_OF_1970) * MILLIS_OF_DAY;
     return Math.abs(millis) < MILLIS_MAX ? ofMillis(Math.round(millis)) : null;
@@ -129,7 +129,7 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
     return epochMillis / (double) MILLIS_OF_DAY + JULIAN_DAY_OF_1970;
   }
 
-  /** What an object says that is a date, a time or both; null if it is none. */
+  /** Converts a Java date or time object. Returns null for any other object. */
   static Moment ofTemporal(Object value) {
     if (value instanceof Date date) {
       return new Moment(date.toLocalDate().atStartOfDay(), null);
@@ -163,8 +163,8 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
   }
 
   /**
-   * The date and time that an object shows in a zone of its own, or in the JVM's for those of
-   * {@code java.util}; null if it has none.
+   * Returns an object's local date and time in its own zone, or in the JVM's zone for a {@code
+   * java.util.Date}. Returns null if the object has no zone.
    */
   static LocalDateTime shownBy(Object value) {
     if (value instanceof Date || value instanceof Time) {
@@ -183,8 +183,8 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
   }
 
   /**
-   * The date as it is shown. {@link Date#toLocalDate} knows nothing of years before our era, nor of
-   * leap days that only the Julian calendar has.
+   * Converts a date to the day that it displays. {@link Date#toLocalDate} cannot handle BC years,
+   * or leap days that exist only in the Julian calendar.
    */
   static LocalDate dateOf(Date date) throws SQLException {
     if (!isJulian(date)) {
@@ -198,7 +198,7 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
     return local;
   }
 
-  /** With its milliseconds, which {@link Time#toLocalTime} leaves out. */
+  /** Converts a time and keeps its milliseconds, which {@link Time#toLocalTime} would drop. */
   static LocalTime timeOf(Time time) {
     int millis = (int) Math.floorMod(time.getTime(), MILLIS_OF_SECOND);
     return time.toLocalTime().withNano(millis * 1_000_000);
@@ -228,19 +228,19 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
     return ZoneOffset.ofTotalSeconds((matcher.group(9).equals("-") ? -60 : 60) * minutes);
   }
 
-  /** The point in time; where the text names no zone, it is meant in the given one. */
+  /** Returns the instant, assuming the given zone if this moment has no offset. */
   Instant instant(ZoneId zone) {
     return offset != null ? local.toInstant(offset) : local.atZone(zone).toInstant();
   }
 
-  /** Date and time in the given zone; where the text names no zone, as it is written. */
+  /** Returns the date and time in the given zone, or unchanged if this moment has no offset. */
   LocalDateTime localIn(ZoneId zone) {
     return offset == null ? local : LocalDateTime.ofInstant(local.toInstant(offset), zone);
   }
 
   /**
-   * The point in time as the classes of java.sql count it: a text before 1582 is one of the Julian
-   * calendar. Null if it is beyond them.
+   * Converts to a timestamp. As in java.sql, a date before October 15, 1582 is read in the Julian
+   * calendar, unless it has an offset.
    */
   Timestamp timestamp(ZoneId zone) {
     if (offset == null && local.toLocalDate().isBefore(GREGORIAN_DATES)) {
@@ -264,10 +264,13 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
     return Timestamp.from(instant(zone));
   }
 
-  /** What {@link #timestamp} takes back: date and time as a timestamp shows them in the zone. */
+  /**
+   * Returns the date and time that a timestamp displays in a zone; the inverse of {@link
+   * #timestamp}.
+   */
   static LocalDateTime local(java.util.Date date, ZoneId zone) {
     if (date.getTime() >= GREGORIAN_MILLIS) {
-      // Dates and times of java.sql refuse to tell their instant.
+      // java.sql.Date and java.sql.Time do not support toInstant().
       boolean whole = date instanceof Timestamp;
       return LocalDateTime.ofInstant(
           whole ? date.toInstant() : Instant.ofEpochMilli(date.getTime()), zone);
@@ -297,22 +300,22 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
     return date.getTime() < GREGORIAN_MILLIS;
   }
 
-  /** With the text's own offset, or else that of the given zone. */
+  /** Returns this moment with its own offset, or else with the offset of the given zone. */
   OffsetDateTime offsetIn(ZoneId zone) {
     return offset != null ? local.atOffset(offset) : local.atZone(zone).toOffsetDateTime();
   }
 
-  /** In the given zone, unless the text names an offset of its own. */
+  /** Returns this moment with its own offset, or else in the given zone. */
   ZonedDateTime zonedIn(ZoneId zone) {
     return offset != null ? local.atOffset(offset).toZonedDateTime() : local.atZone(zone);
   }
 
-  /** A time in this zone is written with the offset that the zone has on the time's date. */
+  /** Returns the time with its own offset, or else with the zone's offset on this moment's date. */
   OffsetTime offsetTimeIn(ZoneId zone) {
     return offsetIn(zone).toOffsetTime();
   }
 
-  /** Whether an object was read from a text that the driver writes for it, and no other. */
+  /** Returns whether the text has exactly the format that the driver would write for the object. */
   static boolean isWritten(String text, java.util.Date object) {
     if (object instanceof Date) {
       return text.length() == DATE_CHARACTERS;
@@ -332,7 +335,9 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
     return digits < 0 || digits > 0 && digits % 3 == 0 && !text.endsWith("000");
   }
 
-  /** The text that is stored for a date; null if it has no text that sorts by time. */
+  /**
+   * Formats a date for storage. Null outside the years 0 to 9999, whose text would sort wrongly.
+   */
   static String text(LocalDate date) {
     return date.getYear() < 0 || date.getYear() > 9999 ? null : date.toString();
   }
@@ -344,7 +349,7 @@ record Moment(LocalDateTime local, ZoneOffset offset) {
     return text.length() == 5 ? text + ":00" : text;
   }
 
-  /** The text that is stored for a date and time; null if it has no text that sorts by time. */
+  /** Formats a date and time for storage. Returns null outside the years 0 to 9999. */
   static String text(LocalDateTime moment) {
     String date = text(moment.toLocalDate());
     return date == null ? null : date + " " + text(moment.toLocalTime());

@@ -20,22 +20,22 @@ import java.time.temporal.TemporalQueries;
 import java.util.Calendar;
 
 /**
- * How a connection stores dates and times, and reads what is stored.
+ * A connection's format for writing and reading dates and times.
  *
- * @param zone in which instants are written, and texts are meant that name no zone
- * @param form what is written; of numbers it also says how they are read
- * @param pattern of the texts that are written, and read besides those of SQLite; null for SQLite's
- * @param asText whether {@code getObject} gives the text that is stored
+ * @param zone the zone for writing instants, and for reading texts without an offset
+ * @param form the storage format, which also determines how numbers are read
+ * @param pattern a custom text format, or null; SQLite's formats are always readable too
+ * @param asText whether {@code getObject} returns the stored text
  */
 record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, boolean asText) {
-  /** The date of a time of day in the forms that have no time without a date. */
+  /** The date added to a time of day in formats that cannot store a time alone. */
   private static final LocalDate FIRST_DAY = LocalDate.EPOCH;
 
   MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern) {
     this(zone, form, pattern, false);
   }
 
-  /** What connections begin with. */
+  /** Returns the default format: SQLite's date and time text. */
   static MomentFormat text(ZoneId zone) {
     return new MomentFormat(zone, DateTimeForm.TEXT, null);
   }
@@ -44,7 +44,7 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
     return new MomentFormat(other, form, pattern, asText);
   }
 
-  /** In the calendar's zone, if there is a calendar. */
+  /** Returns this format in the calendar's zone, or unchanged if the calendar is null. */
   MomentFormat in(Calendar calendar) {
     return calendar == null ? this : in(calendar.getTimeZone().toZoneId());
   }
@@ -55,7 +55,7 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
     return pattern == null && (form == DateTimeForm.TEXT || form == DateTimeForm.TEXT_MILLIS);
   }
 
-  /** A text that ends in a time, with the fraction that this form has always. */
+  /** Appends ".000" to a time without a fraction if this format always has milliseconds. */
   private String withFraction(String text) {
     return form == DateTimeForm.TEXT_MILLIS && text.indexOf('.') < 0 ? text + ".000" : text;
   }
@@ -68,7 +68,8 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
     try {
       LocalDateTime local = LocalDateTime.ofInstant(instant, zone);
       String text = withFraction(checked(Moment.text(local), instant));
-      // Where clocks are put back, the later one of two instants with the same text says which.
+      // When clocks go back, two instants share a local time. The later one gets an explicit
+      // offset.
       return local.atZone(zone).toInstant().equals(instant)
           ? text
           : withOffset(text, instant, zone.getRules().getOffset(instant));
@@ -77,14 +78,14 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
     }
   }
 
-  /** The value that is stored for a point in time as the classes of java.sql count it. */
+  /** Returns the value to store for a legacy date, which uses the Julian calendar before 1582. */
   Object stored(java.util.Date date) throws SQLException {
     return isPlainText() && Moment.isJulian(date)
         ? withFraction(checked(Moment.text(Moment.local(date, zone)), date))
         : stored(Instant.ofEpochMilli(date.getTime()).plusNanos(nanosOf(date)));
   }
 
-  /** What a timestamp has below its milliseconds. */
+  /** Returns a timestamp's nanoseconds within its millisecond. */
   private static int nanosOf(java.util.Date date) {
     return date instanceof Timestamp timestamp ? timestamp.getNanos() % 1_000_000 : 0;
   }
@@ -151,13 +152,13 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
 
   // ---- reading
 
-  /** What a value says, or null if it is no date or time. */
+  /** Parses a cell as a date or time, or returns null if it is neither. */
   Moment read(Cell cell) {
     return switch (cell.storageClass()) {
       case Values.INTEGER ->
           switch (form) {
             case TEXT, TEXT_MILLIS -> Moment.of(cell.integer());
-            // Noon is a whole number, of which a column like TIMESTAMP makes an INTEGER.
+            // Noon is a whole Julian day, which a column type like TIMESTAMP stores as an INTEGER.
             case JULIAN_DAY -> Moment.ofJulianDay(cell.integer());
             case EPOCH_MILLIS -> Moment.ofMillis(cell.integer());
             case EPOCH_SECONDS -> Moment.ofSeconds(cell.integer());
@@ -172,8 +173,8 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
   }
 
   /**
-   * The object, which was read from the cell. If the connection would write it in another form,
-   * that is remembered, so that it finds its row again.
+   * Returns the object that was read from the cell. If this format would write the object
+   * differently, records the stored value, so that the object still matches its row as a parameter.
    */
   <T extends java.util.Date> T remembered(T object, Cell cell) throws SQLException {
     boolean text = cell.storageClass() == Values.TEXT;
@@ -185,7 +186,7 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
     try {
       written = Parameters.of(object, this);
     } catch (SQLException e) {
-      // Beyond the dates that are written.
+      // The date is outside the range that the driver can write.
       return object;
     }
     Moment again = text && written instanceof String form ? read(form) : null;
@@ -197,7 +198,7 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
     return object;
   }
 
-  /** What a text says, or null if it is no date or time. */
+  /** Parses a text as a date or time, or returns null if it is neither. */
   Moment read(String text) {
     Moment moment = pattern == null ? null : byPattern(text);
     return moment == null ? Moment.of(text) : moment;

@@ -5,9 +5,8 @@ import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowReader;
 import java.sql.SQLException;
 
-/** Where a result is: its rows are read forward, or scrolled. */
+/** The cursor movement of a result set, either forward-only or scrollable. */
 abstract class MovingResultSet extends UnsupportedResultSet {
-  /** Where the reading is. */
   private enum Position {
     BEFORE_FIRST,
     ON_ROW,
@@ -16,26 +15,24 @@ abstract class MovingResultSet extends UnsupportedResultSet {
 
   final RowStream rows;
 
-  /** Null if the result is read forward only. */
+  /** The row cache for scrolling; null if the result is forward-only. */
   private final KeptRows kept;
 
   private Position position = Position.BEFORE_FIRST;
 
-  /** What is read instead of the row for the time being; null if nothing is. */
+  /** A row that getters temporarily read in place of the current row, or null. */
   private RowReader instead;
 
-  /** What the row of a result that is read forward only has become; null if it was not changed. */
+  /** The new values of a forward-only result's current row; null if the row is unchanged. */
   private RowReader replaced;
 
-  /** Whether a result that is read forward only is on a row that was deleted. */
+  /** Whether the current row of a forward-only result has been deleted. */
   private boolean removed;
 
   private int rowNumber;
   private int fetchSize;
 
-  /**
-   * @param scrolls whether it can be read in any direction; then all rows stay in memory
-   */
+  /** Creates a result set. If {@code scrolls} is true, all rows that are read stay in memory. */
   MovingResultSet(RowStream rows, int fetchSize, boolean scrolls) {
     this.rows = rows;
     this.kept = scrolls ? new KeptRows(rows) : null;
@@ -44,7 +41,7 @@ abstract class MovingResultSet extends UnsupportedResultSet {
 
   abstract void checkOpen() throws SQLException;
 
-  /** The result has left the row that it was on. */
+  /** Called whenever the cursor leaves the current row. */
   abstract void moved();
 
   /** The row that the result is on. */
@@ -67,12 +64,12 @@ abstract class MovingResultSet extends UnsupportedResultSet {
     return replaced != null ? replaced : rows.row();
   }
 
-  /** Shows another row where the result is, until it moves; null to end that. */
+  /** Makes getters read the given row until the cursor moves. Null restores the current row. */
   final void showInstead(RowReader row) {
     instead = row;
   }
 
-  /** Shows the present row as it is now, whenever the result comes to it. */
+  /** Replaces the current row's values, also for later visits to the row. */
   final void replaceRow(RowBatch row) {
     if (kept != null) {
       kept.replace(rowNumber, row);
@@ -83,7 +80,7 @@ abstract class MovingResultSet extends UnsupportedResultSet {
     }
   }
 
-  /** The present row is gone; what is left is its place. */
+  /** Marks the current row as deleted. The row keeps its position in the result. */
   final void removeRow() {
     instead = null;
     removed = true;

@@ -33,18 +33,18 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * From what the application sets as a parameter to one of SQLite's values: null, {@link Long},
- * {@link Double}, {@link String} or {@code byte[]}; or to a {@link DependentValue}, which becomes
- * one of them when it is known where it goes.
+ * Converts an application's parameter to a SQLite value (null, {@link Long}, {@link Double}, {@link
+ * String} or {@code byte[]}), or to a {@link DependentValue}, which is resolved once the target
+ * column is known.
  */
 final class Parameters {
   private static final BigInteger LONG_MIN = BigInteger.valueOf(Long.MIN_VALUE);
   private static final BigInteger LONG_MAX = BigInteger.valueOf(Long.MAX_VALUE);
 
-  /** All of a stream, with no length named. */
+  /** The length that means reading a stream to its end. */
   static final long TO_THE_END = -1;
 
-  /** Digits before the point that are written out. */
+  /** The maximum number of digits before the decimal point when a number is expanded. */
   private static final int DIGITS_MAX = 10_000;
 
   /** Characters read at once from a stream. */
@@ -54,7 +54,7 @@ final class Parameters {
     Object convert(T value, MomentFormat moments) throws SQLException;
   }
 
-  /** By class; the first whose instance the value is counts. */
+  /** The conversions by class. Without an exact match, the first matching supertype is used. */
   private static final Map<Class<?>, Conversion<Object>> BY_CLASS = new LinkedHashMap<>();
 
   static {
@@ -94,9 +94,9 @@ final class Parameters {
   private Parameters() {}
 
   /**
-   * The text, if UTF-8 can hold it; half a pair of surrogates would become a question mark.
+   * Rejects text with an unpaired surrogate, which UTF-8 encoding would turn into a question mark.
    *
-   * @param what the text is, for the message
+   * @param what names the text in the error message
    */
   static String checked(String text, String what) throws SQLException {
     for (int i = 0; i < text.length(); i++) {
@@ -112,7 +112,7 @@ final class Parameters {
     return text;
   }
 
-  /** The constant of {@link Types} of a type. */
+  /** Returns the {@link Types} constant for a type. */
   static int number(SQLType type) throws SQLException {
     if (type instanceof JDBCType known) {
       return known.getVendorTypeNumber();
@@ -148,7 +148,7 @@ final class Parameters {
   }
 
   /**
-   * As {@link #of(Object, MomentFormat)}, and of the wanted type where that makes a difference.
+   * Like {@link #of(Object, MomentFormat)}, but converts the value to the requested JDBC type.
    *
    * @param jdbcType a constant of {@link Types}
    * @param scale digits after the point for a decimal, or negative
@@ -232,7 +232,7 @@ final class Parameters {
     return ofInteger(checkedDigits(decimal, jdbcType).toBigInteger());
   }
 
-  /** The nearest number, unless that would be zero or infinite in place of one that is not. */
+  /** Converts to the nearest double, rejecting overflow to infinity and underflow to zero. */
   private static double real(Number value, int jdbcType) throws SQLException {
     double real = value.doubleValue();
     boolean lost =
@@ -252,7 +252,7 @@ final class Parameters {
   private static BigDecimal decimal(String text, int jdbcType) throws SQLException {
     String stripped = text.strip();
     if (stripped.length() > DIGITS_MAX) {
-      // The work grows with the square of the digits.
+      // Parsing takes time quadratic in the number of digits.
       throw SqlState.NUMBER_OUT_OF_RANGE.exception(
           "the parameter has more than "
               + DIGITS_MAX
@@ -266,7 +266,7 @@ final class Parameters {
     }
   }
 
-  /** Digits before the point are written out, of which a short text can ask for any number. */
+  /** Rejects a number like {@code 1e999999}, which would expand to a huge number of digits. */
   private static BigDecimal checkedDigits(BigDecimal value, int jdbcType) throws SQLException {
     if (value.signum() != 0 && (long) value.precision() - value.scale() > DIGITS_MAX) {
       throw SqlState.NUMBER_OUT_OF_RANGE.exception(
@@ -278,7 +278,10 @@ final class Parameters {
     return value;
   }
 
-  /** Texts of numbers without an exponent, of instants and the like as they are without a type. */
+  /**
+   * Converts a value for a text type. Numbers become strings, decimals without an exponent; other
+   * values are converted as if no type had been requested.
+   */
   private static Object ofText(Object value, MomentFormat moments) throws SQLException {
     if (value instanceof BigDecimal decimal) {
       return checkedDigits(decimal, Types.VARCHAR).toPlainString();
@@ -307,8 +310,8 @@ final class Parameters {
   }
 
   /**
-   * The date and time that a value shows: most have a zone of their own for that. Null for one that
-   * is stored whatever the type asked for.
+   * Returns a value's local date and time, in its own zone if it has one. Returns null if the value
+   * is not a date or time, in which case the requested type is ignored.
    */
   private static LocalDateTime shown(Object value, int jdbcType, MomentFormat moments)
       throws SQLException {
@@ -317,7 +320,7 @@ final class Parameters {
     return moment == null ? own : moment.localIn(moments.zone());
   }
 
-  /** The moment that a value says; null for one that is stored whatever the type asked for. */
+  /** Converts a string or a date or time object to a moment. Returns null for other values. */
   private static Moment moment(Object value, int jdbcType, MomentFormat moments)
       throws SQLException {
     if (value instanceof String text) {
@@ -365,7 +368,10 @@ final class Parameters {
     return text.length() <= 40 ? text : text.substring(0, 40) + "…";
   }
 
-  /** A number, so that SQLite compares and adds it as one, if that keeps all digits everywhere. */
+  /**
+   * Converts a decimal to a number, so that SQLite compares and adds it numerically, or to a {@link
+   * LongDecimal} if some column could lose digits.
+   */
   static Object ofDecimal(BigDecimal value) {
     if (value == null) {
       return null;
@@ -385,9 +391,7 @@ final class Parameters {
         : new LongDecimal(value);
   }
 
-  /**
-   * @param length as an application gave it
-   */
+  /** Rejects a negative stream length from the application. */
   static long checkedLength(long length) throws SQLException {
     if (length < 0) {
       throw SqlState.INVALID_ARGUMENT.exception("negative length " + length);
@@ -400,9 +404,7 @@ final class Parameters {
         "the stream ends after " + count + " of " + length + " bytes or characters");
   }
 
-  /**
-   * @param length bytes to read, or {@link #TO_THE_END}
-   */
+  /** Reads {@code length} bytes, or the whole stream for {@link #TO_THE_END}. */
   static Object ofStream(InputStream stream, long length) throws SQLException {
     if (stream == null) {
       return null;
@@ -421,7 +423,7 @@ final class Parameters {
     }
   }
 
-  /** Text in ASCII, of which UTF-8 is an extension; other bytes are refused. */
+  /** Reads ASCII or UTF-8 text, rejecting malformed bytes. */
   static Object ofAscii(InputStream stream, long length) throws SQLException {
     byte[] bytes = (byte[]) ofStream(stream, length);
     if (bytes == null) {
@@ -435,9 +437,7 @@ final class Parameters {
     }
   }
 
-  /**
-   * @param length characters to read, or {@link #TO_THE_END}
-   */
+  /** Reads {@code length} characters, or all of them for {@link #TO_THE_END}. */
   static Object ofReader(Reader reader, long length) throws SQLException {
     if (reader == null) {
       return null;

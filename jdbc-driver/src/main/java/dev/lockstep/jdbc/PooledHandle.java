@@ -21,8 +21,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Level;
 
 /**
- * What an application has of a pooled connection: the connection's methods until it is closed, and
- * statements and metadata that name this as their connection. Used like a connection.
+ * The application's proxy for a pooled connection. Delegates to the physical connection until
+ * closed, and wraps statements and metadata so that their {@code getConnection()} returns the
+ * proxy. Has the same threading rules as a connection.
  */
 final class PooledHandle implements InvocationHandler {
   private static final String GIVEN_BACK = "the connection was given back to its pool";
@@ -45,9 +46,9 @@ final class PooledHandle implements InvocationHandler {
   }
 
   /**
-   * Ends the handle: its statements are closed.
+   * Closes this handle and its statements.
    *
-   * @return false if it has ended before
+   * @return false if the handle was already closed
    */
   boolean invalidate() {
     if (!closed.compareAndSet(false, true)) {
@@ -105,7 +106,7 @@ final class PooledHandle implements InvocationHandler {
     return result instanceof DatabaseMetaData metaData ? lent(metaData) : result;
   }
 
-  /** Leaves the connection alone if it is another handle's by now. */
+  /** Aborts the connection, unless this handle is closed and another handle may own it. */
   private void abort(Method method, Object[] arguments) throws Throwable {
     if (closed.get()) {
       return;
@@ -139,7 +140,8 @@ final class PooledHandle implements InvocationHandler {
           checkOpen();
           Object result = call(metaData, method, arguments);
           if (result instanceof LockstepResultSet rows) {
-            // Holds nothing of the node's, so it need not be closed with the handle.
+            // A metadata result holds no server resources, so it need not be closed with the
+            // handle.
             lent(rows.ownStatement());
           }
           return result;

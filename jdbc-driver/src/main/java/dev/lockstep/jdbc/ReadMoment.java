@@ -7,23 +7,23 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A date or time that the application has read from a column with another form than the driver
- * writes, such as {@code 2026-01-31T10:00:00Z}. SQLite compares texts, so that only the form that
- * is stored finds the row again, and goes on behind it.
+ * A date or time that was read from a column in a different format than the driver writes, such as
+ * {@code 2026-01-31T10:00:00Z}. SQLite compares dates as text, so only the stored format finds the
+ * row again, or the rows after it.
  *
- * <p>Objects of {@code java.util.Date} and its subclasses are remembered as long as the application
- * holds them. Those of {@code java.time} have no identity by which they could be.
+ * <p>Instances of {@code java.util.Date} and its subclasses are tracked by identity for as long as
+ * the application holds them. Values of {@code java.time} have no identity and cannot be tracked.
  *
- * @param table the column's
- * @param stored what the column has
- * @param written what the driver writes for the same object
+ * @param table the column's table
+ * @param stored the value in the column
+ * @param written the value that the driver would write for the same object
  */
 record ReadMoment(String table, String column, Object stored, Object written)
     implements DependentValue {
   private static final Map<Key, ReadMoment> READ = new ConcurrentHashMap<>();
   private static final ReferenceQueue<Date> GONE = new ReferenceQueue<>();
 
-  /** An object by its identity, which does not keep it. */
+  /** A weak map key that compares by identity. */
   private static final class Key extends WeakReference<Date> {
     private final int hash;
 
@@ -44,7 +44,7 @@ record ReadMoment(String table, String column, Object stored, Object written)
     }
   }
 
-  /** Remembers what an object was read from. */
+  /** Records the column and stored value that an object was read from. */
   static void remember(Date object, ReadMoment origin) {
     for (Object gone = GONE.poll(); gone != null; gone = GONE.poll()) {
       READ.remove(gone);
@@ -53,10 +53,10 @@ record ReadMoment(String table, String column, Object stored, Object written)
   }
 
   /**
-   * The value of a parameter that is set to an object.
+   * Returns the object's recorded origin if it is still valid, otherwise {@code written}.
    *
-   * @param written what the driver writes for it: something else than when it was read if the
-   *     object was changed since, or the connection has other settings
+   * @param written the value that the driver would write now; it differs from the recorded one if
+   *     the object was modified or the connection has other settings
    */
   static Object of(Object object, Object written) {
     if (READ.isEmpty() || !(object instanceof Date date)) {
@@ -66,7 +66,10 @@ record ReadMoment(String table, String column, Object stored, Object written)
     return origin != null && origin.written.equals(written) ? origin : written;
   }
 
-  /** Elsewhere it has the form of all that the driver writes, so that the columns sort by time. */
+  /**
+   * Uses the stored format only for comparisons with the source column. Elsewhere the driver's
+   * format is used, so that columns sort by time.
+   */
   @Override
   public Object at(Place place) {
     return place.isComparedWith(table, column) ? stored : written;

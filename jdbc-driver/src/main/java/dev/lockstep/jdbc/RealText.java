@@ -3,11 +3,11 @@ package dev.lockstep.jdbc;
 import java.math.BigDecimal;
 
 /**
- * A number as SQLite shows a REAL, with a point always and an exponent only where it is long; but
- * with the digits that tell it from its neighbours, and no more.
+ * Formats a double as SQLite formats a REAL: always with a point, and with an exponent only if very
+ * large or small. Uses the fewest digits that identify the value.
  */
 final class RealText {
-  /** Exponents of ten from which on SQLite writes them. */
+  /** The decimal exponents at which SQLite switches to scientific notation. */
   private static final int EXPONENT_MIN = -5;
 
   private static final int EXPONENT_MAX = 17;

@@ -14,8 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The results of a statement's last execution, which the application walks through with {@code
- * getMoreResults}. Owns all of them: what was never looked at is given back, too.
+ * The results of a statement's last execution, which the application iterates with {@code
+ * getMoreResults}. Closing releases all of them, including results that were never visited.
  */
 final class Results {
   static final Results NONE = new Results(null, List.of());
@@ -26,19 +26,19 @@ final class Results {
   private final LockstepStatement statement;
   private final List<Execution> executions;
 
-  /** What the application sees: results with rows, and counts; both null for a count alone. */
+  /** The result sets and update counts that the application can iterate. */
   private final List<StatementResult> visible = new ArrayList<>();
 
   private final List<Execution> origins = new ArrayList<>();
   private final List<LockstepResultSet> open = new ArrayList<>();
 
-  /** Index of the present result; its size when all were seen. */
+  /** The index of the current result in {@code visible}, or the list's size after the last. */
   private int index;
 
   private LockstepResultSet current;
   private LockstepResultSet keys;
 
-  /** Of one execution, to be walked through. */
+  /** Creates the results of a single execution. */
   Results(LockstepStatement statement, Execution execution) {
     this(statement, List.of(execution));
     for (StatementResult result : execution.results()) {
@@ -47,18 +47,18 @@ final class Results {
     }
   }
 
-  /** Of a batch, whose counts were returned already: only its keys are left. */
+  /** Creates the results of a batch: only generated keys, as the counts were already returned. */
   Results(LockstepStatement statement, List<Execution> executions) {
     this.statement = statement;
     this.executions = executions;
   }
 
-  /** Shows the first result; true if it has rows. */
+  /** Moves to the first result and returns whether it is a result set. */
   boolean first(int fetchSize) {
     return show(fetchSize);
   }
 
-  /** Goes on to the next result; true if it has rows. */
+  /** Moves to the next result and returns whether it is a result set. */
   boolean next(int fetchSize, boolean closeCurrent, boolean closeAll) throws SQLException {
     if (closeAll) {
       closeAll();
@@ -91,7 +91,7 @@ final class Results {
     return current;
   }
 
-  /** Rows changed by the present result, or -1 if it has rows or there is none. */
+  /** Returns the current update count, or -1 for a result set or after the last result. */
   long updateCount() {
     if (current != null || index >= visible.size()) {
       return -1;
@@ -100,7 +100,7 @@ final class Results {
     return hasRows(result) ? -1 : Arrays.stream(result.updateCounts()).sum();
   }
 
-  /** The keys of all results; without any, a result without rows. */
+  /** Returns the generated keys of all results, or an empty result set if there are none. */
   ResultSet generatedKeys(int fetchSize) throws SQLException {
     if (keys != null && !keys.isClosed()) {
       return keys;
@@ -118,7 +118,7 @@ final class Results {
     if (sets.size() == 1) {
       keys = statement.resultSet(sets.get(0), from.get(0), fetchSize, 0);
     } else if (sets.isEmpty()) {
-      // Of a statement that was executed without any keys, or not at all.
+      // The statement generated no keys or was never executed.
       return new LockstepResultSet(
           null, new RowStream(NO_KEYS, null, null), 0, MomentFormat.text(ZoneOffset.UTC));
     } else {
@@ -128,7 +128,7 @@ final class Results {
     return keys;
   }
 
-  /** One set of rows from those of several statements; the columns are those of the first. */
+  /** Concatenates the keys of several statements, using the columns of the first. */
   private RowSet merged(List<RowSet> sets, List<Execution> from, int fetchSize)
       throws SQLException {
     List<Column> columns = sets.get(0).columns();
@@ -149,13 +149,13 @@ final class Results {
     return new RowSet(true, columns, RowBatch.of(rows), 0);
   }
 
-  /** Whether the application has closed everything that it was given and there is no more. */
+  /** Returns whether all result sets handed out are closed and no further results remain. */
   boolean areAllClosed(LockstepResultSet closing) {
     return index + 1 >= visible.size()
         && open.stream().allMatch(result -> result == closing || result.isClosed());
   }
 
-  /** Gives back everything. */
+  /** Closes all result sets and their cursors. */
   void close() throws SQLException {
     closeAll();
     // Results that were never shown hold cursors, too.

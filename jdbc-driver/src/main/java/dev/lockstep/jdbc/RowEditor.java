@@ -15,12 +15,11 @@ import java.util.Set;
 import java.util.StringJoiner;
 
 /**
- * Changes rows of a table as an updatable result shows them: one statement for each row. A row is
- * found by all its columns that the result has, so that one that was changed by somebody else
- * meanwhile is left alone. Used by one thread at a time.
+ * Writes the changes of an updatable result set to its table, with one statement per row. Rows are
+ * matched on all selected columns, so that concurrent changes are not overwritten. Not thread-safe.
  */
 final class RowEditor {
-  /** Conditions in one pair of parentheses. */
+  /** The number of WHERE conditions per parenthesized group; see {@link #allOf}. */
   private static final int GROUP = 100;
 
   private static final String ROWID = "rowid";
@@ -35,7 +34,7 @@ final class RowEditor {
   private final String sql;
   private final List<Column> columns;
 
-  /** The table's column of each column of the result; null for another value. */
+  /** For each result column, the table column that it comes from, or null if there is none. */
   private TableColumn[] origins;
 
   private String table;
@@ -59,17 +58,16 @@ final class RowEditor {
     }
   }
 
-  /**
-   * @param sql the query
-   * @param columns those of its result
-   */
+  /** Creates an editor for the result of the query {@code sql}, which has these columns. */
   RowEditor(LockstepConnection connection, String sql, List<Column> columns) {
     this.connection = connection;
     this.sql = sql;
     this.columns = columns;
   }
 
-  /** Why the rows cannot be changed; null if they can. Asks for the table's key at first. */
+  /**
+   * Returns why the result is not updatable, or null if it is. The first call queries the schema.
+   */
   String refusal() throws SQLException {
     if (!known) {
       refusal = findOrigins();
@@ -139,7 +137,7 @@ final class RowEditor {
         : table + " has no primary key, and the rowid is not selected";
   }
 
-  /** The first place of each column of the table in the result. */
+  /** Returns the selected table columns, keyed by their first index in the result. */
   private Map<Integer, TableColumn> selected() {
     Map<Integer, TableColumn> selected = new LinkedHashMap<>();
     for (int i = 0; i < origins.length; i++) {
@@ -150,9 +148,7 @@ final class RowEditor {
     return selected;
   }
 
-  /**
-   * @param column counted from 1
-   */
+  /** Throws unless the column at this one-based index can be updated. */
   void checkWritable(int column) throws SQLException {
     if (column < 1 || column > origins.length) {
       throw SqlState.INDEX_OUT_OF_RANGE.exception(
@@ -169,11 +165,7 @@ final class RowEditor {
     }
   }
 
-  /**
-   * Updates a row.
-   *
-   * @return the row as the result has it now
-   */
+  /** Updates a row and returns its new values. */
   RowBatch update(RowReader row, RowEdits edits) throws SQLException {
     Change change = new Change("UPDATE " + SqlText.quotedName(table) + " SET ");
     StringJoiner assignments = new StringJoiner(", ");
@@ -193,7 +185,6 @@ final class RowEditor {
     return now;
   }
 
-  /** Deletes a row. */
   void delete(RowReader row) throws SQLException {
     Change change = new Change("DELETE FROM " + SqlText.quotedName(table));
     addCondition(change, row, false);
@@ -249,12 +240,13 @@ final class RowEditor {
       TableColumn column = entry.getValue();
       Object value = row.value(entry.getKey());
       if (column.key() && value == null) {
-        // SQLite allows it, any number of times.
+        // SQLite allows any number of rows with a NULL key.
         throw SqlState.NOT_SUPPORTED.exception(
             "the row cannot be identified: its key " + column.name() + " is NULL");
       }
       if (column.key() || !onlyKey) {
-        // Other collations take different texts for the same; only the key's one has an index.
+        // Compare in BINARY, since other collations treat different texts as equal. Also compare a
+        // key in its own collation, so that its index is used.
         conditions.add(column.quoted() + " COLLATE BINARY IS ?");
         change.values.add(value);
         if (column.key()) {
@@ -266,7 +258,7 @@ final class RowEditor {
     change.text.append(" WHERE ").append(allOf(conditions));
   }
 
-  /** In groups: SQLite's expressions are 1,000 deep at most. */
+  /** Joins conditions with AND, in groups because SQLite limits expression depth to 1,000. */
   private static String allOf(List<String> conditions) {
     StringJoiner groups = new StringJoiner(") AND (", "(", ")");
     for (int i = 0; i < conditions.size(); i += GROUP) {
@@ -284,7 +276,9 @@ final class RowEditor {
     return statement;
   }
 
-  /** The first row that the statement returns, among the result's other values; or null. */
+  /**
+   * Runs the statement and merges its first row into a copy of {@code row}. Null if it has none.
+   */
   private RowBatch rowOf(Change change, RowReader row) throws SQLException {
     Object[] values = new Object[origins.length];
     try (PreparedStatement statement = prepare(change);

@@ -1,6 +1,6 @@
 package dev.lockstep.jdbc;
 
-/** What was set for the columns of one row. */
+/** The pending column updates of one row of an updatable result set. */
 final class RowEdits {
   private final Object[] values;
   private final boolean[] set;
@@ -10,10 +10,7 @@ final class RowEdits {
     this.set = new boolean[columns];
   }
 
-  /**
-   * @param index counted from 0
-   * @param value one of SQLite's, or null
-   */
+  /** Sets the column at a zero-based index to a SQLite value or null. */
   void set(int index, Object value) {
     values[index] = value;
     set[index] = true;
@@ -23,7 +20,7 @@ final class RowEdits {
     return set[index];
   }
 
-  /** By column; null also where nothing was set. */
+  /** Returns the values by column index, with null for columns that were not set. */
   Object[] values() {
     return values;
   }

@@ -34,9 +34,11 @@ final class RowStream {
   }
 
   /**
-   * @param cursor where the rest is, or null if the set has all rows
-   * @param client fetches the rest; null if there is none
-   * @param cancelled whether its statement was cancelled; asked before each fetch
+   * Creates a stream that starts with the given rows.
+   *
+   * @param cursor the cursor for the remaining rows, or null if there are none
+   * @param client fetches the remaining rows; may be null if there are none
+   * @param cancelled tells whether the statement was cancelled; checked before each fetch
    */
   RowStream(RowSet rows, Cursor cursor, ClusterClient client, BooleanSupplier cancelled) {
     this.columns = rows.columns();
@@ -52,7 +54,7 @@ final class RowStream {
     return columns;
   }
 
-  /** The batch that came with the result; to look at its first row. */
+  /** Returns the batch that arrived with the result. */
   RowBatch firstBatch() {
     return first;
   }
@@ -75,14 +77,14 @@ final class RowStream {
     }
   }
 
-  /** Whether there is a row after the present one; that one stays readable. */
+  /** Returns whether another row follows, without leaving the current row. */
   boolean hasNext(int fetchSize) throws SQLException {
     while (current.rowsLeft() == 0 && (ahead == null || ahead.rowCount() == 0)) {
       if (cursor == null) {
         return false;
       }
       if (cancelled.getAsBoolean()) {
-        // The field stays set: a further call fails too, and does not look like the result's end.
+        // Keep the cursor field set, so that later calls fail too instead of reporting the end.
         client.closeCursor(cursor);
         throw SqlState.CANCELED.exception("the statement was cancelled");
       }
@@ -95,22 +97,22 @@ final class RowStream {
     return true;
   }
 
-  /** The row that was stepped on last. */
+  /** Returns the current row. */
   RowReader row() {
     return current;
   }
 
-  /** The batch of that row. */
+  /** Returns the batch that contains the current row. */
   RowBatch batch() {
     return batch;
   }
 
-  /** Another one for each batch. */
+  /** Returns the zero-based number of the current batch. */
   int batchNumber() {
     return batchNumber;
   }
 
-  /** Gives the rest back. Idempotent. */
+  /** Closes the cursor on the node, if there is one. Idempotent. */
   void close() {
     Cursor rest = cursor;
     cursor = null;

@@ -7,13 +7,12 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The one table that a query selects from, as far as its text tells: whether a column of the result
- * is the table's column of that name is decided here, because SQLite tells the table of a column
- * but not its name behind an alias.
+ * The single table that a query selects from, found by parsing its SQL. Parsing is needed because
+ * SQLite reports a result column's table, but not the name behind an alias.
  *
  * @param name the table's name, or null
- * @param aliases labels, {@link SqlText#folded}, of columns that may be something else in the table
- * @param refusal why the rows of the result are no rows of a table; null if they are
+ * @param aliases the case-folded labels of result columns that are not plain column references
+ * @param refusal why the result's rows do not map to table rows; null if they do
  */
 record SelectedTable(String name, Set<String> aliases, String refusal) {
   private static final Set<String> JOINS =
@@ -68,7 +67,9 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
         : refused(refusal);
   }
 
-  /** Whether an aggregate is called; max and min of two values are taken for one, too. */
+  /**
+   * Returns whether the list calls an aggregate. The scalar max and min count as aggregates too.
+   */
   private static boolean aggregates(List<SqlToken> list) {
     for (int i = 0; i + 1 < list.size(); i++) {
       boolean call =
@@ -102,7 +103,7 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
     return index < tokens.size() && tokens.get(index).isName();
   }
 
-  /** What follows the table's name may make something else of its rows. */
+  /** Returns why the clauses after the table name prevent updates, or null if they do not. */
   private static String refusal(List<SqlToken> tokens, int start) {
     int depth = 0;
     boolean tables = true;
@@ -131,7 +132,7 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
     return null;
   }
 
-  /** The names of all items of the select list that are more than a column's name. */
+  /** Returns the labels of all select items that are not plain column references. */
   private static Set<String> aliases(List<SqlToken> list) {
     Set<String> aliases = new HashSet<>();
     int depth = 0;
@@ -151,7 +152,7 @@ record SelectedTable(String name, Set<String> aliases, String refusal) {
     return aliases;
   }
 
-  /** Names with points between, the last of which may be an asterisk. */
+  /** Returns whether the item is a possibly qualified column name or asterisk. */
   private static boolean isColumn(List<SqlToken> item) {
     for (int i = 0; i < item.size(); i++) {
       SqlToken token = item.get(i);

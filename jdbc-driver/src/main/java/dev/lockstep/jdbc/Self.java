@@ -4,7 +4,7 @@ import dev.lockstep.jdbc.client.SqlState;
 import java.sql.SQLException;
 import java.sql.Wrapper;
 
-/** An object of JDBC that wraps nothing but itself. */
+/** Implements {@link Wrapper} for JDBC objects that do not wrap another object. */
 interface Self extends Wrapper {
   @Override
   default <T> T unwrap(Class<T> type) throws SQLException {

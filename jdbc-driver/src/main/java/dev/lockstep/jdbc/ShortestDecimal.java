@@ -4,19 +4,17 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 
 /**
- * The decimal with the fewest digits that stands for a number. {@link Double#toString} finds it
- * from Java 19 on; before, it gives a digit or two too many for some numbers: 1.6626049702991999E19
- * for 1.66260497029920E19.
+ * Finds the shortest decimal that converts back to a given double. {@link Double#toString} does so
+ * since Java 19, but older versions sometimes give extra digits: 1.6626049702991999E19 for
+ * 1.66260497029920E19.
  */
 final class ShortestDecimal {
-  /** Of as many digits each decimal comes back from the number that is nearest to it. */
+  /** Decimals with up to this many digits survive a round trip through a double. */
   private static final int DIGITS = 15;
 
   private ShortestDecimal() {}
 
-  /**
-   * @param value finite
-   */
+  /** Returns the shortest decimal for a value, which must be finite. */
   static BigDecimal of(double value) {
     BigDecimal decimal = BigDecimal.valueOf(value);
     for (int digits = DIGITS; digits < decimal.precision(); digits++) {

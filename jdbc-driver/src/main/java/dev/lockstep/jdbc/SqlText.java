@@ -4,9 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What the driver must see in a statement's text: its parameters. It knows SQLite's literals,
- * quoted names and comments, and nothing else of the language; {@link Escapes} reads what is in
- * braces.
+ * Scans SQL for parameters. Recognizes only SQLite's literals, quoted names and comments; {@link
+ * Escapes} handles JDBC escapes.
  */
 final class SqlText {
   /** Greatest number that SQLite takes in {@code ?NNN}. */
@@ -29,7 +28,7 @@ final class SqlText {
       }
       char c = sql.charAt(i);
       if (isNameCharacter(c) && c != '$') {
-        // A name may have a dollar sign in it, which is no parameter then.
+        // Skip the whole identifier: a dollar sign inside it does not start a parameter.
         i = endOfName(sql, i);
       } else if (c == '?') {
         end = endOfDigits(sql, i + 1);
@@ -55,11 +54,13 @@ final class SqlText {
         : Math.min(PARAMETER_NUMBER_MAX, Integer.parseInt(digits));
   }
 
-  /** The end of the literal, quoted name or comment that begins here; or here if none does. */
+  /**
+   * Returns the end of the literal, quoted name or comment at {@code start}, or else {@code start}.
+   */
   static int endOfOpaque(String sql, int start) {
     char c = sql.charAt(start);
     if (c == '\'' || c == '"' || c == '`') {
-      // A doubled quote looks like the end and a new beginning, which comes to the same.
+      // A doubled quote is scanned as two adjacent literals, which has the same effect.
       return after(sql, String.valueOf(c), start + 1);
     }
     if (c == '[') {
@@ -104,7 +105,7 @@ final class SqlText {
         || c >= 0x80;
   }
 
-  /** A name as SQLite compares names: without regard to the case of ASCII letters only. */
+  /** Lowercases ASCII letters only, as SQLite does when it compares names. */
   static String folded(String name) {
     StringBuilder folded = new StringBuilder(name.length());
     for (int i = 0; i < name.length(); i++) {
@@ -114,7 +115,7 @@ final class SqlText {
     return folded.toString();
   }
 
-  /** A name as SQL needs it where it is not a plain one. */
+  /** Quotes an identifier for use in SQL. */
   static String quotedName(String name) {
     return '"' + name.replace("\"", "\"\"") + '"';
   }

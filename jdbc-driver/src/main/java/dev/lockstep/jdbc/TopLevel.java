@@ -3,11 +3,11 @@ package dev.lockstep.jdbc;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits a text where it is in no parentheses, literal, quoted name or comment. */
+/** Splits SQL at separators outside parentheses, literals, quoted names and comments. */
 final class TopLevel {
   private TopLevel() {}
 
-  /** The arguments of a function, by commas; none if the text is blank. */
+  /** Splits function arguments at commas. Returns an empty list for blank text. */
   static List<String> arguments(String text) {
     List<String> parts = new ArrayList<>();
     int depth = 0;
@@ -38,7 +38,9 @@ final class TopLevel {
     return parts;
   }
 
-  /** What is before and after a word, as in {@code EXTRACT(YEAR FROM x)}; then by commas. */
+  /**
+   * Splits at a keyword, as in {@code EXTRACT(YEAR FROM x)}, and splits the remainder at commas.
+   */
   static List<String> around(String text, String word) {
     int depth = 0;
     for (int i = 0; i < text.length(); ) {
@@ -70,7 +72,7 @@ final class TopLevel {
     if (part.isEmpty()) {
       throw new IllegalArgumentException("has an empty argument");
     }
-    // A comment to the end of the line must not hide what is put behind it.
+    // End a line comment, so that it does not swallow the text that is appended.
     return part.contains("--") ? part + "\n" : part;
   }
 }

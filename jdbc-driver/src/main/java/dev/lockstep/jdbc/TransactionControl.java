@@ -9,16 +9,12 @@ enum TransactionControl {
   COMMIT,
   ROLLBACK;
 
-  /**
-   * What a text is.
-   *
-   * @return null if it is anything else than one such statement alone
-   */
+  /** Parses SQL that is a single BEGIN, COMMIT or ROLLBACK. Returns null for anything else. */
   static TransactionControl of(String sql) {
     return mayBe(sql) ? of(SqlToken.of(sql)) : null;
   }
 
-  /** Whether the first word is one of these: cheap, for it is asked of every statement. */
+  /** Checks only the first keyword, as a cheap filter that runs on every statement. */
   private static boolean mayBe(String sql) {
     int start = 0;
     for (int next = 0; next < sql.length(); start = next) {

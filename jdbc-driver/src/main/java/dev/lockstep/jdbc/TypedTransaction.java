@@ -4,27 +4,24 @@ import dev.lockstep.jdbc.client.ClusterClient;
 import dev.lockstep.jdbc.client.SqlState;
 import java.sql.SQLException;
 
-/**
- * The transaction of a connection in autocommit mode that was begun by BEGIN as a statement. Used
- * by one thread at a time.
- */
+/** Tracks a transaction that a BEGIN statement started in autocommit mode. Not thread-safe. */
 final class TypedTransaction {
   private final ClusterClient client;
   private boolean open;
 
-  /** Whether a statement has begun it in the cluster. */
+  /** Whether a statement after BEGIN has started the transaction on the cluster. */
   private boolean begun;
 
   TypedTransaction(ClusterClient client) {
     this.client = client;
   }
 
-  /** Whether statements belong to it. */
+  /** Returns whether BEGIN has run without a COMMIT or ROLLBACK since. */
   boolean isOpen() {
     return open;
   }
 
-  /** Whether the cluster has rolled it back, and its end has not been typed yet. */
+  /** Returns whether the cluster rolled the transaction back before the application ended it. */
   private boolean isLost() {
     return open && begun && !client.isTransactionAlive();
   }
@@ -32,7 +29,7 @@ final class TypedTransaction {
   /**
    * Begins or ends a transaction.
    *
-   * @param manual whether the connection's transactions begin by themselves
+   * @param manual whether autocommit is off
    */
   void control(TransactionControl control, boolean manual) throws SQLException {
     switch (control) {
@@ -78,7 +75,7 @@ final class TypedTransaction {
     }
   }
 
-  /** To be called before each statement. */
+  /** Throws if the cluster has rolled the transaction back. Call before each statement. */
   void checkNotLost() throws SQLException {
     if (isLost()) {
       throw SqlState.TRANSACTION_ABORTED.exception(
@@ -86,12 +83,12 @@ final class TypedTransaction {
     }
   }
 
-  /** To be called after each statement. */
+  /** Records whether the transaction has started on the cluster. Call after each statement. */
   void executed() {
     begun |= open && client.isInTransaction();
   }
 
-  /** Forgets it; what is left of it is the caller's to roll back. */
+  /** Stops tracking the transaction. The caller must roll it back. */
   void forget() {
     open = false;
   }

@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * A column that another database would number, and SQLite does not: it takes {@code IDENTITY} and
- * the like for a part of the type's name, so that the ids are NULL. Or it has an {@link
- * IgnoredSequence}.
+ * Detects columns that other databases would auto-increment but SQLite does not. SQLite treats
+ * {@code IDENTITY} and similar words as part of the type name, so the ids stay NULL. Also checks
+ * for an {@link IgnoredSequence}.
  */
 final class UnnumberedColumn {
   private static final Set<String> WORDS =
@@ -16,7 +16,7 @@ final class UnnumberedColumn {
 
   private UnnumberedColumn() {}
 
-  /** What to tell whoever defines such a column; null if the text defines none. */
+  /** Returns a warning if the SQL defines a column whose auto-increment is ignored, else null. */
   static String warning(String sql) {
     if (!mayDefineTable(sql)) {
       return null;
@@ -43,7 +43,7 @@ final class UnnumberedColumn {
     return IgnoredSequence.warning(tokens);
   }
 
-  /** Cheap, for it is asked of every statement. */
+  /** Checks only the first keyword, as a cheap filter that runs on every statement. */
   private static boolean mayDefineTable(String sql) {
     int start = 0;
     while (start < sql.length() && SqlToken.afterBlank(sql, start) > start) {

@@ -9,7 +9,7 @@ import java.sql.SQLXML;
 import java.sql.ShardingKey;
 import java.sql.Struct;
 
-/** What connections do not support: types that SQLite has not, procedures, and shards. */
+/** The unsupported connection methods: types that SQLite lacks, stored procedures and sharding. */
 abstract class UnsupportedConnection implements Connection {
   @Override
   public Array createArrayOf(String typeName, Object[] elements) throws SQLException {

@@ -8,7 +8,7 @@ import java.sql.RowId;
 import java.sql.SQLException;
 import java.sql.SQLXML;
 
-/** What prepared statements do not support: types that SQLite has not. */
+/** The unsupported prepared statement methods, for types that SQLite lacks. */
 abstract class UnsupportedPreparedStatement extends LockstepStatement implements PreparedStatement {
   UnsupportedPreparedStatement(LockstepConnection connection) {
     super(connection);

@@ -8,9 +8,9 @@ import java.sql.RowId;
 import java.sql.SQLException;
 import java.sql.SQLXML;
 
-/** What results do not support: values that SQLite does not have. */
+/** The unsupported result set methods, mostly for types that SQLite lacks. */
 abstract class UnsupportedResultSet implements ResultSet {
-  /** Why rows have no {@link RowId}: a rowid may change, and it is a number like any other. */
+  /** The error message for {@link RowId}. SQLite's rowid is an ordinary number and may change. */
   static final String ROW_IDS =
       "RowId is not supported: select rowid, or the INTEGER PRIMARY KEY, as a number";
 

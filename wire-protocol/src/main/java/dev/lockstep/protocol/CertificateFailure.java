@@ -4,12 +4,14 @@ import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 
-/** Says in a person's words why a certificate is not accepted; the JDK speaks of paths. */
+/** Explains why a certificate was rejected, in plainer words than the JDK's messages. */
 public final class CertificateFailure {
   private CertificateFailure() {}
 
   /**
-   * @param failure what checking the certificate, or the TLS handshake, has ended with
+   * Returns the reason for the rejection.
+   *
+   * @param failure the exception from the certificate check or the TLS handshake
    */
   public static String reason(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

@@ -7,15 +7,15 @@ import java.security.cert.X509Certificate;
 import java.util.Locale;
 
 /**
- * Ties a login to the TLS connection that it goes over, by the node's certificate: {@code
- * tls-server-end-point}, RFC 5929. Whoever stands between the two has another one.
+ * Binds a login to its TLS connection through the node's certificate ({@code tls-server-end-point},
+ * RFC 5929). A man in the middle presents a different certificate, so a relayed login fails.
  */
 public final class ChannelBinding {
   static final String TYPE = "tls-server-end-point";
 
   private ChannelBinding() {}
 
-  /** The hash of a certificate, by the function that its signature was made with. */
+  /** Hashes a certificate with the hash function of its signature, but at least SHA-256. */
   public static byte[] of(Certificate certificate) {
     String signature =
         certificate instanceof X509Certificate x509

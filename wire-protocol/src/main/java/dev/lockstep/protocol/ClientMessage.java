@@ -62,18 +62,18 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * The first message of a connection. Begins with {@link #MAGIC}, so that a stranger is known by
-   * its first bytes. Answered by {@link ServerMessage.Welcome}.
+   * The first message of a connection. Begins with {@link #MAGIC}, so that a node detects other
+   * protocols from the first bytes. Answered by {@link ServerMessage.Welcome}.
    *
-   * @param versionMin oldest protocol version the client speaks
-   * @param versionMax newest one
-   * @param database the database that all later requests of the connection mean
-   * @param properties what the client says of itself, for status and logs
+   * @param versionMin the oldest protocol version that the client supports
+   * @param versionMax the newest protocol version that the client supports
+   * @param database the database for all later requests of the connection
+   * @param properties information about the client, for status reports and logs
    */
   record Hello(
       int versionMin, int versionMax, String database, String user, Map<String, String> properties)
       implements ClientMessage {
-    /** "LKST". */
+    /** The ASCII bytes of "LKST". */
     public static final int MAGIC = 0x4C4B5354;
 
     public Hello {
@@ -129,7 +129,7 @@ public sealed interface ClientMessage extends Message {
     }
   }
 
-  /** Opens the session by an entry of the log; opening it again changes nothing. → Done. */
+  /** Opens the session through a log entry. Idempotent. Answered by {@code Done}. */
   record OpenSession(SessionId session) implements ClientMessage {
     @Override
     public MessageType type() {
@@ -151,8 +151,8 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Makes the time start anew after which the session's named locks are taken by others. Never
-   * opens a session, so it may come late or twice. → Done, or a failure of kind SESSION_UNKNOWN.
+   * Restarts the expiry time of the session's named locks. Never opens a session, so a late or
+   * duplicate request is harmless. Answered by {@code Done}, or a failure of kind SESSION_UNKNOWN.
    */
   record RenewSession(SessionId session) implements ClientMessage {
     @Override
@@ -170,7 +170,7 @@ public sealed interface ClientMessage extends Message {
     }
   }
 
-  /** Forgets the session: it will send nothing any more. → Done. */
+  /** Deletes a session that the client will not use again. Answered by {@code Done}. */
   record CloseSession(SessionId session) implements ClientMessage {
     @Override
     public MessageType type() {
@@ -188,28 +188,28 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Runs statements: as one command if any of them writes, else as reads. → Executed; as a step of
-   * a transaction → Stepped.
+   * Runs statements: as one log command if any of them writes, otherwise as reads. Answered by
+   * {@code Executed}, or by {@code Stepped} if the request is a step of a transaction.
    *
-   * @param session the connection's session, {@link SessionId#NONE} before the first write; a write
-   *     without one is answered by a failure of kind SESSION_REQUIRED
-   * @param sequence the session's next number; the same one again means the same write again
-   * @param transaction 0 in autocommit mode, else the client's number of the transaction
-   * @param begin begins the transaction if the number is greater than those before; null in
-   *     autocommit mode, and where the transaction must be there already
-   * @param readOnly whether the connection is read-only: a write is refused
-   * @param expectation what the application's call allows to come back
+   * @param session the connection's session, or {@link SessionId#NONE} before the first write; a
+   *     write without a session fails with SESSION_REQUIRED
+   * @param sequence the session's next sequence number; a retry of a write repeats its number
+   * @param transaction the client's number for the transaction, or 0 in autocommit mode
+   * @param begin the options to begin the transaction with, if its number exceeds all earlier ones;
+   *     null in autocommit mode, and if the transaction must already exist
+   * @param readOnly whether the connection is read-only, so that writes are refused
+   * @param expectation the kind of result that the application's call accepts
    * @param keys which generated keys to return
-   * @param fetchSize rows in the first batch of a query's result, 0 for as many as fit a batch
-   * @param maxRows rows of a result at most, 0 for no limit
-   * @param timeoutMillis time for the statement, 0 for no limit
+   * @param fetchSize the number of rows in the first batch of a result, or 0 for as many as fit
+   * @param maxRows the maximum number of rows of a result, or 0 for no limit
+   * @param timeoutMillis the statement timeout, or 0 for none
    * @param consistency how fresh a read must be
-   * @param appliedIndexMin log index that a read of SESSION consistency must have seen
-   * @param seen rows of the one query's result that the client has already, from another node: only
-   *     those after them are returned, if they are the same here; else 40001. In a transaction that
-   *     may write, with the fingerprint of the step's receipt
-   * @param fitsAnswer whether this step's rows must fit one answer, although its transaction may
-   *     have results of any size. Since version 2
+   * @param appliedIndexMin the log index that a read with SESSION consistency must have seen
+   * @param seen the rows of a single query that the client already received from another node. The
+   *     node returns the remaining rows, or 40001 if its first rows differ. In a read-write
+   *     transaction, the fingerprint is taken from the step's receipt
+   * @param fitsAnswer whether this step's rows must fit into one response, even if the transaction
+   *     allows results of any size. Since protocol version 2
    */
   record Execute(
       SessionId session,
@@ -248,7 +248,7 @@ public sealed interface ClientMessage extends Message {
       }
     }
 
-    /** Without a limit of its own for the rows. */
+    /** Creates a request whose {@code fitsAnswer} is false. */
     public Execute(
         SessionId session,
         long sequence,
@@ -354,14 +354,13 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Sets what later requests of this connection run with; it begins with foreign keys. Not while
-   * the connection has a transaction open, whose setting is the one that it began with. Since
-   * version 2 of the protocol. → Done.
+   * Changes settings for the later requests of this connection. An open transaction keeps the
+   * settings that it began with. Since protocol version 2. Answered by {@code Done}.
    *
-   * @param foreignKeys whether foreign keys are enforced
+   * @param foreignKeys whether foreign keys are enforced; true on a new connection
    */
   record Configure(boolean foreignKeys) implements ClientMessage {
-    /** The first version of the protocol that has it. */
+    /** The first protocol version that supports this message. */
     public static final int VERSION = 2;
 
     @Override
@@ -379,7 +378,7 @@ public sealed interface ClientMessage extends Message {
     }
   }
 
-  /** Asks for more rows of a result. → Rows. */
+  /** Requests more rows of a result. Answered by {@code Rows}. */
   record Fetch(long cursor, int fetchSize) implements ClientMessage {
     @Override
     public MessageType type() {
@@ -398,7 +397,7 @@ public sealed interface ClientMessage extends Message {
     }
   }
 
-  /** Gives a result back before its end. → Done, also when the cursor is not there any more. */
+  /** Closes a cursor early. Answered by {@code Done}, even if the cursor no longer exists. */
   record CloseCursor(long cursor) implements ClientMessage {
     @Override
     public MessageType type() {
@@ -415,7 +414,7 @@ public sealed interface ClientMessage extends Message {
     }
   }
 
-  /** Commits the transaction as the write with this sequence number. → Done. */
+  /** Commits the transaction as a write with this sequence number. Answered by {@code Done}. */
   record Commit(SessionId session, long sequence, long transaction) implements ClientMessage {
     @Override
     public MessageType type() {
@@ -438,17 +437,17 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Begins a transaction anew that was begun at another node, or on another connection, and has
-   * taken these steps: they are run again, and must show what they showed then; else the answer is
-   * TRANSACTION_LOST. → Done: the transaction goes on here under this number.
+   * Continues a transaction that began on another node or connection. The node replays the steps
+   * and answers {@code Done} if they give the same results as before, otherwise TRANSACTION_LOST.
    *
-   * @param transaction the number it has on this connection, greater than those before
-   * @param readOnly whether it is a snapshot, without a script
-   * @param clockMillis from the receipts
-   * @param seed from the receipts
-   * @param timeoutMillis time for it, 0 for no limit
-   * @param consistency of a read-only one, like the two that follow: how fresh the snapshot must be
-   * @param steps since version 2 there may be none, unless it is read-only
+   * @param transaction the transaction's number on this connection, greater than all earlier ones
+   * @param readOnly whether the transaction only reads a snapshot
+   * @param clockMillis the transaction's clock, from the steps' receipts
+   * @param seed the transaction's random seed, from the steps' receipts
+   * @param timeoutMillis the timeout of the replay, or 0 for none
+   * @param consistency how fresh the snapshot of a read-only transaction must be, together with
+   *     {@code appliedIndexMin} and {@code maxStalenessMillis}
+   * @param steps the steps to replay; may be empty for a read-write transaction since version 2
    */
   record Resume(
       SessionId session,
@@ -463,7 +462,7 @@ public sealed interface ClientMessage extends Message {
       int maxStalenessMillis,
       List<ScriptStep> steps)
       implements ClientMessage {
-    /** The first version of the protocol in which there may be no steps. */
+    /** The first protocol version that allows an empty list of steps. */
     public static final int NO_STEPS_VERSION = 2;
 
     public Resume {
@@ -494,7 +493,7 @@ public sealed interface ClientMessage extends Message {
       steps.forEach(step -> step.encode(out));
     }
 
-    /** As version 1 or 2 of the protocol has it. */
+    /** Returns a copy for protocol versions 1 and 2, which cannot carry locked rows. */
     Resume withoutLockedRows() {
       return new Resume(
           session,
@@ -545,11 +544,11 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Asks the leader what became of a write whose answer was lost. → the write's own answer, if it
-   * was applied; else a failure of kind NOT_APPLIED.
+   * Asks the leader for the outcome of a write whose response was lost. Answered by the write's
+   * original response if the write was applied, otherwise by a failure of kind NOT_APPLIED.
    *
-   * @param decide whether to make sure that the write will not be applied later either: if it was
-   *     not, its number is used up, and the answer, TRANSACTION_LOST, is final
+   * @param decide whether to prevent an unapplied write from being applied later. The leader then
+   *     uses up the write's sequence number and answers TRANSACTION_LOST, which is final
    */
   record Outcome(SessionId session, long sequence, boolean decide) implements ClientMessage {
     @Override
@@ -570,7 +569,7 @@ public sealed interface ClientMessage extends Message {
     }
   }
 
-  /** Gives up the transaction; one that the node does not know is rolled back already. → Done. */
+  /** Rolls back a transaction. Answered by {@code Done}, even if the transaction is unknown. */
   record Rollback(SessionId session, long transaction) implements ClientMessage {
     @Override
     public MessageType type() {
@@ -589,9 +588,10 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Asks what a statement is, without running it. → Described.
+   * Requests a statement's parameters and columns without running it. Answered by {@code
+   * Described}.
    *
-   * @param statement which one of the text, from 0
+   * @param statement the zero-based index of the statement in {@code sql}
    */
   record Describe(String sql, int statement) implements ClientMessage {
     @Override
@@ -613,8 +613,8 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Sent on a connection of its own: stops what another connection to the same node is running. →
-   * Done, whether there was something to stop or not.
+   * Cancels the running request of another connection to the same node. Answered by {@code Done},
+   * even if no request was running.
    */
   record Cancel(long connection, long cancelKey) implements ClientMessage {
     @Override
@@ -634,11 +634,11 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * From node to node, for an operator: stops what a connection of the node is running, or ends the
-   * connection. → Done, or Failure with 02000 if there is no such connection.
+   * Cancels the running request of a connection, or closes the connection. Sent between nodes on
+   * behalf of an operator. Answered by {@code Done}, or by 02000 if the connection does not exist.
    *
-   * @param connection its number, as its Welcome has told
-   * @param whole whether to end the connection
+   * @param connection the connection's number, from its {@code Welcome}
+   * @param whole whether to close the connection too
    */
   record EndConnection(long connection, boolean whole) implements ClientMessage {
     @Override
@@ -658,8 +658,8 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Asks for all that the node can say of itself to find out what is wrong with it. → StatusReport,
-   * of files by name; one of more than 64 KiB comes as several, {@code name#1} and so on.
+   * Requests the node's diagnostic files. Answered by a {@code StatusReport} that maps file names
+   * to contents. A file above 64 KiB is split into parts: {@code name#1} and so on.
    */
   record Diagnose() implements ClientMessage {
     @Override
@@ -672,10 +672,10 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Asks who is connected to the node. → Connections, the first ones of those with greater numbers;
-   * none if there are no more.
+   * Requests the next page of the node's client connections. Answered by {@code Connections}, which
+   * is empty after the last page.
    *
-   * @param after number of the last connection that is known; 0 at first
+   * @param after the number of the last connection received, or 0 for the first page
    */
   record GetConnections(long after) implements ClientMessage {
     @Override
@@ -693,7 +693,7 @@ public sealed interface ClientMessage extends Message {
     }
   }
 
-  /** Asks whether the node answers. → Done. */
+  /** Checks that the node responds. Answered by {@code Done}. */
   record Ping() implements ClientMessage {
     @Override
     public MessageType type() {
@@ -704,7 +704,7 @@ public sealed interface ClientMessage extends Message {
     public void encode(WireWriter out) {}
   }
 
-  /** Asks how the node is. → StatusReport. */
+  /** Requests the node's status. Answered by {@code StatusReport}. */
   record GetStatus() implements ClientMessage {
     @Override
     public MessageType type() {
@@ -716,13 +716,13 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Reads the node's whole state, piece by piece, to make a replica of it: the request for offset 0
-   * has the node copy its state, all further ones of the connection read from this copy. →
-   * StatePart.
+   * Reads the node's whole state in chunks, to build a replica. The request for offset 0 makes the
+   * node copy its state, and later requests of the connection read from that copy. Answered by
+   * {@code StatePart}.
    *
-   * @param appliedIndexMin log index that the copy must have seen
-   * @param offset where in the copy the part begins
-   * @param bytesMax bytes of the part at most
+   * @param appliedIndexMin the log index that the copy must include
+   * @param offset the chunk's offset in the copy
+   * @param bytesMax the maximum size of the chunk
    */
   record ReadState(long appliedIndexMin, long offset, int bytesMax) implements ClientMessage {
     @Override
@@ -751,8 +751,8 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Has every replica keep its state as it is at one index of the log, to be read by {@link
-   * ReadContent}. Answered by the leader: → Done, whose index is that index.
+   * Makes every replica pin its state at the same log index, for {@link ReadContent}. The leader
+   * answers {@code Done} with that index.
    */
   record FixState() implements ClientMessage {
     @Override
@@ -765,12 +765,13 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Reads a digest of a part of the content that the node kept at an index. → Content.
+   * Requests the digest of a range of rows in the state pinned by {@link FixState}. Answered by
+   * {@code Content}.
    *
-   * @param fixedIndex the index that FixState gave
-   * @param place where the part begins: what an earlier Content said, empty for the beginning
-   * @param rowsMax rows of the part at most; 0: as many as the node likes
-   * @param text whether the part's last row is to be shown as text
+   * @param fixedIndex the log index that {@code FixState} returned
+   * @param place the start of the range, from the previous {@code Content}; empty for the first
+   * @param rowsMax the maximum number of rows in the range, or 0 to let the node choose
+   * @param text whether to return the last row of the range as text
    */
   record ReadContent(long fixedIndex, byte[] place, int rowsMax, boolean text)
       implements ClientMessage {
@@ -811,8 +812,9 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Sets the time of the database back to that of the nodes, after a write with a clock that was
-   * ahead; needs no database, and the leader. Since version 2 of the protocol. → Done.
+   * Resets the database clock to the nodes' time after a write from a clock that ran ahead. Must go
+   * to the leader; the connection need not name a database. Since protocol version 2. Answered by
+   * {@code Done}.
    */
   record ResetClock() implements ClientMessage {
     @Override
@@ -824,7 +826,10 @@ public sealed interface ClientMessage extends Message {
     public void encode(WireWriter out) {}
   }
 
-  /** Asks who the members of the cluster are; needs no database. → Members. */
+  /**
+   * Requests the cluster's members. The connection need not name a database. Answered by {@code
+   * Members}.
+   */
   record GetMembers() implements ClientMessage {
     @Override
     public MessageType type() {
@@ -836,27 +841,27 @@ public sealed interface ClientMessage extends Message {
   }
 
   /**
-   * Changes one member of the cluster; needs no database, and the leader. → Done when it is agreed
-   * on, which is before it has taken effect: {@link GetMembers} tells how far it is.
+   * Changes one member of the cluster. Must go to the leader; the connection need not name a
+   * database. Answered by {@code Done} once the change is agreed, before it takes effect. {@link
+   * GetMembers} reports the progress.
    *
-   * @param clusterId of the cluster that is meant; empty for whichever it is
-   * @param change what is to be done
-   * @param member which one, with its new address where it has one
-   * @param force also if other members do not answer
+   * @param clusterId the id of the expected cluster, or empty to accept any
+   * @param member the member to change, with its new address if there is one
+   * @param force whether to proceed even if other members do not respond
    */
   record ChangeMember(String clusterId, Change change, ClusterMember member, boolean force)
       implements ClientMessage {
-    /** Codes are the ordinals, and never change. */
+    /** The kind of change. The ordinals are the wire codes and must never change. */
     public enum Change {
-      /** The member joins, to vote or to learn by its role. */
+      /** Adds the member as a voter or learner, according to its role. */
       ADD,
-      /** The member leaves. */
+      /** Removes the member. */
       REMOVE,
-      /** A learner is to vote. */
+      /** Makes a learner a voter. */
       PROMOTE,
-      /** The member has another address from now on. */
+      /** Changes the member's address. */
       MOVE,
-      /** The member is to lead; with an empty id any other than the leader. */
+      /** Transfers leadership to the member, or to any other member if the id is empty. */
       LEAD;
 
       private static final Change[] VALUES = values();

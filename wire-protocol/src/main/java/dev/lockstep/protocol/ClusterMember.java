@@ -4,24 +4,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A node of the cluster, with its addresses and its part in it.
+ * A node of the cluster, with its addresses and its role.
  *
- * @param host name or address at which nodes and clients reach it
- * @param raftPort port for the other nodes
- * @param clientPort port for clients
- * @param incarnation drawn by the node when it made its data directory, so that one that has lost
- *     its data is not taken for the same; empty if it is not known
+ * @param host the name or address at which nodes and clients reach the node
+ * @param raftPort the port for other nodes
+ * @param clientPort the port for clients
+ * @param incarnation the random id of the node's data directory, which reveals that a node has lost
+ *     its data; empty if unknown
  */
 public record ClusterMember(
     String id, String host, int raftPort, int clientPort, Role role, String incarnation) {
 
-  /** A member's part. Codes are the ordinals, and never change. */
+  /** A member's role. The ordinals are the wire codes and must never change. */
   public enum Role {
-    /** Votes, or will as soon as it has caught up. */
+    /** A member that votes, or will vote once it has caught up. */
     VOTER,
-    /** Has the data, and no vote. */
+    /** A member that replicates the data but does not vote. */
     LEARNER,
-    /** Is being removed. */
+    /** A member that is being removed. */
     LEAVING;
 
     private static final Role[] VALUES = values();
@@ -31,12 +31,12 @@ public record ClusterMember(
     return new ClusterMember(id, host, raftPort, clientPort, newRole, incarnation);
   }
 
-  /** With the data that it made then. */
+  /** Returns a copy with the given incarnation (the id of the member's data directory). */
   public ClusterMember born(String newIncarnation) {
     return new ClusterMember(id, host, raftPort, clientPort, role, newIncarnation);
   }
 
-  /** At another address. */
+  /** Returns a copy with the given address. */
   public ClusterMember at(String newHost, int newRaftPort, int newClientPort) {
     return new ClusterMember(id, newHost, newRaftPort, newClientPort, role, incarnation);
   }
@@ -50,7 +50,7 @@ public record ClusterMember(
     out.writeString(incarnation);
   }
 
-  /** Writes a list, after its length. */
+  /** Writes a length-prefixed list of members. */
   public static void encodeAll(WireWriter out, List<ClusterMember> members) {
     out.writeVarInt(members.size());
     members.forEach(member -> member.encode(out));

@@ -6,9 +6,9 @@ public enum Consistency {
   LINEARIZABLE(0),
   /** Sees the connection's own writes and never goes back in time. */
   SESSION(1),
-  /** Sees a state that is at most so old. */
+  /** Sees a state that is no older than the request's maximum staleness. */
   BOUNDED(2),
-  /** Sees what the asked node has applied. */
+  /** Sees whatever the node that serves the read has applied so far. */
   LOCAL(3);
 
   private final int code;

@@ -1,11 +1,11 @@
 package dev.lockstep.protocol;
 
 /**
- * A column of the result that a statement would have.
+ * A result column of a statement that was described but not executed.
  *
- * @param column as it comes with the result
- * @param info also of an expression
- * @param rowid whether it is a table's INTEGER PRIMARY KEY, which is given a value if none is given
+ * @param column the column as a result would report it
+ * @param info the column's type and nullability, available for expressions too
+ * @param rowid whether the column is an INTEGER PRIMARY KEY, whose value is generated if omitted
  */
 public record DescribedColumn(Column column, ValueInfo info, boolean rowid) {
   void encode(WireWriter out) {

@@ -7,22 +7,22 @@ import java.util.NoSuchElementException;
 import java.util.RandomAccess;
 
 /**
- * Rows of parameters as they are on the wire: each is decoded where it is asked for, anew each
- * time. A row of small numbers takes 10 to 17 times as much memory as objects. Holds on to the
- * array that was read from. Does not change; safe for use by several threads.
+ * Parameter rows kept in their wire encoding and decoded on every access, because a row of small
+ * numbers takes 10 to 17 times as much memory as objects. Retains the source array. Immutable and
+ * thread-safe.
  */
 final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
-  /** Of so many rows one is found at once, and the others by passing over those before them. */
+  /** The distance between indexed rows. Other rows are found by scanning from an indexed row. */
   private static final int ROWS_APART = 8;
 
-  /** A writer wants room for the longest number before it writes any. */
+  /** Extra capacity, since {@link WireWriter} reserves ten bytes before it writes any varint. */
   private static final int SPARE_BYTES = 10;
 
   private final byte[] buffer;
   private final int columns;
   private final int rowCount;
 
-  /** Where every {@link #ROWS_APART}th row begins, and behind them where the last one ends. */
+  /** The offset of every {@link #ROWS_APART}th row, followed by the end offset of the last row. */
   private final int[] positions;
 
   private EncodedRows(byte[] buffer, int columns, int rowCount, int[] positions) {
@@ -33,7 +33,7 @@ final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
   }
 
   /**
-   * Passes over rows, and checks them.
+   * Validates and indexes rows without decoding them.
    *
    * @param columns at least 1, so that the bytes that are left limit the number of rows
    */
@@ -58,7 +58,7 @@ final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
     return read(new WireReader(out.buffer(), 0, out.size()), rows.get(0).length, rows.size());
   }
 
-  /** Enough if their texts are ASCII, so that the buffer is not copied while it grows. */
+  /** Estimates the encoded size, so that the buffer need not grow if all strings are ASCII. */
   private static int expectedBytes(List<Object[]> rows) {
     long bytes = SPARE_BYTES;
     for (Object[] row : rows) {
@@ -92,7 +92,7 @@ final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
     return Values.readRow(in, columns);
   }
 
-  /** Passes over no row, unlike {@link #get}. */
+  /** Decodes the rows sequentially, which avoids the scan that each {@link #get} needs. */
   @Override
   public Iterator<Object[]> iterator() {
     WireReader in = new WireReader(buffer, positions[0], end() - positions[0]);
@@ -117,7 +117,7 @@ final class EncodedRows extends AbstractList<Object[]> implements RandomAccess {
     return rowCount;
   }
 
-  /** Writes the rows as they are. */
+  /** Copies the encoded rows to the writer. */
   void encode(WireWriter out) {
     out.writeRaw(buffer, positions[0], end() - positions[0]);
   }

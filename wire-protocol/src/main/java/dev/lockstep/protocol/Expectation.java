@@ -1,6 +1,9 @@
 package dev.lockstep.protocol;
 
-/** What the application's call allows the statement to return; checked before it has an effect. */
+/**
+ * The kind of result that the application's call accepts. Checked before the statement takes
+ * effect.
+ */
 public enum Expectation {
   /** {@code execute}: anything. */
   ANY(0),

@@ -1,25 +1,27 @@
 package dev.lockstep.protocol;
 
-/** What a client does about a failure. */
+/** Classifies a failure by how the client should react to it. */
 public enum FailureKind {
-  /** The statement's own error: final, reported to the application. Nothing was changed by it. */
+  /** The statement itself failed and changed nothing. Report the error to the application. */
   STATEMENT(0),
-  /** This node does not lead; nothing was done here. Go to the leader, with the same sequence. */
+  /**
+   * This node is not the leader and did nothing. Retry at the leader with the same sequence number.
+   */
   NOT_LEADER(1),
   /**
-   * The node cannot say whether the write will be applied (it lost the leadership, or stops). Send
-   * it again, with the same session and sequence, to whoever leads.
+   * The node cannot tell whether the write will be applied, because it lost leadership or is
+   * stopping. Retry at the leader with the same session and sequence number.
    */
   OUTCOME_UNKNOWN(2),
-  /** Too much to do at the moment; nothing was done. Wait a little and send it again. */
+  /** The node is busy and did nothing. Retry after a short backoff. */
   BUSY(3),
   /** A write needs a session. Open one and send the write again. */
   SESSION_REQUIRED(4),
   /** The session is not known (any more). Nothing was changed by this request. */
   SESSION_UNKNOWN(5),
   /**
-   * The transaction was rolled back: what it read has changed, its time was over, or the leader
-   * that held it is gone. The application may run it again.
+   * The transaction was rolled back because data that it read has changed, it timed out, or its
+   * leader is gone. The application may retry the transaction.
    */
   TRANSACTION_LOST(6),
   /** This request or its values break the protocol; the node closes the connection. */
@@ -27,8 +29,8 @@ public enum FailureKind {
   /** The node cannot serve the database (fault, shutdown, wrong database). Try another node. */
   UNAVAILABLE(8),
   /**
-   * Only to {@link ClientMessage.Outcome}: no write with this sequence was applied until now. One
-   * that was sent may still be on its way.
+   * The response to {@link ClientMessage.Outcome} if no write with this sequence number has been
+   * applied yet. The write may still be in flight.
    */
   NOT_APPLIED(9);
 

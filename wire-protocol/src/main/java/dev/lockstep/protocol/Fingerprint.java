@@ -3,9 +3,9 @@ package dev.lockstep.protocol;
 import java.nio.ByteBuffer;
 
 /**
- * 128 bits by which something that was seen is recognised: the result of a step, the rows of a
- * result. That of rows is made by {@link RowsDigest}; all others are the node's own, and opaque to
- * a client.
+ * A 128-bit hash of data that a client has received: the result of a transaction step, or the rows
+ * of a result. {@link RowsDigest} computes the hash of rows. All other fingerprints come from the
+ * node and are opaque to clients.
  */
 public record Fingerprint(long high, long low) {
   public static final int BYTES = 16;

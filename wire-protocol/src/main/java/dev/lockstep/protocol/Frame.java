@@ -5,22 +5,22 @@ package dev.lockstep.protocol;
  * id, the message. The request id is the client's choice; the answer repeats it.
  */
 public record Frame(int requestId, Message message) {
-  /** Bytes of the length field. */
+  /** The size of the length field. */
   public static final int LENGTH_BYTES = 4;
 
-  /** Bytes of type and request id: the shortest content of a frame. */
+  /** The size of the message type and request id, which is the minimum frame length. */
   public static final int HEADER_BYTES = 5;
 
   /** The newest version of the protocol that this code speaks. */
   public static final int VERSION = 3;
 
-  /** The oldest one. */
+  /** The oldest protocol version that this code supports. */
   public static final int OLDEST_VERSION = 1;
 
   /** The greatest number that a version of the protocol can have. */
   static final int VERSION_MAX = 0xFFFF;
 
-  /** Request id of what a node sends unasked. */
+  /** The request id of a message that a node sends without a request. */
   public static final int UNASKED = 0;
 
   /**
@@ -95,21 +95,21 @@ public record Frame(int requestId, Message message) {
     return length;
   }
 
-  /** Decodes what a client sent, without the length field; the array is handed over. */
+  /** Decodes a client's frame, given without its length field. Takes ownership of the array. */
   public static Frame decodeFromClient(byte[] content) {
     WireReader in = new WireReader(content);
     MessageType type = MessageType.ofCode(in.readByte());
     return new Frame(in.readInt(), ClientMessage.decode(type, in));
   }
 
-  /** The request id of a frame whose message may make no sense. */
+  /** Returns a frame's request id without decoding the message, which may be malformed. */
   public static int requestId(byte[] content) {
     WireReader in = new WireReader(content);
     in.readByte();
     return in.readInt();
   }
 
-  /** Decodes what a node sent, without the length field; the array is handed over. */
+  /** Decodes a node's frame, given without its length field. Takes ownership of the array. */
   public static Frame decodeFromServer(byte[] content) {
     WireReader in = new WireReader(content);
     MessageType type = MessageType.ofCode(in.readByte());

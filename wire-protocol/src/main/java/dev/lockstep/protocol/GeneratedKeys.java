@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which keys of inserted rows the application wants back.
+ * Specifies which generated keys of inserted rows to return.
  *
- * @param wanted whether it wants any
- * @param columns the columns by name; empty with {@code wanted} means the table's key
+ * @param wanted whether to return any keys
+ * @param columns the names of the columns to return; empty for the table's key
  */
 public record GeneratedKeys(boolean wanted, List<String> columns) {
   public static final GeneratedKeys NONE = new GeneratedKeys(false, List.of());
@@ -25,7 +25,7 @@ public record GeneratedKeys(boolean wanted, List<String> columns) {
     encodeColumns(out);
   }
 
-  /** What follows the flag {@code wanted}. */
+  /** Writes the column names only, for callers that encode {@code wanted} themselves. */
   void encodeColumns(WireWriter out) {
     if (wanted) {
       out.writeVarInt(columns.size());

@@ -1,92 +1,96 @@
 package dev.lockstep.protocol;
 
 /**
- * What a peer may send at most. Each length and count is compared with its limit, and with the
- * bytes that are left in the frame, before memory is taken for it.
+ * The protocol's size limits. Decoders check every length and count against its limit, and against
+ * the bytes left in the frame, before they allocate memory.
  */
 public final class Limits {
-  /** Bytes of a text, a BLOB or a whole row that can always be written and read: 32 MiB. */
+  /** The size up to which a text, BLOB or whole row can always be written and read: 32 MiB. */
   public static final int ROW_BYTES_MAX = 32 << 20;
 
-  /** Bytes of a transaction's statements and parameters: the largest row, and some more. */
+  /** The maximum size of a transaction's statements and parameters: the largest row plus 1 MiB. */
   public static final int SCRIPT_BYTES_MAX = ROW_BYTES_MAX + (1 << 20);
 
-  /** Bytes of a whole frame after its length field: 34 MiB, which hold the largest script. */
+  /** The maximum frame size without the length field: 34 MiB, enough for any transaction. */
   public static final int FRAME_BYTES_MAX = SCRIPT_BYTES_MAX + (1 << 20);
 
-  /** Bytes of a frame in version 1 of the protocol: 16 MiB. */
+  /** The maximum frame size in protocol version 1: 16 MiB. */
   public static final int VERSION_1_FRAME_BYTES_MAX = 16 << 20;
 
-  /** Bytes of the first frame of a connection, before the peer is known: 64 KiB. */
+  /** The maximum size of a connection's first frame, sent before the peer is known: 64 KiB. */
   public static final int HELLO_BYTES_MAX = 64 << 10;
 
-  /** Bytes of one statement's text in UTF-8: 1 MiB. */
+  /** The maximum size of one statement's text in UTF-8: 1 MiB. */
   public static final int SQL_BYTES_MAX = 1 << 20;
 
-  /** Bytes of a name: of a database, a node, a user, a property, a key column. */
+  /** The maximum size of the name of a database, node, user, property or key column. */
   public static final int NAME_BYTES_MAX = 1 << 12;
 
   /**
-   * Bytes of the type of an expression or a parameter. So the types of as many parameters as there
-   * may be fit a frame.
+   * The maximum size of the type name of an expression or parameter. Small enough for the types of
+   * {@link #PARAMETERS_MAX} parameters to fit into one frame.
    */
   public static final int TYPE_BYTES_MAX = 255;
 
-  /** Bytes of an error message. */
   public static final int ERROR_MESSAGE_BYTES_MAX = 1 << 16;
 
-  /** Parameters of a statement: SQLite's own default limit (SQLITE_MAX_VARIABLE_NUMBER). */
+  /**
+   * The maximum number of parameters of a statement: SQLite's default SQLITE_MAX_VARIABLE_NUMBER.
+   */
   public static final int PARAMETERS_MAX = 32_766;
 
-  /** Columns of a result: SQLite's own hard limit (SQLITE_MAX_COLUMN). */
+  /** The maximum number of result columns: SQLite's hard limit for SQLITE_MAX_COLUMN. */
   public static final int COLUMNS_MAX = 32_767;
 
-  /** Statements in one {@link ClientMessage.Execute}. */
+  /** The maximum number of statements in one {@link ClientMessage.Execute}. */
   public static final int STATEMENTS_MAX = 65_536;
 
-  /** Parameter rows of one statement in one {@link ClientMessage.Execute}. */
+  /** The maximum number of parameter rows per statement in a {@link ClientMessage.Execute}. */
   public static final int BATCH_ROWS_MAX = 1_048_576;
 
-  /** Steps of a script. */
+  /** The maximum number of steps (requests) in one transaction. */
   public static final int STEPS_MAX = 10_000;
 
-  /** Rows in one batch of a result. */
+  /** The maximum number of rows in one batch of a result. */
   public static final int ROWS_MAX = 1_048_576;
 
-  /** Members of a cluster. */
+  /** The maximum number of cluster members. */
   public static final int MEMBERS_MAX = 1_024;
 
-  /** Connections in one {@link ServerMessage.Connections}. */
+  /** The maximum number of connections in one {@link ServerMessage.Connections}. */
   public static final int CONNECTIONS_MAX = 65_536;
 
-  /** Properties in a {@link ClientMessage.Hello} or a {@link ServerMessage.StatusReport}. */
+  /**
+   * The maximum number of properties in a {@link ClientMessage.Hello} or {@link
+   * ServerMessage.StatusReport}.
+   */
   public static final int PROPERTIES_MAX = 1_024;
 
-  /** Bytes of one part of a state that is copied to another node: 4 MiB. */
+  /** The maximum chunk size when a node's state is copied to another node: 4 MiB. */
   public static final int STATE_PART_BYTES_MAX = 4 << 20;
 
-  /** Bytes of a place in the content of a database, a table's name and a key: 64 KiB. */
+  /** The maximum size of an encoded position in a database (table name and key): 64 KiB. */
   public static final int PLACE_BYTES_MAX = 1 << 16;
 
-  /** SQLSTATE of a node that speaks TLS only, to a client that came in plain text. */
+  /** The SQLSTATE with which a TLS-only node rejects a plaintext client. */
   public static final String TLS_REQUIRED = "28L01";
 
   /**
-   * Vendor code of the one failure 54000 that says: the write's entry in the log would be larger
-   * than this node allows, and nothing was done. The same change in smaller writes may go. SQLite
-   * has no such code, and a node that does not know it sends 0.
+   * The vendor code, with SQLSTATE 54000, for a write whose log entry would exceed the node's
+   * limit. Nothing was changed, and the client may retry in smaller writes. SQLite does not use
+   * this code, and older nodes send 0 instead.
    */
   public static final int ENTRY_TOO_LARGE = 540_001;
 
   /**
-   * Vendor code of a failure 54000 or 53100 that says: the rows are more than a transaction that
-   * may write can keep. A read-only one has results of any size.
+   * The vendor code, with SQLSTATE 54000 or 53100, for a result that is too large for a read-write
+   * transaction. Read-only transactions allow results of any size.
    */
   public static final int RESULT_TOO_LARGE = 540_002;
 
   private Limits() {}
 
-  /** Bytes of a frame, after its length field, that a peer of this protocol version reads. */
+  /** Returns the maximum frame size, without the length field, of a protocol version. */
   public static int frameBytesMax(int version) {
     return version == 1 ? VERSION_1_FRAME_BYTES_MAX : FRAME_BYTES_MAX;
   }

@@ -4,20 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The rows of one table that a step with SKIP LOCKED has locked. The next leader locks the same
- * rows, and not the first ones that are free there. Since version 3 of the protocol.
+ * The rows of one table that a transaction step locked with SKIP LOCKED. After a failover the new
+ * leader locks exactly these rows instead of the first free ones. Since protocol version 3.
  *
- * @param table its name, in lower case
- * @param keys one for each row, a {@link Long} or a {@link String}; none if the step found no row
+ * @param table the table name in lower case
+ * @param keys each row's key, a {@link Long} or a {@link String}; empty if no row was found
  */
 public record LockedRows(String table, List<Object> keys) {
-  /** The first version of the protocol that has them. */
+  /** The first protocol version that carries locked rows. */
   public static final int VERSION = 3;
 
-  /** Tables of one step: as many as SQLite joins. */
+  /** The maximum number of tables per transaction step: SQLite's limit for a join. */
   public static final int TABLES_MAX = 64;
 
-  /** Rows that one step locks. */
+  /** The maximum number of rows that one transaction step locks. */
   public static final int KEYS_MAX = 100_000;
 
   public LockedRows {
@@ -27,12 +27,12 @@ public record LockedRows(String table, List<Object> keys) {
     }
   }
 
-  /** Whether a value can be one of the keys. */
+  /** Returns whether the value has a type that is allowed in {@code keys}. */
   public static boolean isKey(Object value) {
     return value instanceof Long || value instanceof String;
   }
 
-  /** Writes a list of at least one. */
+  /** Writes a list, which must not be empty. */
   static void encodeAll(WireWriter out, List<LockedRows> tables) {
     out.writeVarInt(tables.size());
     for (LockedRows rows : tables) {

@@ -1,6 +1,6 @@
 package dev.lockstep.protocol;
 
-/** What a frame can hold: a request of a client or an answer of a node. */
+/** The payload of a frame: a client's request or a node's response. */
 public sealed interface Message permits ClientMessage, ServerMessage {
   MessageType type();
 

@@ -1,6 +1,6 @@
 package dev.lockstep.protocol;
 
-/** The byte that says what a frame holds. Codes never change and are never used again. */
+/** The type byte of a frame. Codes never change and are never reused. */
 public enum MessageType {
   HELLO(1),
   OPEN_SESSION(2),

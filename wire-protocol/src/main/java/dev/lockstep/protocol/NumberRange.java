@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Numbers of a sequence that the log has set aside for a step of a transaction. Since version 2 of
- * the protocol.
+ * Values of an SQL sequence that were reserved in the log for a transaction step. Since protocol
+ * version 2.
  *
- * @param sequence its name, in lower case
- * @param increment what is added for each number after the first
- * @param count more than 0
+ * @param sequence the sequence name in lower case
+ * @param increment the difference between consecutive values
+ * @param count the number of values, at least 1
  */
 public record NumberRange(String sequence, long first, long increment, long count) {
-  /** Ranges of one step. */
+  /** The maximum number of ranges per transaction step. */
   public static final int RANGES_MAX = 1_024;
 
   public NumberRange {
@@ -21,12 +21,12 @@ public record NumberRange(String sequence, long first, long increment, long coun
     }
   }
 
-  /** One of them, counted from 0. */
+  /** Returns the value at a zero-based index of this range. */
   public long number(long index) {
     return first + increment * index;
   }
 
-  /** Writes a list of at least one. */
+  /** Writes a list, which must not be empty. */
   public static void encodeAll(WireWriter out, List<NumberRange> ranges) {
     out.writeVarInt(ranges.size());
     for (NumberRange range : ranges) {

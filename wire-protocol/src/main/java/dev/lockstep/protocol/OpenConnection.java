@@ -1,18 +1,18 @@
 package dev.lockstep.protocol;
 
 /**
- * A client's connection, as others see it.
+ * Describes a client connection for monitoring.
  *
- * @param number of the connection on its node
- * @param application what it calls itself, or the empty text
- * @param user whom it has logged in as, or the empty text
- * @param client its address
- * @param connectedMillis when it came, by the node's clock
- * @param session the session of its last request
- * @param active whether a request of it is not answered yet
- * @param text SQL of its last request without literals, or null
- * @param stateMillis time since that request came, or was answered; since the beginning if there
- *     was none
+ * @param number the connection's number on its node
+ * @param application the application name given by the client, or empty
+ * @param user the logged-in user, or empty
+ * @param client the client's address
+ * @param connectedMillis when the client connected, by the node's clock
+ * @param session the session of the last request
+ * @param active whether a request is in progress
+ * @param text the SQL of the last request without literals, or null
+ * @param stateMillis the time since the last request arrived or was answered, or since connecting
+ *     if there was no request
  */
 public record OpenConnection(
     long number,

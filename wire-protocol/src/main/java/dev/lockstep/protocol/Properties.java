@@ -3,7 +3,7 @@ package dev.lockstep.protocol;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The encoding of a map of names to texts, in the map's order. */
+/** Encodes and decodes a map of strings, preserving its order. */
 final class Properties {
   private Properties() {}
 

@@ -1,8 +1,8 @@
 package dev.lockstep.protocol;
 
 /**
- * Bytes that are not a message of this protocol, or a message beyond a limit in {@link Limits}. The
- * connection it came from cannot be trusted any further and is closed.
+ * Thrown for a malformed message, or one that exceeds {@link Limits}. The connection that delivered
+ * the message can no longer be trusted and is closed.
  */
 public final class ProtocolException extends RuntimeException {
   private static final long serialVersionUID = 1L;

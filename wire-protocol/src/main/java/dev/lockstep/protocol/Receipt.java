@@ -3,14 +3,14 @@ package dev.lockstep.protocol;
 import java.util.List;
 
 /**
- * What a client needs, besides its own request, to have a step of a transaction run again at
- * another node.
+ * The data that a client needs, besides its own request, to replay a transaction step on another
+ * node.
  *
- * @param clockMillis the clock of all steps of the transaction
- * @param seed the seed of all its steps
- * @param seen what the step has shown
- * @param numbers of sequences that it was given
- * @param lockedRows what its SKIP LOCKED has found, by table
+ * @param clockMillis the clock value shared by all steps of the transaction
+ * @param seed the random seed shared by all steps of the transaction
+ * @param seen the fingerprint of the step's result
+ * @param numbers the sequence values reserved for the step
+ * @param lockedRows the rows that the step locked with SKIP LOCKED, by table
  */
 public record Receipt(
     long clockMillis,
@@ -23,7 +23,7 @@ public record Receipt(
     lockedRows = List.copyOf(lockedRows);
   }
 
-  /** Of a step without numbers and locked rows. */
+  /** Creates a receipt without sequence values or locked rows. */
   public Receipt(long clockMillis, long seed, Fingerprint seen) {
     this(clockMillis, seed, seen, List.of(), List.of());
   }
@@ -36,7 +36,7 @@ public record Receipt(
     return new Receipt(clockMillis, seed, seen, numbers, others);
   }
 
-  /** Without the numbers and locked rows, which stand behind the flags that tell of them. */
+  /** Writes the fixed fields. The caller writes sequence values and locked rows after its flags. */
   void encode(WireWriter out) {
     out.writeVarLong(clockMillis);
     out.writeLong(seed);

@@ -3,8 +3,8 @@ package dev.lockstep.protocol;
 import java.util.Arrays;
 
 /**
- * Rows of a result as they came off the wire: a slice of the frame, decoded by {@link RowReader}
- * only where the application looks. Holds on to the frame's array.
+ * Result rows in their wire encoding: a slice of the frame, which {@link RowReader} decodes on
+ * demand. Retains the frame's array.
  */
 public final class RowBatch {
   public static final RowBatch EMPTY = new RowBatch(0, new byte[0], 0, 0);
@@ -14,7 +14,7 @@ public final class RowBatch {
   private final int offset;
   private final int length;
 
-  /** Takes over the array: the caller does not change it any more. */
+  /** Takes ownership of the array, which the caller must not modify afterwards. */
   public RowBatch(int rowCount, byte[] buffer, int offset, int length) {
     if (rowCount < 0 || offset < 0 || length < 0 || length > buffer.length - offset) {
       throw new IllegalArgumentException(
@@ -46,14 +46,14 @@ public final class RowBatch {
     return length;
   }
 
-  /** These rows and those after them. */
+  /** Returns the concatenation of this batch and {@code next}. */
   public RowBatch followedBy(RowBatch next) {
     byte[] both = Arrays.copyOfRange(buffer, offset, offset + length + next.length);
     System.arraycopy(next.buffer, next.offset, both, length, next.length);
     return new RowBatch(rowCount + next.rowCount, both, 0, both.length);
   }
 
-  /** The first of these rows, so many at most. */
+  /** Returns at most the first {@code count} rows. */
   public RowBatch first(int count, int columns) {
     if (count >= rowCount) {
       return this;
@@ -65,7 +65,7 @@ public final class RowBatch {
     return new RowBatch(count, buffer, offset, in.position() - offset);
   }
 
-  /** The rest behind the {@link #first} of these rows. */
+  /** Returns the rows that follow a prefix obtained from {@link #first}. */
   public RowBatch after(RowBatch first) {
     return new RowBatch(
         rowCount - first.rowCount, buffer, offset + first.length, length - first.length);
@@ -87,7 +87,7 @@ public final class RowBatch {
           Long.toUnsignedString(rowCount) + " rows, the limit is " + Limits.ROWS_MAX);
     }
     int length = in.readCount(Limits.FRAME_BYTES_MAX, "bytes of rows");
-    // A row has a column at least, and a value takes a byte at least.
+    // Every row has at least one column, and every value takes at least one byte.
     if (rowCount > length) {
       throw new ProtocolException(rowCount + " rows in " + length + " bytes");
     }

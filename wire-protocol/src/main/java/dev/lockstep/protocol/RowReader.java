@@ -1,9 +1,8 @@
 package dev.lockstep.protocol;
 
 /**
- * Walks over the rows of a {@link RowBatch} and decodes single columns on demand. A row that was
- * stepped on has been checked as a whole, so reading its columns cannot fail. Not safe for use by
- * several threads.
+ * Iterates over the rows of a {@link RowBatch} and decodes single columns on demand. Moving to a
+ * row validates the whole row, so reading its columns cannot fail. Not thread-safe.
  */
 public final class RowReader {
   private final WireReader in;
@@ -11,7 +10,7 @@ public final class RowReader {
   private final int[] offsets;
   private int rowsLeft;
 
-  /** Where the next row begins. */
+  /** The offset of the next row in the buffer. */
   private int nextRow;
 
   public RowReader(RowBatch batch, int columnCount) {
@@ -27,9 +26,9 @@ public final class RowReader {
   }
 
   /**
-   * Steps to the next row; false after the last.
+   * Moves to the next row, or returns false if there is none.
    *
-   * @throws ProtocolException if the bytes are not rows of so many columns
+   * @throws ProtocolException if the bytes are not rows with the expected number of columns
    */
   public boolean next() {
     in.moveTo(nextRow);
@@ -50,15 +49,15 @@ public final class RowReader {
     nextRow = in.position();
   }
 
-  /** Where the current row is in its batch. */
+  /** Returns the byte offset of the current row, for {@link #moveTo}. */
   public int position() {
     return offsets[0];
   }
 
   /**
-   * Goes to a row that was stepped on before; {@link #rowsLeft} does not follow.
+   * Returns to a row visited earlier, without updating {@link #rowsLeft}.
    *
-   * @param position the row's {@link #position()}, of this reader or another one of the batch
+   * @param position the row's {@link #position()}, from any reader of the same batch
    */
   public void moveTo(int position) {
     in.moveTo(position);
@@ -76,13 +75,13 @@ public final class RowReader {
     return Values.read(in);
   }
 
-  /** The value of a column that is {@link Values#INTEGER}, without an object for it. */
+  /** Returns the value of a {@link Values#INTEGER} column without boxing. */
   public long integer(int column) {
     in.moveTo(offsets[column] + 1);
     return in.readSignedVarLong();
   }
 
-  /** The value of a column that is {@link Values#REAL}, without an object for it. */
+  /** Returns the value of a {@link Values#REAL} column without boxing. */
   public double real(int column) {
     in.moveTo(offsets[column] + 1);
     return in.readDouble();

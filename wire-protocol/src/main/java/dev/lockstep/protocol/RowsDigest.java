@@ -26,7 +26,7 @@ public final class RowsDigest {
     rowCount += batch.rowCount();
   }
 
-  /** The rows so far; adding may go on after this. */
+  /** Returns the count and digest of the rows so far. More rows may be added afterwards. */
   public RowsSeen seen() {
     if (rowCount == 0) {
       return RowsSeen.NONE;

@@ -1,10 +1,10 @@
 package dev.lockstep.protocol;
 
 /**
- * The first rows of a result, as a client has received them.
+ * Identifies the rows of a result that a client has already received.
  *
- * @param count how many; 0 for none
- * @param digest their {@link RowsDigest}; of no meaning if there are none
+ * @param count the number of rows
+ * @param digest the rows' {@link RowsDigest}; meaningless if {@code count} is 0
  */
 public record RowsSeen(long count, Fingerprint digest) {
   public static final RowsSeen NONE = new RowsSeen(0, Fingerprint.ZERO);

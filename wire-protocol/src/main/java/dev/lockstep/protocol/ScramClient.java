@@ -6,8 +6,8 @@ import java.util.Base64;
 import java.util.Map;
 
 /**
- * The client's side of a login with a password that is never sent (RFC 5802). Used once, for one
- * login.
+ * The client side of a SCRAM login (RFC 5802), which never sends the password. Each instance serves
+ * one login.
  */
 public final class ScramClient {
   private static final int NONCE_BYTES = 18;
@@ -19,26 +19,28 @@ public final class ScramClient {
   private byte[] expectedSignature;
 
   /**
-   * @param binding of the TLS connection, by {@link ChannelBinding}; null for plain text
+   * Starts a login.
+   *
+   * @param binding the {@link ChannelBinding} of the TLS connection, or null without TLS
    */
   public ScramClient(ScramPassword password, byte[] binding) {
     this(password, binding, Base64.getEncoder().encodeToString(ScramVerifier.random(NONCE_BYTES)));
   }
 
-  /** As above, for one login with this password. */
+  /** Starts a login without sharing the cached password hash with other logins. */
   public ScramClient(String password, byte[] binding) {
     this(new ScramPassword(password), binding);
   }
 
   ScramClient(ScramPassword password, byte[] binding, String nonce) {
     this.password = password;
-    // With y the node knows, if it does speak TLS, that somebody between the two has hidden it.
+    // The flag "y" lets a node that uses TLS detect a downgrade by a man in the middle.
     this.header = binding == null ? "y,," : "p=" + ChannelBinding.TYPE + ",,";
     this.binding = binding == null ? new byte[0] : binding;
     this.nonce = nonce;
   }
 
-  /** The first message. The user's name stands in Hello. */
+  /** Returns the client-first message. The user name is omitted because {@code Hello} has it. */
   public String first() {
     return header + firstBare();
   }
@@ -48,9 +50,9 @@ public final class ScramClient {
   }
 
   /**
-   * Answers the node's challenge. Takes some milliseconds.
+   * Answers the node's challenge. Takes a few milliseconds.
    *
-   * @throws ProtocolException if the challenge is none, or could serve to find out the password
+   * @throws ProtocolException if the challenge is malformed, or weak enough to expose the password
    */
   public String answer(String challenge) {
     Map<String, String> parts = ScramServer.attributes(challenge);
@@ -80,7 +82,7 @@ public final class ScramClient {
         + Base64.getEncoder().encodeToString(ScramVerifier.xor(clientKey, signature));
   }
 
-  /** Whether the node has proved that it knows the user too. */
+  /** Verifies the server signature, which proves that the node has the user's verifier. */
   public boolean isProof(String signature) {
     return expectedSignature != null
         && MessageDigest.isEqual(

@@ -3,8 +3,8 @@ package dev.lockstep.protocol;
 import java.util.Arrays;
 
 /**
- * A password, with what was computed of it last: a connection that is opened again after a failover
- * does not compute it again. Safe for use by several threads.
+ * A password that caches its last salted hash, so that reconnecting after a failover does not
+ * repeat the key derivation. Thread-safe.
  */
 public final class ScramPassword {
   private final String password;
@@ -25,7 +25,7 @@ public final class ScramPassword {
     return known.key();
   }
 
-  /** Without the password. */
+  /** Returns a placeholder that does not reveal the password. */
   @Override
   public String toString() {
     return "(password)";

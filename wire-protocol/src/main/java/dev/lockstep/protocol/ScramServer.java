@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A node's side of a login (RFC 5802): a few HMACs, so that an event loop may do it. Used once, for
- * one login; each has a nonce of its own, so that nothing heard before is of use.
+ * The server side of a SCRAM login (RFC 5802). It costs only a few HMACs, so it may run on an event
+ * loop. Each instance serves one login and has a fresh nonce to prevent replay attacks.
  */
 public final class ScramServer {
   private static final int NONCE_BYTES = 18;
@@ -23,7 +23,9 @@ public final class ScramServer {
   private String nonce;
 
   /**
-   * @param binding of the TLS connection, by {@link ChannelBinding}; null for plain text
+   * Starts a login.
+   *
+   * @param binding the {@link ChannelBinding} of the TLS connection, or null without TLS
    */
   public ScramServer(ScramVerifier verifier, byte[] binding) {
     this(verifier, binding, Base64.getEncoder().encodeToString(ScramVerifier.random(NONCE_BYTES)));
@@ -36,10 +38,9 @@ public final class ScramServer {
   }
 
   /**
-   * Takes the client's first message.
+   * Processes the client-first message and returns the challenge.
    *
-   * @return the challenge
-   * @throws ProtocolException if it makes no sense, or somebody seems to have changed it
+   * @throws ProtocolException if the message is malformed or appears to have been tampered with
    */
   public String challenge(String first) {
     int flagEnd = first.indexOf(',');
@@ -80,9 +81,9 @@ public final class ScramServer {
   }
 
   /**
-   * Takes the client's answer.
+   * Verifies the client-final message.
    *
-   * @return the node's own proof, or null if the client does not know the password
+   * @return the server signature, or null if the client's proof is wrong
    */
   public String check(String answer) {
     int proofAt = answer.lastIndexOf(",p=");
@@ -103,7 +104,7 @@ public final class ScramServer {
       return null;
     }
     String all = soFar + answer.substring(0, proofAt);
-    // Whatever comes, this exchange is over.
+    // Allow only one attempt per challenge.
     soFar = null;
     byte[] clientKey = ScramVerifier.xor(proof, ScramVerifier.hmac(verifier.storedKey(), all));
     if (!MessageDigest.isEqual(ScramVerifier.hash(clientKey), verifier.storedKey())) {
@@ -112,7 +113,7 @@ public final class ScramServer {
     return "v=" + Base64.getEncoder().encodeToString(ScramVerifier.hmac(verifier.serverKey(), all));
   }
 
-  /** The attribute c: what the client says of the connection, and the connection itself. */
+  /** Returns the SCRAM attribute {@code c}: the GS2 header and the channel binding in Base64. */
   static String bound(String header, byte[] binding) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     bytes.writeBytes(header.getBytes(StandardCharsets.UTF_8));
@@ -120,7 +121,7 @@ public final class ScramServer {
     return Base64.getEncoder().encodeToString(bytes.toByteArray());
   }
 
-  /** {@code a=…,b=…}; the first of each name counts. */
+  /** Parses attributes of the form {@code a=…,b=…}. If a name repeats, its first value wins. */
   static Map<String, String> attributes(String message) {
     Map<String, String> attributes = new HashMap<>();
     for (String part : message.split(",", -1)) {

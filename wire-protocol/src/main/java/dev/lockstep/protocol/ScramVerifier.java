@@ -13,26 +13,26 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * What is kept of a password: enough to check whoever knows it, not enough to log in with
- * (SCRAM-SHA-256, RFC 5802 and 7677). As text it has PostgreSQL's form.
+ * The stored form of a password: sufficient to verify a login, but not to log in (SCRAM-SHA-256,
+ * RFC 5802 and 7677). The text format is PostgreSQL's.
  *
  * @param iterations how often the password is hashed
- * @param salt drawn for this verifier alone
+ * @param salt the random salt, unique to this verifier
  */
 public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[] serverKey) {
-  /** The name of the mechanism. */
+  /** The SASL name of the authentication mechanism. */
   public static final String MECHANISM = "SCRAM-SHA-256";
 
   /**
-   * Stands beside the mechanism if the password is the node's own secret, whoever logs in: the node
-   * belongs to one process, and its cluster has no users.
+   * Announced along with the mechanism if every user logs in with the node's own secret as the
+   * password. Such a node is private to one process, and its cluster has no users.
    */
   public static final String NODE_SECRET = "NODE-SECRET";
 
-  /** What a server may ask for at least; fewer would make guessing cheap. */
+  /** The lowest iteration count accepted from a server. Fewer would make guessing cheap. */
   public static final int ITERATIONS_MIN = 4_096;
 
-  /** And at most: the client's time is not the server's to waste. */
+  /** The highest iteration count accepted from a server, which bounds the client's CPU time. */
   public static final int ITERATIONS_MAX = 1_000_000;
 
   private static final int SALT_BYTES = 16;
@@ -60,13 +60,13 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
   }
 
   /**
-   * What an unknown user is asked with: the same each time, like the salt of a known one, so that
-   * nobody learns who exists.
+   * Returns a fake verifier for an unknown user. Its salt is stable like a real user's, so that
+   * challenges do not reveal which users exist.
    *
-   * @param secret one that all nodes have, and no client
+   * @param secret a secret shared by all nodes and unknown to clients
    */
   public static ScramVerifier ofUnknown(String user, byte[] secret) {
-    // Before there are users, there is no secret either: then nothing is to be hidden.
+    // The secret is empty until the first user exists, and until then there is nothing to hide.
     byte[] key = secret.length == 0 ? new byte[1] : secret;
     byte[] salt = Arrays.copyOf(hmac(key, user), SALT_BYTES);
     return new ScramVerifier(ITERATIONS_MIN, salt, random(KEY_BYTES), random(KEY_BYTES));
@@ -111,13 +111,13 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
         + encoder.encodeToString(serverKey);
   }
 
-  /** Not for logs. */
+  /** Omits the salt and keys, so that they cannot end up in logs. */
   @Override
   public String toString() {
     return MECHANISM;
   }
 
-  /** PBKDF2 of one block (RFC 5802: Hi). */
+  /** Computes one block of PBKDF2, the function that RFC 5802 calls {@code Hi}. */
   static byte[] salted(String password, byte[] salt, int iterations) {
     Mac mac = mac(prepared(password));
     mac.update(salt);
@@ -132,7 +132,9 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
     return result;
   }
 
-  /** What matters of SASLprep (RFC 4013): the same characters, typed differently, are the same. */
+  /**
+   * Normalizes the password's spaces and Unicode form, the essential part of SASLprep (RFC 4013).
+   */
   private static byte[] prepared(String password) {
     String text = Normalizer.normalize(password.replaceAll("\\p{Zs}", " "), Normalizer.Form.NFKC);
     // An empty key is refused by the JDK; zeros at the end do not change an HMAC.

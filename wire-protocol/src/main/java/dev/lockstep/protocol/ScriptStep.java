@@ -4,16 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A step that a transaction has taken before it is resumed: what the client asked for, and what it
- * saw.
+ * A completed transaction step, as sent for replay when the transaction is resumed: the client's
+ * request and a fingerprint of the result. {@code keys}, {@code fetchSize}, {@code maxRows} and
+ * {@code calls} come from the step's {@link ClientMessage.Execute}; {@code seen}, {@code numbers}
+ * and {@code lockedRows} come from its {@link Receipt}.
  *
- * @param keys as in the step's {@link ClientMessage.Execute}
- * @param fetchSize as there
- * @param maxRows as there
- * @param seen from the {@link Receipt} of the step
- * @param numbers from there too
- * @param lockedRows from there too
- * @param fetched the results that came with a cursor
+ * @param fetched how far the client has read each result that has a cursor
  */
 public record ScriptStep(
     GeneratedKeys keys,
@@ -29,12 +25,12 @@ public record ScriptStep(
   private static final int HAS_LOCKED_ROWS = 4;
 
   /**
-   * How much of a result was received.
+   * How much of a result the client has received.
    *
-   * @param result the result's place among those of the step, from 0
-   * @param rows the rows received, those of the first batch included
-   * @param complete whether these were all. In a transaction that may write also if the client has
-   *     closed the result
+   * @param result the zero-based index of the result within its step
+   * @param rows the rows received, including the first batch
+   * @param complete whether all rows were received. In a read-write transaction, also true if the
+   *     client has closed the result
    */
   public record Fetched(int result, RowsSeen rows, boolean complete) {
     void encode(WireWriter out) {
@@ -61,7 +57,7 @@ public record ScriptStep(
     }
   }
 
-  /** A step without numbers and locked rows. */
+  /** Creates a step without sequence values or locked rows. */
   public ScriptStep(
       GeneratedKeys keys,
       int fetchSize,

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** An answer of a node; only a {@link TopologyChanged} comes unasked, with request id 0. */
+/** A node's response. Only {@link TopologyChanged} is sent without a request, with request id 0. */
 public sealed interface ServerMessage extends Message {
 
   static ServerMessage decode(MessageType type, WireReader in) {
@@ -60,13 +60,14 @@ public sealed interface ServerMessage extends Message {
   }
 
   /**
-   * The answer to Hello, or to the last Login.
+   * The response to {@code Hello}, or to the last {@code Login}.
    *
-   * @param version the protocol version that both speak from now on
-   * @param clusterId the cluster; a driver that knew another one under this address must not go on
-   * @param connection number of this connection on the node, for Cancel
-   * @param cancelKey the secret that Cancel must bring
-   * @param proof that the node knows the user, for {@link ScramClient}; empty without a login
+   * @param version the negotiated protocol version
+   * @param clusterId the cluster's id; a driver must not continue if it knew a different cluster at
+   *     this address
+   * @param connection this connection's number on the node, for {@code Cancel}
+   * @param cancelKey the secret that {@code Cancel} must present
+   * @param proof the server signature for {@link ScramClient}; empty without a login
    */
   record Welcome(
       int version,
@@ -79,7 +80,7 @@ public sealed interface ServerMessage extends Message {
       Topology topology,
       String proof)
       implements ServerMessage {
-    /** To a client that need not log in. */
+    /** Creates the response for a client that does not have to log in. */
     public Welcome(
         int version,
         String nodeId,
@@ -134,7 +135,8 @@ public sealed interface ServerMessage extends Message {
   }
 
   /**
-   * The client must log in: first the name of the mechanism, then what is to be answered. → Login.
+   * Asks the client for a {@code Login} message. The first challenge names the mechanism, and the
+   * second carries the SCRAM challenge.
    */
   record Challenge(String text) implements ServerMessage {
     @Override
@@ -170,9 +172,9 @@ public sealed interface ServerMessage extends Message {
   }
 
   /**
-   * A request was carried out that returns nothing.
+   * Acknowledges a request that has no result.
    *
-   * @param appliedIndex log index that the node had applied then
+   * @param appliedIndex the node's applied log index at that time
    */
   record Done(long appliedIndex) implements ServerMessage {
     @Override
@@ -191,12 +193,11 @@ public sealed interface ServerMessage extends Message {
   }
 
   /**
-   * What the statements of an Execute did.
+   * The results of an {@code Execute} request.
    *
-   * @param appliedIndex log index that the result comes from: the own one of a write, the last one
-   *     that a read has seen
-   * @param wrote whether the request was a write, so that it used up its sequence number
-   * @param results one for each statement; for a text of several statements, one for each of these
+   * @param appliedIndex the log index of the write, or the last index that the read has seen
+   * @param wrote whether the request was a write and therefore used up its sequence number
+   * @param results one result per statement, including each statement of a multi-statement text
    */
   record Executed(long appliedIndex, boolean wrote, List<StatementResult> results)
       implements ServerMessage {
@@ -220,7 +221,9 @@ public sealed interface ServerMessage extends Message {
       return new Executed(in.readNonNegativeLong("log index"), in.readBoolean(), decodeResults(in));
     }
 
-    /** The results alone: also what a session keeps of its last write. */
+    /**
+     * Writes only the results. Sessions store the result of their last write in this format too.
+     */
     public static void encodeResults(WireWriter out, List<StatementResult> results) {
       out.writeVarInt(results.size());
       results.forEach(result -> result.encode(out));
@@ -237,10 +240,10 @@ public sealed interface ServerMessage extends Message {
   }
 
   /**
-   * A step of a transaction was taken, whether its statements failed or not.
+   * The response to a transaction step, whether its statements succeeded or failed.
    *
-   * @param executed what the statements did, or null if they failed
-   * @param failure why they failed, of kind STATEMENT, or null
+   * @param executed the results, or null if the statements failed
+   * @param failure the error, of kind STATEMENT, or null if the statements succeeded
    */
   record Stepped(Receipt receipt, Executed executed, Failure failure) implements ServerMessage {
     private static final int FAILED = 1;
@@ -280,7 +283,7 @@ public sealed interface ServerMessage extends Message {
       }
     }
 
-    /** As version 1 or 2 of the protocol has it. */
+    /** Returns a copy without the fields that the given protocol version (1 or 2) lacks. */
     Stepped inVersion(int version) {
       Receipt older = receipt.withLockedRows(List.of());
       return new Stepped(version == 1 ? older.withNumbers(List.of()) : older, executed, failure);
@@ -327,11 +330,11 @@ public sealed interface ServerMessage extends Message {
   }
 
   /**
-   * What a statement is.
+   * The description of a statement, in response to {@code Describe}.
    *
-   * @param writes whether its text goes through the log
-   * @param parameters those it takes, by their numbers
-   * @param columns what it returns; empty if it returns no rows
+   * @param writes whether the SQL text is a write, which goes through the log
+   * @param parameters the statement's parameters, ordered by number
+   * @param columns the result columns; empty if the statement returns no rows
    */
   record Described(boolean writes, List<ValueInfo> parameters, List<DescribedColumn> columns)
       implements ServerMessage {
@@ -371,17 +374,17 @@ public sealed interface ServerMessage extends Message {
   }
 
   /**
-   * A request was not carried out, or a statement failed.
+   * Reports that a request was not carried out, or that a statement failed.
    *
-   * @param kind what the client does about it
-   * @param sqlState five digits or capital letters, as in SQL:2016 part 2, clause 24, or of
-   *     Lockstep's own
+   * @param kind how the client should react
+   * @param sqlState five digits or capital letters: a code from SQL:2016 part 2, clause 24, or one
+   *     of Lockstep's own
    * @param vendorCode SQLite's primary result code, or 0 if the error is not SQLite's
-   * @param message for a person: what happened and what to do; cut to {@link
+   * @param message tells the user what happened and what to do; truncated to {@link
    *     Limits#ERROR_MESSAGE_BYTES_MAX}
-   * @param statement the failing statement of an Execute, counted from 0
-   * @param row the failing parameter row, counted from 0
-   * @param topology who leads now, as far as the node knows
+   * @param statement the zero-based index of the failing statement of an {@code Execute}
+   * @param row the zero-based index of the failing parameter row
+   * @param topology the current leader and members, as far as the node knows
    */
   record Failure(
       FailureKind kind,
@@ -447,7 +450,7 @@ public sealed interface ServerMessage extends Message {
     }
   }
 
-  /** How a node is, as names and texts for people and tests. */
+  /** A node's status as name-value pairs, for operators and tests. */
   record StatusReport(Map<String, String> values) implements ServerMessage {
     public StatusReport {
       values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
@@ -469,16 +472,16 @@ public sealed interface ServerMessage extends Message {
   }
 
   /**
-   * A part of a copy of the node's state.
+   * A chunk of a copy of the node's state.
    *
-   * @param appliedIndex the last entry that the copy holds
-   * @param appliedTerm its term
-   * @param clockMillis the latest clock of all commands up to it
-   * @param digest the running digest after it, 16 bytes
-   * @param totalBytes bytes of the whole copy
-   * @param checksum of the whole copy: murmur3, 128 bits
-   * @param offset where the part begins
-   * @param bytes the part; empty behind the copy's end
+   * @param appliedIndex the index of the last log entry in the copy
+   * @param appliedTerm the term of that entry
+   * @param clockMillis the latest clock value of all commands up to that entry
+   * @param digest the running digest after that entry, 16 bytes
+   * @param totalBytes the size of the whole copy
+   * @param checksum the 128-bit murmur3 hash of the whole copy
+   * @param offset the chunk's offset in the copy
+   * @param bytes the chunk; empty past the end of the copy
    */
   record StatePart(
       long appliedIndex,
@@ -490,7 +493,7 @@ public sealed interface ServerMessage extends Message {
       long offset,
       byte[] bytes)
       implements ServerMessage {
-    /** Bytes of the digest and the checksum. */
+    /** The length of {@code digest} and of {@code checksum}. */
     public static final int DIGEST_BYTES = 16;
 
     public StatePart {
@@ -553,13 +556,13 @@ public sealed interface ServerMessage extends Message {
   }
 
   /**
-   * A part of the content that a node kept at an index.
+   * The digest of a range of rows in the state that a node pinned at a log index.
    *
-   * @param table the table that the part is of; a part is never of two
-   * @param rows rows of the part
-   * @param digest of the part: all names and values, 16 bytes
-   * @param next where the next part begins; empty if this is the last
-   * @param text the part's last row, if that was asked for and there is one
+   * @param table the rows' table; a range never spans two tables
+   * @param rows the number of rows in the range
+   * @param digest a 16-byte hash of all names and values in the range
+   * @param next the start of the next range; empty if this range is the last
+   * @param text the last row of the range, if it was requested and exists
    */
   record Content(String table, int rows, byte[] digest, byte[] next, String text)
       implements ServerMessage {
@@ -607,15 +610,15 @@ public sealed interface ServerMessage extends Message {
   }
 
   /**
-   * Who belongs to the cluster.
+   * The cluster's membership.
    *
-   * @param cluster its name
-   * @param clusterId its id, which no other cluster has
-   * @param database the database that it keeps
-   * @param version grows with each change of the list
-   * @param leader id of the leading node as the answering one knows it, else the empty text
-   * @param settled whether all that was agreed on has taken effect; only the leader knows, any
-   *     other node says false
+   * @param cluster the cluster's name
+   * @param clusterId the cluster's unique id
+   * @param database the name of the cluster's database
+   * @param version increases with each change of the member list
+   * @param leader the leader's id, or empty if the responding node knows no leader
+   * @param settled whether all agreed changes have taken effect; always false unless the leader
+   *     responds
    */
   record Members(
       String cluster,
@@ -658,7 +661,7 @@ public sealed interface ServerMessage extends Message {
     }
   }
 
-  /** Clients of the node, by their numbers. */
+  /** The node's client connections, ordered by connection number. */
   record Connections(List<OpenConnection> connections) implements ServerMessage {
     public Connections {
       connections = List.copyOf(connections);

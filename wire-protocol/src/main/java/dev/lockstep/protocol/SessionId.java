@@ -3,8 +3,8 @@ package dev.lockstep.protocol;
 import java.security.SecureRandom;
 
 /**
- * A session: 128 random bits, chosen by the client, so that opening it twice is opening it once.
- * {@link #NONE} stands for a connection that has not written yet.
+ * Identifies a session by 128 random bits. The client chooses the id, which makes opening a session
+ * idempotent. {@link #NONE} stands for a connection that has not written yet.
  */
 public record SessionId(long high, long low) {
   public static final SessionId NONE = new SessionId(0, 0);

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A statement and the parameters it is run with: once for each row. A statement without parameters
- * has one empty row. The text may hold several statements, if there are no parameters. Of a large
- * message, the rows stay encoded until they are looked at.
+ * A statement and its parameter rows. The statement runs once per row, and has one empty row if it
+ * takes no parameters. A text without parameters may hold several statements. The rows of a large
+ * message stay encoded until they are accessed.
  *
  * @param sql the text as the application gave it
  * @param parameterRows values in the order of the parameters; all rows have the same length. Null,
@@ -16,10 +16,10 @@ import java.util.List;
 public record StatementCall(String sql, List<Object[]> parameterRows) {
   private static final List<Object[]> NO_PARAMETERS = List.<Object[]>of(new Object[0]);
 
-  /** Bytes that the length of a text takes, where it is no more than allowed. */
+  /** The maximum size of the length prefix of an SQL text that is within the limit. */
   private static final int LENGTH_BYTES_MAX = 3;
 
-  /** Parameters of a message that is no longer than this are decoded with it. */
+  /** Parameters of messages up to this size are decoded eagerly. */
   private static final int SMALL_MESSAGE_BYTES = 1 << 10;
 
   public StatementCall {
@@ -48,9 +48,9 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
   }
 
   /**
-   * The same, with the rows of a batch encoded once for all messages that will have them.
+   * Returns an equal call whose batch rows are pre-encoded, for reuse in several messages.
    *
-   * @throws ProtocolException if they are larger than a frame
+   * @throws ProtocolException if the rows are larger than a frame
    */
   public StatementCall encoded() {
     return parameterRows.size() == 1
@@ -61,10 +61,10 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
   }
 
   /**
-   * Writes what {@link #decode} reads.
+   * Writes this call in the format that {@link #decode} reads.
    *
-   * @throws ProtocolException if the text is longer than that takes: it may have been made longer
-   *     than what a client sent
+   * @throws ProtocolException if the SQL is too long to decode, which can happen when a client's
+   *     text has been rewritten
    */
   public void encode(WireWriter out) {
     int start = out.size();
@@ -133,7 +133,7 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
     return calls;
   }
 
-  /** The text as it stands in the log and in errors, cut to a readable length. */
+  /** Returns the SQL truncated to a readable length, for log and error messages. */
   public String abbreviated() {
     return sql.length() <= 200 ? sql : sql.substring(0, 200) + "…";
   }

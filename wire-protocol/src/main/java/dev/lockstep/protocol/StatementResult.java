@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What one statement did.
+ * The result of one statement.
  *
  * @param updateCounts rows changed, for each parameter row; empty for a query
  * @param rows the rows returned (of a query, of RETURNING, or the generated keys asked for), or
@@ -15,7 +15,7 @@ public record StatementResult(long[] updateCounts, RowSet rows) {
   private static final int HAS_ROWS = 1;
 
   /**
-   * Returned rows, or their beginning.
+   * The rows that a statement returned, or the first batch of them.
    *
    * @param generatedKeys whether these are keys asked for by {@link GeneratedKeys} and not rows
    *     that the statement's own text returns

@@ -2,11 +2,11 @@ package dev.lockstep.protocol;
 
 import java.nio.charset.StandardCharsets;
 
-/** Texts that must not be longer than a limit. */
+/** Truncates strings to a size limit. */
 final class Texts {
   private Texts() {}
 
-  /** The text, or its beginning that takes at most so many bytes in UTF-8. */
+  /** Returns the longest prefix of the text that takes at most {@code bytesMax} bytes in UTF-8. */
   static String cut(String text, int bytesMax) {
     // No character takes more than three bytes (a pair of surrogates takes four).
     if (text.length() <= bytesMax / 3) {

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who the members of a database are and who leads, as the sending node knows it.
+ * A database's members and leader, as known to the sending node.
  *
- * @param term the Raft term the leader is known from; of two topologies the one of the later term
- *     says who leads
- * @param leader the leading node's id, or the empty text while none is known
- * @param version of the list of members; of two topologies the one of the greater version says who
- *     they are
+ * @param term the Raft term of the leader information; the later term wins when topologies disagree
+ *     on the leader
+ * @param leader the leader's node id, or empty if unknown
+ * @param version the version of the member list; the greater version wins when topologies disagree
+ *     on the members
  */
 public record Topology(long term, String leader, long version, List<Member> members) {
   public static final Topology UNKNOWN = new Topology(0, "", List.of());
 
-  /** With members that never changed. */
+  /** Creates a topology whose member list has never changed (version 0). */
   public Topology(long term, String leader, List<Member> members) {
     this(term, leader, 0, members);
   }

@@ -1,10 +1,10 @@
 package dev.lockstep.protocol;
 
-/** Whether transactions that may write take turns. */
+/** The concurrency control of read-write transactions. */
 public enum TransactionMode {
-  /** They do, first come first served, from their first statement on. */
+  /** Transactions wait for each other, first come first served, from their first statement on. */
   QUEUED(0),
-  /** They do not: of two that disagree, the one that commits later is rolled back with 40001. */
+  /** Transactions do not wait. In a conflict, the later committer is rolled back with 40001. */
   OPTIMISTIC(1);
 
   private final int code;

@@ -1,15 +1,15 @@
 package dev.lockstep.protocol;
 
 /**
- * What a transaction begins with. A limit of 0 is the node's own; one beyond the node's is cut to
- * it.
+ * The mode and limits of a transaction. A limit of 0 selects the node's limit, and larger values
+ * are capped at the node's limit.
  *
- * @param totalMillisMax time from the first step to the commit
- * @param idleMillisMax time between two requests
- * @param turnMillisMax time that one request may wait for the transaction's turn
- * @param stepsMax requests
- * @param scriptBytesMax bytes of the statements with their parameters
- * @param resultBytesMax bytes of the rows that one request shows, or {@link #ANY_SIZE}
+ * @param totalMillisMax the time from the first request to the commit
+ * @param idleMillisMax the time between two requests
+ * @param turnMillisMax how long one request may wait for other transactions
+ * @param stepsMax the number of requests
+ * @param scriptBytesMax the total size of the statements and their parameters
+ * @param resultBytesMax the size of the rows that one request returns, or {@link #ANY_SIZE}
  */
 public record TransactionOptions(
     TransactionMode mode,
@@ -19,10 +19,12 @@ public record TransactionOptions(
     int stepsMax,
     int scriptBytesMax,
     int resultBytesMax) {
-  /** As {@code resultBytesMax}: a result that is too large for an answer may have a cursor. */
+  /**
+   * The value of {@code resultBytesMax} that allows a cursor for results larger than one response.
+   */
   public static final int ANY_SIZE = Integer.MAX_VALUE;
 
-  /** Takes turns, within the limits of the node. */
+  /** Queued mode with the node's own limits. */
   public static final TransactionOptions DEFAULT =
       new TransactionOptions(TransactionMode.QUEUED, 0, 0, 0, 0, 0, 0);
 

@@ -3,10 +3,10 @@ package dev.lockstep.protocol;
 import java.util.Objects;
 
 /**
- * What is known of the values of a column of a result, or of a parameter.
+ * The type and nullability of a result column or parameter.
  *
- * @param type in the words in which columns are declared; {@code ANY} if nothing is known
- * @param nullability of a parameter: whether NULL is refused
+ * @param type the type name as in a column declaration; {@code ANY} if unknown
+ * @param nullability for a parameter, whether NULL is accepted
  */
 public record ValueInfo(String type, Nullability nullability) {
   public static final ValueInfo UNKNOWN = new ValueInfo("ANY", Nullability.UNKNOWN);

@@ -54,7 +54,7 @@ public final class Values {
     out.writeBytes(value);
   }
 
-  /** What {@link #write} takes, unless it is a text that is not ASCII. */
+  /** Returns the number of bytes that {@link #write} produces, assuming that text is ASCII. */
   static long expectedBytes(Object value) {
     if (value instanceof Long integer) {
       return 1 + bytesOfNumber((integer << 1) ^ (integer >> 63));
@@ -82,7 +82,7 @@ public final class Values {
     };
   }
 
-  /** Moves past one value without making an object of it. */
+  /** Skips one value without allocating. */
   public static void skip(WireReader in) {
     int tag = in.readByte();
     switch (tag) {
@@ -94,7 +94,7 @@ public final class Values {
     }
   }
 
-  /** A row: values without a count before them; the reader knows how many there are. */
+  /** Writes a row's values without a count. The reader must know the number of columns. */
   public static void writeRow(WireWriter out, Object[] row) {
     for (Object value : row) {
       write(out, value);

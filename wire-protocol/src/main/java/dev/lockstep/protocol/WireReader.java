@@ -3,9 +3,9 @@ package dev.lockstep.protocol;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads what {@link WireWriter} wrote from a part of a byte array. Whatever is wrong with the bytes
- * is a {@link ProtocolException}; no length is trusted before it was compared with its limit and
- * with the bytes that are left. Not safe for use by several threads.
+ * Reads {@link WireWriter}'s encodings from a slice of a byte array. Malformed input causes a
+ * {@link ProtocolException}. Every length is checked against its limit and the remaining bytes
+ * before use. Not thread-safe.
  */
 public final class WireReader {
   private final byte[] buffer;
@@ -77,7 +77,7 @@ public final class WireReader {
   }
 
   /**
-   * An unsigned integer that fits a Java {@code long}.
+   * Reads an unsigned varint that must fit a Java {@code long}.
    *
    * @param what names the number in the error
    */
@@ -90,10 +90,10 @@ public final class WireReader {
   }
 
   /**
-   * An unsigned integer that is no count of things to follow.
+   * Reads an unsigned varint. Use {@link #readCount} for the number of elements that follow.
    *
-   * @param max the greatest one allowed
-   * @param what names the number in the error
+   * @param max the greatest value allowed
+   * @param what names the number in error messages
    */
   public int readNonNegativeInt(int max, String what) {
     long value = readVarLong();
@@ -114,10 +114,10 @@ public final class WireReader {
   }
 
   /**
-   * A count of things that each take at least one byte.
+   * Reads the number of elements that follow, each of which must take at least one byte.
    *
-   * @param max the named limit
-   * @param what names the things in the error
+   * @param max the greatest count allowed
+   * @param what names the elements in error messages
    */
   public int readCount(int max, String what) {
     long count = readVarLong();
@@ -151,17 +151,17 @@ public final class WireReader {
     position += length;
   }
 
-  /** Goes to a position from which was read before. */
+  /** Seeks to a position that has been read before. */
   void moveTo(int newPosition) {
     position = newPosition;
   }
 
-  /** The array that is read from; for those who keep a slice of it. */
+  /** Returns the underlying array, for callers that keep a slice of it. */
   byte[] buffer() {
     return buffer;
   }
 
-  /** Fails if something is left: a message ends where its frame ends. */
+  /** Fails if unread bytes remain, since a message must end where its frame ends. */
   public void expectEnd() {
     if (position != end) {
       throw new ProtocolException(remaining() + " bytes after the end of the message");

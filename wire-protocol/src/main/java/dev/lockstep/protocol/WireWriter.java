@@ -15,15 +15,13 @@ public final class WireWriter {
   private final int bytesMax;
   private final Growth growth;
 
-  // Of sizeOf.
+  // Whether byte arrays are only counted instead of copied, for {@link #sizeOf}.
   private boolean counts;
   private int countedBytes;
 
-  /** Hears of the memory that a writer is about to take. */
+  /** A callback that is notified before a writer allocates memory. */
   public interface Growth {
-    /**
-     * @param bytes more than before; throws whatever is to keep the writer from taking them
-     */
+    /** Accounts for {@code bytes} additional bytes, or throws to prevent the allocation. */
     void take(int bytes);
   }
 
@@ -45,10 +43,10 @@ public final class WireWriter {
   }
 
   /**
-   * How many bytes something takes. Arrays in it are counted, not copied.
+   * Returns the size of the encoder's output. Byte arrays are counted, not copied.
    *
-   * @param encoder only appends to the writer
-   * @throws ProtocolException if they are more than allowed
+   * @param encoder must only append to the writer
+   * @throws ProtocolException if the size exceeds {@code bytesMax}
    */
   public static int sizeOf(Consumer<WireWriter> encoder, int bytesMax) {
     WireWriter out = new WireWriter(256, bytesMax);
@@ -61,12 +59,12 @@ public final class WireWriter {
     return size + countedBytes;
   }
 
-  /** Forgets what was written; the memory stays for the next use. */
+  /** Discards the content but keeps the buffer for reuse. */
   public void reset() {
     size = 0;
   }
 
-  /** Forgets everything from the given size on: undoes a partly written element. */
+  /** Discards all bytes from {@code newSize} on, to undo a partly written element. */
   public void truncate(int newSize) {
     if (newSize < 0 || newSize > size) {
       throw new IllegalArgumentException("cannot truncate " + size + " bytes to " + newSize);
@@ -113,7 +111,7 @@ public final class WireWriter {
     size += 8;
   }
 
-  /** An unsigned integer; a negative argument takes ten bytes. */
+  /** Writes an unsigned varint. A negative argument takes ten bytes. */
   public void writeVarLong(long value) {
     ensure(10);
     while ((value & ~0x7FL) != 0) {
@@ -123,7 +121,7 @@ public final class WireWriter {
     buffer[size++] = (byte) value;
   }
 
-  /** A count or length; never negative. */
+  /** Writes a count or length, which must not be negative. */
   public void writeVarInt(int value) {
     if (value < 0) {
       throw new IllegalArgumentException("negative count " + value);
@@ -139,18 +137,18 @@ public final class WireWriter {
     writeLong(Double.doubleToRawLongBits(value));
   }
 
-  /** A length and that many bytes. */
+  /** Writes the bytes with a length prefix. */
   public void writeBytes(byte[] value) {
     writeBytes(value, 0, value.length);
   }
 
-  /** A length and that many bytes. */
+  /** Writes a slice of the array with a length prefix. */
   public void writeBytes(byte[] value, int offset, int length) {
     writeVarInt(length);
     writeRaw(value, offset, length);
   }
 
-  /** Bytes without a length before them. */
+  /** Writes bytes without a length prefix. */
   public void writeRaw(byte[] value, int offset, int length) {
     if (counts) {
       checkRoom(length);
@@ -162,10 +160,10 @@ public final class WireWriter {
     size += length;
   }
 
-  /** A length in bytes and the text in UTF-8; an unpaired surrogate becomes {@code ?}. */
+  /** Writes length-prefixed UTF-8. An unpaired surrogate becomes {@code ?}. */
   public void writeString(String value) {
     int length = value.length();
-    // The common text is short and ASCII: written in one pass, without an array in between.
+    // Fast path for short ASCII strings: one pass, without a temporary array.
     if (length < 128) {
       ensure(length + 1);
       int start = size + 1;
@@ -183,8 +181,8 @@ public final class WireWriter {
   }
 
   /**
-   * As {@link #writeString}, of a text that is ASCII. It needs exactly as much room, too: whether a
-   * result is too large must not differ between versions.
+   * Like {@link #writeString}, for ASCII bytes. Requires exactly the same capacity, because
+   * versions must agree on whether a result is too large.
    */
   public void writeAscii(byte[] text) {
     if (text.length < 128) {

@@ -8,22 +8,21 @@ import java.util.Arrays;
 import java.util.Base64;
 
 /**
- * How far the clocks of a time zone are from UTC, from 1970 to 2038. That is all that SQLite's
- * {@code localtime} asks: it takes other years for one of these. The driver sends it once for each
- * connection, and writes carry it in the log, so that the answer does not depend on what a node
- * knows of time zones.
+ * A time zone's UTC offsets from 1970 to 2038. SQLite's {@code localtime} needs no more, since it
+ * maps other years into this range. The driver sends the offsets once per connection, and writes
+ * carry them in the log, so that results do not depend on a node's time zone database.
  */
 public final class ZoneOffsets {
-  /** The property of a {@link ClientMessage.Hello} that has it, as {@link #toText}. */
+  /** The {@link ClientMessage.Hello} property that carries the offsets, as {@link #toText}. */
   public static final String PROPERTY = "localtime";
 
-  /** 2038-01-18 00:00 UTC, in seconds since 1970. SQLite asks for nothing behind it. */
+  /** 2038-01-18 00:00 UTC in epoch seconds. SQLite never looks up a later time. */
   public static final long LAST_SECOND = 2_147_385_600L;
 
   /** Stands for a zone that the leader has left out, since the statement seemed to need none. */
   public static final ZoneOffsets LEFT_OUT = new ZoneOffsets(new byte[0], new long[0], new int[1]);
 
-  /** Bytes of an encoded one. */
+  /** The maximum size of the encoded offsets. */
   public static final int BYTES_MAX = 4 << 10;
 
   private static final int CHANGES_MAX = 1_000;
@@ -31,10 +30,10 @@ public final class ZoneOffsets {
 
   private final byte[] encoded;
 
-  /** When the clocks were changed, in seconds since 1970, rising. */
+  /** The times at which the offset changes, in epoch seconds and ascending order. */
   private final long[] changes;
 
-  /** Seconds ahead of UTC: the first before all changes, then one behind each. */
+  /** The offsets from UTC in seconds: the initial offset, then the offset after each change. */
   private final int[] offsets;
 
   private ZoneOffsets(byte[] encoded, long[] changes, int[] offsets) {
@@ -43,7 +42,7 @@ public final class ZoneOffsets {
     this.offsets = offsets;
   }
 
-  /** Null for a zone that is always UTC. */
+  /** Returns the zone's offsets, or null if the zone always equals UTC. */
   public static ZoneOffsets of(ZoneId zone) {
     ZoneRules rules = zone.getRules();
     long[] changes = new long[CHANGES_MAX];
@@ -67,7 +66,7 @@ public final class ZoneOffsets {
   }
 
   private static byte[] encode(long[] changes, int[] offsets) {
-    // All of them are whole hours in most zones, which makes the numbers small.
+    // Divide times and offsets by their common unit, an hour in most zones, to shorten the varints.
     long unit = DAY_SECONDS;
     for (long change : changes) {
       unit = commonDivisor(unit, change);
@@ -95,7 +94,7 @@ public final class ZoneOffsets {
   /**
    * Reads what {@link #encode(WireWriter)} wrote.
    *
-   * @throws ProtocolException if it makes no sense
+   * @throws ProtocolException if the bytes are malformed
    */
   public static ZoneOffsets decode(WireReader in) {
     return of(in.readBytes(BYTES_MAX, "bytes of a time zone"));
@@ -143,9 +142,9 @@ public final class ZoneOffsets {
   }
 
   /**
-   * Reads what {@link #toText} gave.
+   * Parses the output of {@link #toText}.
    *
-   * @throws ProtocolException if it makes no sense
+   * @throws ProtocolException if the text is malformed
    */
   public static ZoneOffsets parse(String text) {
     try {
