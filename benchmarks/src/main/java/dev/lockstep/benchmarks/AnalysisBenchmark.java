@@ -1,9 +1,9 @@
 package dev.lockstep.benchmarks;
 
-import dev.lockstep.sql.Analysis;
-import dev.lockstep.sql.DescribedStatement;
-import dev.lockstep.sql.SqliteWriter;
-import dev.lockstep.sql.StatementAnalyzer;
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.statement.DescribedStatement;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package dev.lockstep.benchmarks;
 
-import dev.lockstep.server.node.NewCluster;
 import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.runtime.NewCluster;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package dev.lockstep.cli;
 
-import dev.lockstep.cli.load.ImportCommand;
+import dev.lockstep.cli.importer.ImportCommand;
 import dev.lockstep.cli.shell.SqlCommand;
 import picocli.CommandLine;
 

@@ -1,11 +1,11 @@
 package dev.lockstep.embedded;
 
 import dev.lockstep.server.disk.Fsync;
+import dev.lockstep.server.disk.PrivateFiles;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.NodeSecurity;
 import dev.lockstep.server.node.Secret;
-import dev.lockstep.server.state.PrivateFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Reader;

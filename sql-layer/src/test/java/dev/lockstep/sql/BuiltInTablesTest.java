@@ -3,6 +3,11 @@ package dev.lockstep.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.Statement;

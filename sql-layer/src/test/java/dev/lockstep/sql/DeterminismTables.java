@@ -9,21 +9,21 @@ import java.util.List;
 /**
  * The tables of {@code docs/design/DETERMINISM.md}, and the functions of SQLite that need nothing.
  */
-final class DeterminismTables {
+public final class DeterminismTables {
   private static final Path PAGE = Path.of("..", "docs", "design", "DETERMINISM.md");
   private static final Path OTHERS = Path.of("src/test/resources/deterministic-functions.md");
 
   private DeterminismTables() {}
 
   /** A function with one number of arguments, as SQLite's list of functions gives it. */
-  record Function(String name, int arguments, List<String> cells) {
-    String key() {
+  public record Function(String name, int arguments, List<String> cells) {
+    public String key() {
       return name + " " + arguments;
     }
   }
 
   /** The functions of such a table, which are written as {@code name/1,2}. */
-  static List<Function> functions(String firstHeader) throws IOException {
+  public static List<Function> functions(String firstHeader) throws IOException {
     List<Function> functions = new ArrayList<>();
     for (List<String> cells : rows(firstHeader)) {
       String function = cells.get(0);
@@ -48,7 +48,7 @@ final class DeterminismTables {
    * The cells of the rows of the table whose header begins with the given cell. A row whose first
    * cell has several names stands for as many rows.
    */
-  static List<List<String>> rows(String firstHeader) throws IOException {
+  public static List<List<String>> rows(String firstHeader) throws IOException {
     List<List<String>> rows = new ArrayList<>();
     boolean inside = false;
     List<String> lines = new ArrayList<>(Files.readAllLines(PAGE));

@@ -3,6 +3,10 @@ package dev.lockstep.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.Cancellation;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.StatementException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,7 +156,7 @@ final class LongTextTest {
   }
 
   /** Holds up whoever works for it, at the first look after it has got a connection. */
-  private static Patience holding(CountDownLatch begun, CountDownLatch go) {
+  private static Cancellation holding(CountDownLatch begun, CountDownLatch go) {
     return () -> {
       if (StackWalker.getInstance()
           .walk(frames -> frames.anyMatch(f -> f.getClassName().endsWith("TextAnalysis")))) {

@@ -2,6 +2,8 @@ package dev.lockstep.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.SqliteWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

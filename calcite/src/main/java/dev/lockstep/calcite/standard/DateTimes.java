@@ -1,8 +1,8 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.SqlNames;
 import dev.lockstep.sql.standard.InvalidStatementException;
 import dev.lockstep.sql.standard.UntranslatableException;
+import dev.lockstep.sql.text.SqlNames;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalTime;

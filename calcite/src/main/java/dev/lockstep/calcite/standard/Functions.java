@@ -1,7 +1,7 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.SqlNames;
 import dev.lockstep.sql.standard.UntranslatableException;
+import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

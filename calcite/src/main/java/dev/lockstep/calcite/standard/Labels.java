@@ -1,8 +1,8 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.SqlNames;
-import dev.lockstep.sql.SqlToken;
-import dev.lockstep.sql.SqlTokens;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

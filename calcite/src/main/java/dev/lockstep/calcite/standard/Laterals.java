@@ -1,8 +1,8 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.SqlNames;
 import dev.lockstep.sql.standard.InvalidStatementException;
 import dev.lockstep.sql.standard.UntranslatableException;
+import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.SqlToken;
-import dev.lockstep.sql.SqlTokens;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

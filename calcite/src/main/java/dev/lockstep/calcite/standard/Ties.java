@@ -1,7 +1,7 @@
 package dev.lockstep.calcite.standard;
 
-import dev.lockstep.sql.SqlNames;
 import dev.lockstep.sql.standard.UntranslatableException;
+import dev.lockstep.sql.text.SqlNames;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;

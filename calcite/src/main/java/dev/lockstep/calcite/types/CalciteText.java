@@ -1,8 +1,8 @@
 package dev.lockstep.calcite.types;
 
 import dev.lockstep.calcite.standard.ParserText;
-import dev.lockstep.sql.SqlNames;
-import dev.lockstep.sql.SqlToken;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.types.NumberedText;
 import dev.lockstep.sql.types.UntypedException;
 import java.util.ArrayList;

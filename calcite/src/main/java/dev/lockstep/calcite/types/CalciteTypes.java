@@ -2,7 +2,7 @@ package dev.lockstep.calcite.types;
 
 import dev.lockstep.calcite.standard.ParserText;
 import dev.lockstep.calcite.standard.StandardParser;
-import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.types.AffinityTypes;
 import dev.lockstep.sql.types.CatalogTable;
 import dev.lockstep.sql.types.ExpressionTypes;

@@ -9,7 +9,7 @@ import static dev.lockstep.sql.types.ValueType.NUMERIC;
 import static dev.lockstep.sql.types.ValueType.REAL;
 import static dev.lockstep.sql.types.ValueType.TEXT;
 
-import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.types.ValueType;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.lockstep.calcite.types;
 import dev.lockstep.calcite.types.TypedOperator.Arguments;
 import dev.lockstep.calcite.types.TypedOperator.Result;
 import dev.lockstep.calcite.types.TypedOperator.Rule;
-import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.types.Nullability;
 import dev.lockstep.sql.types.ParameterTypes;
 import dev.lockstep.sql.types.TypedQueries;

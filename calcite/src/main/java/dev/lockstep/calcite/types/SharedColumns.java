@@ -1,6 +1,6 @@
 package dev.lockstep.calcite.types;
 
-import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.types.CatalogTable;
 import dev.lockstep.sql.types.UntypedException;
 import java.sql.SQLException;

@@ -4,7 +4,7 @@ import dev.lockstep.calcite.standard.ParserText;
 import dev.lockstep.calcite.types.TypedOperator.Arguments;
 import dev.lockstep.calcite.types.TypedOperator.Result;
 import dev.lockstep.calcite.types.TypedOperator.Rule;
-import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.types.CatalogTable;
 import dev.lockstep.sql.types.ParameterTypes;
 import dev.lockstep.sql.types.SqlCatalog;

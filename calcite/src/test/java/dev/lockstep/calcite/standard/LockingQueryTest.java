@@ -3,12 +3,12 @@ package dev.lockstep.calcite.standard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.AnalyzedStatement;
-import dev.lockstep.sql.RowLock;
-import dev.lockstep.sql.RowLock.WhenTaken;
-import dev.lockstep.sql.SqliteWriter;
-import dev.lockstep.sql.StatementAnalyzer;
-import dev.lockstep.sql.StatementException;
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.RowLock;
+import dev.lockstep.sql.statement.RowLock.WhenTaken;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

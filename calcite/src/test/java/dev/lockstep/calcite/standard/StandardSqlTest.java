@@ -3,10 +3,10 @@ package dev.lockstep.calcite.standard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.sql.AnalyzedStatement;
-import dev.lockstep.sql.StatementAnalyzer;
-import dev.lockstep.sql.StatementException;
-import dev.lockstep.sql.StatementKind;
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.text.StatementKind;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

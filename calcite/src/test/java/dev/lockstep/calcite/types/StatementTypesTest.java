@@ -2,11 +2,11 @@ package dev.lockstep.calcite.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.DescribedStatement;
-import dev.lockstep.sql.SchemaDescriber;
-import dev.lockstep.sql.SqliteWriter;
-import dev.lockstep.sql.StatementAnalyzer;
-import dev.lockstep.sql.StatementKind;
+import dev.lockstep.sql.analysis.SchemaDescriber;
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.statement.DescribedStatement;
+import dev.lockstep.sql.text.StatementKind;
 import dev.lockstep.sql.types.Nullability;
 import dev.lockstep.sql.types.StatementTypes.ResultColumn;
 import dev.lockstep.sql.types.ValueType;

@@ -1,7 +1,7 @@
 package dev.lockstep.cli.shell;
 
-import dev.lockstep.cli.load.ImportException;
-import dev.lockstep.cli.load.RowImport;
+import dev.lockstep.cli.importer.ImportException;
+import dev.lockstep.cli.importer.RowImport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -241,8 +241,8 @@ final class Commands {
   }
 
   private void runFile(Path file) throws SQLException, CommandException {
-    try (Script script = new Script(Files.newBufferedReader(file))) {
-      for (Script.Item item = script.next(); item != null; item = script.next()) {
+    try (ScriptReader script = new ScriptReader(Files.newBufferedReader(file))) {
+      for (ScriptReader.Item item = script.next(); item != null; item = script.next()) {
         try {
           shell.run(item);
         } catch (SQLException e) {

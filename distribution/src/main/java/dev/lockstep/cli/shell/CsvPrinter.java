@@ -42,7 +42,7 @@ final class CsvPrinter implements RowPrinter {
     if (value == null) {
       return "";
     }
-    String whole = Texts.whole(value);
+    String whole = ValueTexts.whole(value);
     String text = forSpreadsheets && isFormula(value) ? "'" + whole : whole;
     boolean quoted =
         text.isEmpty()

@@ -61,8 +61,9 @@ final class InteractiveShell {
       return false;
     }
     String command = Commands.ofWord(typed);
-    try (Script script = new Script(new StringReader(command == null ? typed : command))) {
-      for (Script.Item item = script.next(); item != null; item = script.next()) {
+    try (ScriptReader script =
+        new ScriptReader(new StringReader(command == null ? typed : command))) {
+      for (ScriptReader.Item item = script.next(); item != null; item = script.next()) {
         shell.run(item);
       }
     } catch (Commands.QuitException e) {
@@ -70,7 +71,7 @@ final class InteractiveShell {
     } catch (CommandException | IOException e) {
       out.println("error: " + e.getMessage());
     } catch (SQLException e) {
-      out.println("error " + e.getSQLState() + ": " + Texts.shown(e.getMessage()));
+      out.println("error " + e.getSQLState() + ": " + ValueTexts.shown(e.getMessage()));
       reconnect(shell, out);
     }
     return true;

@@ -45,8 +45,8 @@ final class JsonPrinter implements RowPrinter {
       return "null";
     }
     return value instanceof Number || value instanceof Boolean
-        ? Texts.whole(value)
-        : text(Texts.whole(value));
+        ? ValueTexts.whole(value)
+        : text(ValueTexts.whole(value));
   }
 
   static String text(String text) {

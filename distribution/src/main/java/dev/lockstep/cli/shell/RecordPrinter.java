@@ -17,7 +17,9 @@ final class RecordPrinter implements RowPrinter {
   public void columns(List<String> given) {
     int width = given.stream().mapToInt(String::length).max().orElse(0);
     names =
-        given.stream().map(name -> Texts.shown(name) + " ".repeat(width - name.length())).toList();
+        given.stream()
+            .map(name -> ValueTexts.shown(name) + " ".repeat(width - name.length()))
+            .toList();
   }
 
   @Override
@@ -25,7 +27,7 @@ final class RecordPrinter implements RowPrinter {
     rows++;
     out.println("--- row " + rows);
     for (int i = 0; i < values.size(); i++) {
-      out.println(names.get(i) + " | " + Texts.shown(values.get(i)));
+      out.println(names.get(i) + " | " + ValueTexts.shown(values.get(i)));
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.lockstep.cli.shell;
 
-import dev.lockstep.cli.load.Import;
-import dev.lockstep.cli.load.ImportException;
+import dev.lockstep.cli.importer.Import;
+import dev.lockstep.cli.importer.ImportException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -129,7 +129,7 @@ final class Shell implements AutoCloseable {
   }
 
   /** Runs a statement, or a command, and prints what it gives. */
-  void run(Script.Item item) throws SQLException, CommandException {
+  void run(ScriptReader.Item item) throws SQLException, CommandException {
     if (item.isCommand()) {
       commands.run(item.text());
     } else {

@@ -176,8 +176,8 @@ public final class SqlCommand implements Callable<Integer> {
   }
 
   private int run(Shell shell, Reader text, String where) throws SQLException, IOException {
-    try (Script script = new Script(text)) {
-      for (Script.Item item = script.next(); item != null; item = script.next()) {
+    try (ScriptReader script = new ScriptReader(text)) {
+      for (ScriptReader.Item item = script.next(); item != null; item = script.next()) {
         String place = where + "line " + item.line() + ": ";
         try {
           shell.run(item);

@@ -24,7 +24,7 @@ final class TablePrinter implements RowPrinter {
 
   @Override
   public void columns(List<String> given) {
-    names = given.stream().map(Texts::shown).toList();
+    names = given.stream().map(ValueTexts::shown).toList();
     widths = names.stream().mapToInt(TablePrinter::width).toArray();
   }
 
@@ -43,7 +43,7 @@ final class TablePrinter implements RowPrinter {
 
   private void printKept() {
     List<List<String>> texts =
-        kept.stream().map(row -> row.stream().map(Texts::shown).toList()).toList();
+        kept.stream().map(row -> row.stream().map(ValueTexts::shown).toList()).toList();
     for (List<String> row : texts) {
       for (int i = 0; i < widths.length; i++) {
         widths[i] = Math.max(widths[i], width(row.get(i)));

@@ -219,7 +219,7 @@ final class SqlCommandIT {
       cluster.kill(followers.get(0));
       cluster.kill(leader);
 
-      shell.run(new Script.Item("\\nodes", 1));
+      shell.run(new ScriptReader.Item("\\nodes", 1));
 
       assertThat(out.toString()).contains("does not answer", "(3 rows)").doesNotContain("leader");
       try (NameCompleter names = new NameCompleter(shell::connectToAny)) {
@@ -243,7 +243,7 @@ final class SqlCommandIT {
       assertThatThrownBy(
               () ->
                   shell.run(
-                      new Script.Item(
+                      new ScriptReader.Item(
                           "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i <"
                               + " 5000) SELECT i FROM n",
                           1)))
@@ -277,7 +277,7 @@ final class SqlCommandIT {
           CompletableFuture.runAsync(
               () -> {
                 try {
-                  shell.run(new Script.Item("\\import " + file + " many", 1));
+                  shell.run(new ScriptReader.Item("\\import " + file + " many", 1));
                 } catch (SQLException | CommandException e) {
                   throw new CompletionException(e);
                 }
@@ -307,11 +307,11 @@ final class SqlCommandIT {
         "CREATE TABLE owner (id INTEGER PRIMARY KEY); CREATE TABLE pet (owner INT REFERENCES owner"
             + " DEFERRABLE INITIALLY DEFERRED)");
     try (Shell shell = shell(new PrintWriter(new StringWriter()))) {
-      shell.run(new Script.Item("BEGIN", 1));
-      shell.run(new Script.Item("INSERT INTO pet VALUES (7)", 1));
+      shell.run(new ScriptReader.Item("BEGIN", 1));
+      shell.run(new ScriptReader.Item("INSERT INTO pet VALUES (7)", 1));
       assertThat(shell.inTransaction()).isTrue();
 
-      assertThatThrownBy(() -> shell.run(new Script.Item("COMMIT", 1)))
+      assertThatThrownBy(() -> shell.run(new ScriptReader.Item("COMMIT", 1)))
           .isInstanceOf(SQLException.class);
 
       assertThat(shell.inTransaction()).isFalse();

@@ -8,7 +8,7 @@ final class WholeScript {
   private WholeScript() {}
 
   static void read(String text) throws IOException {
-    try (Script script = new Script(new StringReader(text))) {
+    try (ScriptReader script = new ScriptReader(new StringReader(text))) {
       while (script.next() != null) {
         // Only read.
       }

@@ -48,7 +48,7 @@ final class Link implements Closeable {
    *
    * @param tls null for plain text
    * @param topologyListener told what the node says of its cluster
-   * @throws RefusedException if the node does not want this client
+   * @throws HandshakeRefusedException if the node does not want this client
    */
   Link(
       NodeAddress address,
@@ -73,7 +73,7 @@ final class Link implements Closeable {
       }
       if (answer instanceof Failure failure) {
         topologyListener.accept(failure.topology());
-        throw new RefusedException(address, failure);
+        throw new HandshakeRefusedException(address, failure);
       }
       if (!(answer instanceof Welcome greeting)) {
         throw new IOException(
@@ -84,7 +84,7 @@ final class Link implements Closeable {
             "28000", "the server does not know the password, so it is not a node of this cluster");
       }
       if (greeting.version() < hello.versionMin() || greeting.version() > hello.versionMax()) {
-        throw new RefusedException(
+        throw new HandshakeRefusedException(
             address,
             new Failure(
                 FailureKind.PROTOCOL,
@@ -126,8 +126,9 @@ final class Link implements Closeable {
     }
   }
 
-  private RefusedException refusal(String sqlState, String why) {
-    return new RefusedException(address, new Failure(FailureKind.STATEMENT, sqlState, why));
+  private HandshakeRefusedException refusal(String sqlState, String why) {
+    return new HandshakeRefusedException(
+        address, new Failure(FailureKind.STATEMENT, sqlState, why));
   }
 
   NodeAddress address() {

@@ -37,7 +37,7 @@ final class NodeFinder {
   private final Hello hello;
 
   /** The latest refusal by a node that has too many connections, or null. */
-  private volatile RefusedException full;
+  private volatile HandshakeRefusedException full;
 
   NodeFinder(Cluster cluster, ClientOptions options) {
     this.cluster = cluster;
@@ -85,7 +85,7 @@ final class NodeFinder {
     for (NodeAddress address : followers) {
       try {
         return Optional.of(open(address, deadline));
-      } catch (RefusedException e) {
+      } catch (HandshakeRefusedException e) {
         throwIfFinal(e, false);
       } catch (IOException e) {
         DriverLog.fine("follower cannot be reached", e);
@@ -133,7 +133,8 @@ final class NodeFinder {
       link = connect(address, timeoutMillis);
     } catch (IOException e) {
       DriverLog.fine("cannot connect to " + address, e);
-      if (e instanceof RefusedException refused && refused.failure().sqlState().equals("53300")) {
+      if (e instanceof HandshakeRefusedException refused
+          && refused.failure().sqlState().equals("53300")) {
         full = refused;
       }
       cluster.unreachable(address);
@@ -168,7 +169,7 @@ final class NodeFinder {
       Link link = connect(address, null, timeoutMillis);
       cluster.speaksTls(false);
       return link;
-    } catch (RefusedException e) {
+    } catch (HandshakeRefusedException e) {
       if (!tls.isAllowed() || !e.failure().sqlState().equals(Limits.TLS_REQUIRED)) {
         throw e;
       }
@@ -201,7 +202,7 @@ final class NodeFinder {
         return Optional.of(link);
       }
       link.close();
-    } catch (RefusedException e) {
+    } catch (HandshakeRefusedException e) {
       throwIfFinal(e, true);
     } catch (IOException e) {
       DriverLog.fine("the leader cannot be reached", e);
@@ -244,7 +245,7 @@ final class NodeFinder {
     boolean unavailable = false;
     boolean silent = false;
     for (IOException failure : failures) {
-      if (failure instanceof RefusedException refused) {
+      if (failure instanceof HandshakeRefusedException refused) {
         unavailable |= refused.failure().sqlState().equals("57P03");
       } else {
         silent = true;
@@ -261,7 +262,7 @@ final class NodeFinder {
     List<IOException> all = new ArrayList<>();
     failures.forEach(all::add);
     for (IOException failure : all) {
-      if (failure instanceof RefusedException refused) {
+      if (failure instanceof HandshakeRefusedException refused) {
         return exception(refused);
       }
     }
@@ -281,7 +282,7 @@ final class NodeFinder {
   private static void throwIfFinal(Iterable<IOException> failures, boolean last)
       throws SQLException {
     for (IOException failure : failures) {
-      if (failure instanceof RefusedException refused) {
+      if (failure instanceof HandshakeRefusedException refused) {
         throwIfFinal(refused, last);
       }
     }
@@ -293,14 +294,15 @@ final class NodeFinder {
    * @param last whether no other node can help; while a cluster is upgraded some may speak the
    *     driver's version of the protocol, and others not
    */
-  private static void throwIfFinal(RefusedException refused, boolean last) throws SQLException {
+  private static void throwIfFinal(HandshakeRefusedException refused, boolean last)
+      throws SQLException {
     FailureKind kind = refused.failure().kind();
     if (kind == FailureKind.STATEMENT || (last && kind == FailureKind.PROTOCOL)) {
       throw exception(refused);
     }
   }
 
-  private static SQLException exception(RefusedException refused) {
+  private static SQLException exception(HandshakeRefusedException refused) {
     return SqlState.exception(
         refused.failure().sqlState(),
         refused.failure().vendorCode(),

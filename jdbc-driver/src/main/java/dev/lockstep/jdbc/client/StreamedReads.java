@@ -51,7 +51,7 @@ final class StreamedReads {
     }
   }
 
-  private final Script before;
+  private final TransactionScript before;
   private final String text;
   private final List<Read> steps = new ArrayList<>();
 
@@ -64,12 +64,12 @@ final class StreamedReads {
    * @param before the steps that the transaction took while it could write
    * @param text of the query for which it became read-only
    */
-  StreamedReads(Script before, String text) {
+  StreamedReads(TransactionScript before, String text) {
     this.before = before;
     this.text = text;
   }
 
-  Script before() {
+  TransactionScript before() {
     return before;
   }
 

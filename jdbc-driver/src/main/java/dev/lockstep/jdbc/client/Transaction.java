@@ -19,7 +19,7 @@ final class Transaction {
   private final ClientState state;
   private final ClientOptions options;
   private boolean readOnly;
-  private final Script script;
+  private final TransactionScript script;
   private boolean foreignKeys;
 
   /** Whether its steps so far have certainly written nothing. */
@@ -49,7 +49,7 @@ final class Transaction {
 
   /** One that begins with the request. */
   Transaction(ClientState state, ClientOptions options, Request first) {
-    this(state, options, new Script(options.failoverScriptBytesMax()));
+    this(state, options, new TransactionScript(options.failoverScriptBytesMax()));
     readOnly = first.readOnly();
     // Not where the application has set a limit itself.
     mayStream = !readOnly && options.transaction().resultBytesMax() >= RESULT_BYTES_MAX;
@@ -58,7 +58,7 @@ final class Transaction {
     }
   }
 
-  private Transaction(ClientState state, ClientOptions options, Script script) {
+  private Transaction(ClientState state, ClientOptions options, TransactionScript script) {
     this.state = state;
     this.options = options;
     this.foreignKeys = state.foreignKeys;

@@ -13,7 +13,7 @@ final class NodeFinderTest {
   private static final IOException SILENT = new SocketTimeoutException("no answer");
 
   private static IOException refused(String sqlState) {
-    return new RefusedException(
+    return new HandshakeRefusedException(
         new NodeAddress("db", 7400), new Failure(FailureKind.UNAVAILABLE, sqlState, "not yet"));
   }
 

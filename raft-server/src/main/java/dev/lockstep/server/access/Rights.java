@@ -1,7 +1,7 @@
 package dev.lockstep.server.access;
 
-import dev.lockstep.sql.Privilege;
-import dev.lockstep.sql.RequiredRights;
+import dev.lockstep.sql.statement.Privilege;
+import dev.lockstep.sql.statement.RequiredRights;
 import java.util.Map;
 
 /**

@@ -1,8 +1,8 @@
 package dev.lockstep.server.access;
 
 import dev.lockstep.protocol.ScramVerifier;
-import dev.lockstep.sql.AccessStatements;
-import dev.lockstep.sql.Privilege;
+import dev.lockstep.sql.analysis.AccessStatements;
+import dev.lockstep.sql.statement.Privilege;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

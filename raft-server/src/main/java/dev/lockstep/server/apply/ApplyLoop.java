@@ -3,7 +3,7 @@ package dev.lockstep.server.apply;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.error.SqlErrors;
 import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -19,7 +19,7 @@ final class ApplyLoop {
   private final StateOptions options;
   private final StateWriter writer;
   private final ReplicaHealth health;
-  private final Shortage shortage;
+  private final ResourceShortage shortage;
   private final AppliedWaiters waiters;
   private final ReplicaListeners listeners;
   private final Set<Long> skipped;
@@ -28,7 +28,7 @@ final class ApplyLoop {
       StateOptions options,
       StateWriter writer,
       ReplicaHealth health,
-      Shortage shortage,
+      ResourceShortage shortage,
       AppliedWaiters waiters,
       ReplicaListeners listeners,
       Set<Long> skipped) {
@@ -42,7 +42,7 @@ final class ApplyLoop {
   }
 
   /** Applies the entries, and ends their proposals whatever happens. */
-  void apply(TakenEntries taken) {
+  void apply(EntryBatch taken) {
     long begun = System.nanoTime();
     taken.committed(begun);
     if (health.distrust() != null) {
@@ -80,7 +80,7 @@ final class ApplyLoop {
     listeners.tell(listener -> listener.applied(taken.count(), nanos));
   }
 
-  private void store(TakenEntries taken) {
+  private void store(EntryBatch taken) {
     health.checkRunning();
     List<PendingCommand> commands = decode(taken);
     if (!skipped.isEmpty()) {
@@ -109,7 +109,7 @@ final class ApplyLoop {
     shortage.end(writer.applied().index());
   }
 
-  private List<PendingCommand> decode(TakenEntries taken) {
+  private List<PendingCommand> decode(EntryBatch taken) {
     while (true) {
       try {
         return taken.decode(writer.applied(), options);

@@ -10,20 +10,20 @@ import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.SetMembers;
 import dev.lockstep.server.compare.ResultHistory;
 import dev.lockstep.server.execute.BudgetExceeded;
-import dev.lockstep.server.execute.Dissolved;
 import dev.lockstep.server.execute.NotInPlace;
 import dev.lockstep.server.execute.OperationBudget;
 import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.execute.ScriptRunner;
+import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.SessionTable;
 import dev.lockstep.server.state.StateConnection;
-import dev.lockstep.sql.DatabaseSettings;
-import dev.lockstep.sql.SqlError;
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqlFailure;
+import dev.lockstep.sql.analysis.DatabaseSettings;
+import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -272,7 +272,7 @@ final class BatchApplier {
         now = applier.apply(pending, now);
         states.add(now);
         bytes += applier.resultBytes();
-      } catch (Dissolved e) {
+      } catch (TransactionAbortedException e) {
         pending.setOutcome(e.result());
         rollback(commands);
         return null;

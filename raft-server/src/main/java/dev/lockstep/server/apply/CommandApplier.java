@@ -20,12 +20,12 @@ import dev.lockstep.server.command.SetMembers;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.execute.BudgetExceeded;
-import dev.lockstep.server.execute.Dissolved;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.NotInPlace;
 import dev.lockstep.server.execute.OperationBudget;
-import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptRunner;
+import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.LockCalls;
 import dev.lockstep.server.state.MemberList;
@@ -34,7 +34,7 @@ import dev.lockstep.server.state.Session;
 import dev.lockstep.server.state.SessionTable;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
-import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.connection.SqliteWriter;
 import java.sql.SQLException;
 
 /**
@@ -84,13 +84,14 @@ final class CommandApplier {
    *
    * @param before the state after the entry before
    * @return the state after this entry
-   * @throws Dissolved if the transaction must be begun again, with this outcome of the command
+   * @throws TransactionAbortedException if the transaction must be begun again, with this outcome
+   *     of the command
    * @throws NotInPlace if the transaction must be begun again, and nothing is in place then
    * @throws BudgetExceeded if the transaction must be begun again, and the command run alone then;
    *     or has this outcome, if it did
    */
   AppliedState apply(PendingCommand pending, AppliedState before)
-      throws SQLException, Dissolved, NotInPlace, BudgetExceeded {
+      throws SQLException, TransactionAbortedException, NotInPlace, BudgetExceeded {
     Command command = pending.command();
     long clock = command.clockAfter(before.clockMillis());
     if (clock / EXPIRY_INTERVAL_MILLIS != before.clockMillis() / EXPIRY_INTERVAL_MILLIS) {
@@ -117,7 +118,7 @@ final class CommandApplier {
   }
 
   private CommandResult dispatch(PendingCommand pending, long clock)
-      throws SQLException, Dissolved, NotInPlace, BudgetExceeded {
+      throws SQLException, TransactionAbortedException, NotInPlace, BudgetExceeded {
     Command command = pending.command();
     return switch (command.type()) {
       case OPEN_SESSION -> open((OpenSession) command, pending.index(), clock);
@@ -201,7 +202,7 @@ final class CommandApplier {
   }
 
   private CommandResult write(PendingCommand pending, SessionId id, long sequence, long clock)
-      throws SQLException, Dissolved, NotInPlace, BudgetExceeded {
+      throws SQLException, TransactionAbortedException, NotInPlace, BudgetExceeded {
     Session session = sessions.get(id);
     ExecutedEntry inPlace = pending.inPlace();
     if (inPlace != null) {
@@ -227,7 +228,7 @@ final class CommandApplier {
               + " came after write "
               + session.lastSequence());
     }
-    Script script = scriptOf(pending.command(), session);
+    ScriptContext script = scriptOf(pending.command(), session);
     CommandResult result =
         pending.outcome() != null ? pending.outcome() : run(pending, script, session, clock);
     result.encode(encoded);
@@ -266,12 +267,12 @@ final class CommandApplier {
     return inPlace.result();
   }
 
-  private static Script scriptOf(Command command, Session session) {
+  private static ScriptContext scriptOf(Command command, Session session) {
     if (command instanceof ExecuteCommand execute) {
-      return new Script(execute.clockMillis(), execute.seed(), session.values());
+      return new ScriptContext(execute.clockMillis(), execute.seed(), session.values());
     }
     TransactionCommand transaction = (TransactionCommand) command;
-    return new Script(transaction.clockMillis(), transaction.seed(), session.values());
+    return new ScriptContext(transaction.clockMillis(), transaction.seed(), session.values());
   }
 
   private byte[] toKeep(Session session) {
@@ -293,8 +294,9 @@ final class CommandApplier {
     return command.triggerDigest() != 0 && command.triggerDigest() != triggerDigest;
   }
 
-  private CommandResult run(PendingCommand pending, Script script, Session session, long clock)
-      throws SQLException, Dissolved, BudgetExceeded {
+  private CommandResult run(
+      PendingCommand pending, ScriptContext script, Session session, long clock)
+      throws SQLException, TransactionAbortedException, BudgetExceeded {
     Command command = pending.command();
     if (hasOutdatedTriggers(command)) {
       return new OverBudget(0);
@@ -325,8 +327,9 @@ final class CommandApplier {
             : ScriptRunner.takesTooLong());
   }
 
-  private CommandResult execute(ExecuteCommand command, Script script, Session session, long clock)
-      throws Dissolved, Interrupted {
+  private CommandResult execute(
+      ExecuteCommand command, ScriptContext script, Session session, long clock)
+      throws TransactionAbortedException, Interrupted {
     return mayCallLocks(command)
         ? withLocks(command, script, session, clock)
         : runner.runCommand(command.statements(), script, RESULT_BYTES_MAX);
@@ -337,8 +340,8 @@ final class CommandApplier {
   }
 
   private CommandResult withLocks(
-      ExecuteCommand command, Script script, Session session, long clock)
-      throws Dissolved, Interrupted {
+      ExecuteCommand command, ScriptContext script, Session session, long clock)
+      throws TransactionAbortedException, Interrupted {
     lockCalls.begin(
         session,
         clock,
@@ -352,8 +355,8 @@ final class CommandApplier {
   }
 
   /** Runs a script, and lets it take effect only if it shows the client what it saw before. */
-  private CommandResult certify(TransactionCommand command, Script script)
-      throws SQLException, Dissolved, Interrupted {
+  private CommandResult certify(TransactionCommand command, ScriptContext script)
+      throws SQLException, TransactionAbortedException, Interrupted {
     connection.savepoint();
     int different = runner.firstDifference(command.steps(), script);
     counters.certified(different < 0);
@@ -364,7 +367,7 @@ final class CommandApplier {
     runner.schemaMayHaveChanged();
     Failed changed = ScriptRunner.changed(different);
     if (!connection.rollbackToSavepoint()) {
-      throw new Dissolved(changed);
+      throw new TransactionAbortedException(changed);
     }
     return changed;
   }

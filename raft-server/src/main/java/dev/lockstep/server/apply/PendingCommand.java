@@ -9,7 +9,7 @@ import dev.lockstep.server.command.FixContent;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
-import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.NewerFormatException;
 import dev.lockstep.server.state.ReplicaFault;
@@ -141,7 +141,7 @@ final class PendingCommand {
 
   /** Whether it may change the schema, or how constraints are checked until the next commit. */
   boolean containsDefinition() {
-    return command instanceof RaiseFormat || Script.containsDefinition(statements());
+    return command instanceof RaiseFormat || ScriptContext.containsDefinition(statements());
   }
 
   /** The statements that it runs, of all steps if it is a transaction. */

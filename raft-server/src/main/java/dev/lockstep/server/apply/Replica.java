@@ -8,19 +8,19 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.compare.ContentSnapshots;
 import dev.lockstep.server.compare.ResultHistory;
+import dev.lockstep.server.disk.DiskFullException;
+import dev.lockstep.server.disk.DiskSpace;
+import dev.lockstep.server.disk.FileOperations;
+import dev.lockstep.server.disk.ThrottledCopy;
+import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.log.StateMachine;
-import dev.lockstep.server.log.TransferPace;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.ApplyingMark;
-import dev.lockstep.server.state.Disk;
-import dev.lockstep.server.state.DiskRoom;
 import dev.lockstep.server.state.MemberList;
-import dev.lockstep.server.state.NoRoomException;
-import dev.lockstep.server.state.PacedCopy;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.Session;
 import dev.lockstep.server.state.SessionLimits;
@@ -28,19 +28,19 @@ import dev.lockstep.server.state.SessionState;
 import dev.lockstep.server.state.SessionTable;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.SkippedEntries;
-import dev.lockstep.server.state.SnapshotInstall;
-import dev.lockstep.server.state.SnapshotManifest;
-import dev.lockstep.server.state.SnapshotStatus;
 import dev.lockstep.server.state.StateConnection;
-import dev.lockstep.server.state.StateCopy;
 import dev.lockstep.server.state.StateDamagedException;
 import dev.lockstep.server.state.StateDirectory;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.server.state.StateSnapshot;
-import dev.lockstep.sql.DatabaseSettings;
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqliteBackup;
+import dev.lockstep.server.state.snapshot.SnapshotInstall;
+import dev.lockstep.server.state.snapshot.SnapshotManifest;
+import dev.lockstep.server.state.snapshot.SnapshotStatus;
+import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.server.state.snapshot.StateSnapshot;
+import dev.lockstep.sql.analysis.DatabaseSettings;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.file.SqliteBackup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +66,7 @@ public final class Replica implements StateMachine, AutoCloseable {
   private static final int DEATHS_MAX = 10;
 
   private final StateOptions options;
-  private final Disk disk;
+  private final FileOperations disk;
   private final StateDirectory directory;
   private final CommitCounters counters = new CommitCounters();
   private final WriterAccess access;
@@ -74,7 +74,7 @@ public final class Replica implements StateMachine, AutoCloseable {
   private final ReplicaListeners listeners = new ReplicaListeners();
   private final AppliedWaiters waiters = new AppliedWaiters(this::appliedIndex);
 
-  private final TransferPace snapshotPace;
+  private final TransferThrottle snapshotPace;
   private final SnapshotStatus snapshotStatus = new SnapshotStatus();
 
   /** Entries that an operator has all nodes record as failed. */
@@ -82,8 +82,8 @@ public final class Replica implements StateMachine, AutoCloseable {
 
   private final ApplyingMark applying;
   private final AtomicBoolean read = new AtomicBoolean();
-  private final DiskRoom room;
-  private final Shortage shortage;
+  private final DiskSpace room;
+  private final ResourceShortage shortage;
   private final ReplicaHealth health;
   private final StateWriter writer;
   private final ApplyLoop loop;
@@ -91,12 +91,12 @@ public final class Replica implements StateMachine, AutoCloseable {
   /** Index of the last entry that the log gave, applied or not. Set by the log's thread alone. */
   private volatile long givenIndex;
 
-  private Replica(StateOptions options, Disk disk, SessionLimits sessionLimits)
+  private Replica(StateOptions options, FileOperations disk, SessionLimits sessionLimits)
       throws IOException, SQLException {
     this.options = options;
     this.disk = disk;
     this.sessions = new SessionTable(sessionLimits);
-    this.snapshotPace = new TransferPace(options.snapshotBytesPerSecond());
+    this.snapshotPace = new TransferThrottle(options.snapshotBytesPerSecond());
     this.directory =
         StateDirectory.open(
             options.directory(),
@@ -110,8 +110,9 @@ public final class Replica implements StateMachine, AutoCloseable {
             });
     this.skipped = SkippedEntries.read(options.directory());
     this.applying = ApplyingMark.open(options.directory());
-    this.room = new DiskRoom(disk, System::nanoTime, options.directory());
-    this.shortage = new Shortage(options.database(), System::nanoTime, Shortage.RETRY_MILLIS);
+    this.room = new DiskSpace(disk, System::nanoTime, options.directory());
+    this.shortage =
+        new ResourceShortage(options.database(), System::nanoTime, ResourceShortage.RETRY_MILLIS);
     this.access = new WriterAccess(room, this::stepFailed);
     this.health = new ReplicaHealth(options.database(), waiters, listeners);
     try {
@@ -134,10 +135,10 @@ public final class Replica implements StateMachine, AutoCloseable {
    *     cannot be read
    */
   public static Replica open(StateOptions options) {
-    return open(options, new Disk(), SessionLimits.DEFAULT);
+    return open(options, new FileOperations(), SessionLimits.DEFAULT);
   }
 
-  static Replica open(StateOptions options, Disk disk, SessionLimits sessionLimits) {
+  static Replica open(StateOptions options, FileOperations disk, SessionLimits sessionLimits) {
     try {
       return new Replica(options, disk, sessionLimits);
     } catch (IOException | SQLException e) {
@@ -320,13 +321,13 @@ public final class Replica implements StateMachine, AutoCloseable {
    * snapshots. For any thread; other entries are applied meanwhile.
    *
    * @param wanted asked now and then; the copy fails when it is not wanted any more
-   * @throws NoRoomException if the disk has no room for it
+   * @throws DiskFullException if the disk has no room for it
    */
   public StateCopy copyState(Path target, BooleanSupplier wanted) throws IOException, SQLException {
     Files.createDirectories(target);
     try (SqliteBackup backup = SqliteBackup.begin(writer.currentFile())) {
-      DiskRoom.require(disk, target, backup.sizeBytes(), "a copy of the state");
-      PacedCopy paced = new PacedCopy(StateCopy.fileIn(target), disk, snapshotPace);
+      DiskSpace.require(disk, target, backup.sizeBytes(), "a copy of the state");
+      ThrottledCopy paced = new ThrottledCopy(StateCopy.fileIn(target), disk, snapshotPace);
       return StateCopy.write(
           backup,
           target,
@@ -355,7 +356,7 @@ public final class Replica implements StateMachine, AutoCloseable {
   }
 
   /** How much room the database's disks have. */
-  public DiskRoom room() {
+  public DiskSpace room() {
     return room;
   }
 
@@ -452,7 +453,7 @@ public final class Replica implements StateMachine, AutoCloseable {
   @Override
   public void apply(Iterator<CommittedEntry> batch) {
     while (batch.hasNext()) {
-      TakenEntries taken = TakenEntries.take(batch);
+      EntryBatch taken = EntryBatch.take(batch);
       givenIndex = Math.max(givenIndex, taken.lastIndex());
       loop.apply(taken);
     }

@@ -1,8 +1,8 @@
 package dev.lockstep.server.apply;
 
+import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.execute.SchemaStamp;
 import dev.lockstep.server.execute.ScriptRunner;
-import dev.lockstep.server.state.DiskRoom;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.StateConnection;
 import java.sql.SQLException;
@@ -20,7 +20,7 @@ public final class WriterAccess {
   private static final Logger LOG = LoggerFactory.getLogger(WriterAccess.class);
 
   private final WriterLock lock = new WriterLock();
-  private final DiskRoom room;
+  private final DiskSpace room;
   private final Consumer<ReplicaFault> onFault;
   private volatile SchemaStamp schema;
   private StateConnection connection;
@@ -32,7 +32,7 @@ public final class WriterAccess {
   /** The entry that this transaction holds, once it is proposed; else null. */
   private ExecutedEntry executed;
 
-  WriterAccess(DiskRoom room, Consumer<ReplicaFault> onFault) {
+  WriterAccess(DiskSpace room, Consumer<ReplicaFault> onFault) {
     this.room = room;
     this.onFault = onFault;
   }

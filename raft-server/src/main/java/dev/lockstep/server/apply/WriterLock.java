@@ -32,7 +32,7 @@ public final class WriterLock {
   private final Object monitor = new Object();
 
   /** The latest one, or null; guarded by {@link #lock}. */
-  private Reservation reservation;
+  private WriterLease reservation;
 
   /** What the holder is running and others may interrupt; guarded by {@link #monitor}. */
   private Interruptible running;
@@ -77,7 +77,7 @@ public final class WriterLock {
    */
   public void lockForApply() {
     lockBeforeSteps();
-    Reservation found = reservation;
+    WriterLease found = reservation;
     if (found != null && found.isInForce()) {
       // Only for this one: the next must not keep it waiting again.
       lock.unlock();
@@ -162,9 +162,9 @@ public final class WriterLock {
    *
    * @param own the transaction's latest, or null
    */
-  public void lockForSteps(Reservation own) {
+  public void lockForSteps(WriterLease own) {
     lock();
-    Reservation found = reservation;
+    WriterLease found = reservation;
     if (found != null && found != own && found.isInForce()) {
       lock.unlock();
       Blocking.run(found::await);
@@ -173,7 +173,7 @@ public final class WriterLock {
   }
 
   /** By the holder, for the time after it has unlocked. */
-  public void reserve(Reservation made) {
+  public void reserve(WriterLease made) {
     reservation = made;
   }
 

@@ -47,7 +47,7 @@ final class ArchiveDirectory {
   /** Whether a name, behind those of directories, is that of an archive's file. */
   static boolean isArchived(String name) {
     String last = name.substring(name.lastIndexOf('/') + 1);
-    return isBase(last) || isManifest(last) || Segment.previousOf(last) >= 0;
+    return isBase(last) || isManifest(last) || ArchiveSegment.previousOf(last) >= 0;
   }
 
   /**
@@ -101,7 +101,7 @@ final class ArchiveDirectory {
   static List<Path> segments(Path directory) throws IOException {
     List<String> names =
         files(directory).stream().map(file -> file.getFileName().toString()).toList();
-    return Segment.uncovered(names).stream().map(directory::resolve).toList();
+    return ArchiveSegment.uncovered(names).stream().map(directory::resolve).toList();
   }
 
   /** The directories of nodes in an archive, or the given one if it is that of a node. */
@@ -140,9 +140,9 @@ final class ArchiveDirectory {
       return 0;
     }
     Path newest = segments.get(segments.size() - 1);
-    long last = Segment.previousOf(newest);
+    long last = ArchiveSegment.previousOf(newest);
     fetcher.fetch(newest);
-    try (SegmentReader reader = SegmentReader.open(newest)) {
+    try (ArchiveSegmentReader reader = ArchiveSegmentReader.open(newest)) {
       while (reader.next() != null) {
         last = reader.lastIndex();
       }
@@ -161,8 +161,8 @@ final class ArchiveDirectory {
       long from = Math.max(firstOf(one), firstOf(other));
       try (ArchivedEntries left = ArchivedEntries.after(one, from, fetcher);
           ArchivedEntries right = ArchivedEntries.after(other, from, fetcher)) {
-        Segment.Entry mine = left.next();
-        Segment.Entry theirs = right.next();
+        ArchiveSegment.Entry mine = left.next();
+        ArchiveSegment.Entry theirs = right.next();
         while (mine != null && theirs != null) {
           if (mine.index() < theirs.index()) {
             mine = left.next();
@@ -185,7 +185,7 @@ final class ArchiveDirectory {
   }
 
   /** Others may be alike in two logs. */
-  private static boolean hasSession(Segment.Entry entry) {
+  private static boolean hasSession(ArchiveSegment.Entry entry) {
     return switch (Command.decode(entry.entry().command()).type()) {
       case CHECKPOINT, FIX_CONTENT, SET_MEMBERS, RAISE_FORMAT, SET_CLOCK -> false;
       case OPEN_SESSION, RENEW_SESSION, CLOSE_SESSION, EXECUTE, TRANSACTION -> true;
@@ -194,7 +194,7 @@ final class ArchiveDirectory {
 
   private static long firstOf(Path directory) throws IOException {
     List<Path> segments = segments(directory);
-    return segments.isEmpty() ? 0 : Segment.previousOf(segments.get(0));
+    return segments.isEmpty() ? 0 : ArchiveSegment.previousOf(segments.get(0));
   }
 
   private static boolean isOfNode(Path directory) {

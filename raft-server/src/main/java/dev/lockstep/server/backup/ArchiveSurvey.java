@@ -54,7 +54,7 @@ public final class ArchiveSurvey {
     long last;
     try (ArchivedEntries entries = ArchivedEntries.after(directory, base.index(), fetcher)) {
       try {
-        Segment.Entry entry = entries.next();
+        ArchiveSegment.Entry entry = entries.next();
         while (entry != null && entries.last() < next) {
           clock = Command.decode(entry.entry().command()).clockAfter(clock);
           entry = entries.next();

@@ -12,7 +12,7 @@ final class ArchivedEntries implements AutoCloseable {
   private final List<Path> files;
   private final FileFetcher fetcher;
   private int nextFile;
-  private SegmentReader reader;
+  private ArchiveSegmentReader reader;
   private long last;
 
   private ArchivedEntries(List<Path> files, FileFetcher fetcher, int nextFile, long last) {
@@ -31,7 +31,7 @@ final class ArchivedEntries implements AutoCloseable {
   static ArchivedEntries after(Path directory, long index, FileFetcher fetcher) throws IOException {
     List<Path> files = ArchiveDirectory.segments(directory);
     int first = 0;
-    while (first + 1 < files.size() && Segment.previousOf(files.get(first + 1)) <= index) {
+    while (first + 1 < files.size() && ArchiveSegment.previousOf(files.get(first + 1)) <= index) {
       first++;
     }
     return new ArchivedEntries(files, fetcher, first, index);
@@ -43,7 +43,7 @@ final class ArchivedEntries implements AutoCloseable {
    * @throws MissingEntriesException if there are none for a while, and then others
    * @throws BackupException if a file is damaged
    */
-  Segment.Entry next() throws IOException {
+  ArchiveSegment.Entry next() throws IOException {
     while (true) {
       if (reader == null) {
         if (nextFile == files.size()) {
@@ -51,10 +51,10 @@ final class ArchivedEntries implements AutoCloseable {
         }
         Path file = files.get(nextFile);
         fetcher.fetch(file);
-        reader = SegmentReader.open(file);
+        reader = ArchiveSegmentReader.open(file);
         nextFile++;
       }
-      Segment.Entry entry = reader.next();
+      ArchiveSegment.Entry entry = reader.next();
       if (entry == null) {
         endFile();
       } else if (entry.index() > last) {

@@ -1,7 +1,7 @@
 package dev.lockstep.server.backup;
 
-import dev.lockstep.sql.FileIntegrity;
-import dev.lockstep.sql.FileIntegrity.Functions;
+import dev.lockstep.sql.file.FileIntegrity;
+import dev.lockstep.sql.file.FileIntegrity.Functions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.lockstep.server.backup;
 
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.backup.BackupManifest.Form;
-import dev.lockstep.server.state.DiskRoom;
-import dev.lockstep.server.state.PrivateFiles;
-import dev.lockstep.server.state.StateCopy;
+import dev.lockstep.server.disk.DiskSpace;
+import dev.lockstep.server.disk.PrivateFiles;
+import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.store.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -205,7 +205,7 @@ final class BaseBackups implements AutoCloseable {
   private BackupManifest make() throws IOException, SQLException {
     Path unfinished = directory.resolve(UNFINISHED);
     StateCopy.remove(unfinished);
-    DiskRoom.require(
+    DiskSpace.require(
         directory, replica.stateBytes() + EntryArchive.ROOM_BYTES_LEFT, "a base backup");
     try {
       Instant time = Instant.now();
@@ -316,11 +316,12 @@ final class BaseBackups implements AutoCloseable {
         store.remove(name);
       }
     }
-    List<String> segments = names.stream().filter(name -> Segment.previousOf(name) >= 0).toList();
+    List<String> segments =
+        names.stream().filter(name -> ArchiveSegment.previousOf(name) >= 0).toList();
     for (int i = 0; i + 1 < segments.size(); i++) {
       // One whose name does not say how far it goes ends where the next one begins.
-      long last = Segment.lastOf(segments.get(i));
-      if ((last < 0 ? Segment.previousOf(segments.get(i + 1)) : last) <= oldest) {
+      long last = ArchiveSegment.lastOf(segments.get(i));
+      if ((last < 0 ? ArchiveSegment.previousOf(segments.get(i + 1)) : last) <= oldest) {
         store.remove(segments.get(i));
       }
     }

@@ -1,9 +1,9 @@
 package dev.lockstep.server.backup;
 
 import dev.lockstep.server.command.Digest;
+import dev.lockstep.server.disk.DiskSpace;
+import dev.lockstep.server.disk.PrivateFiles;
 import dev.lockstep.server.log.CommittedEntry;
-import dev.lockstep.server.state.DiskRoom;
-import dev.lockstep.server.state.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +92,7 @@ final class EntryArchive implements AutoCloseable {
     }
   }
 
-  private record Queued(Segment.Entry entry, long sinceNanos) {}
+  private record Queued(ArchiveSegment.Entry entry, long sinceNanos) {}
 
   /**
    * @param gap told of each gap, on the archive's thread: the index before the first entry after it
@@ -136,7 +136,7 @@ final class EntryArchive implements AutoCloseable {
   /**
    * Takes an entry that the log gives; it may have given it before. Does not block.
    *
-   * @param digest as in {@link Segment.Entry}
+   * @param digest as in {@link ArchiveSegment.Entry}
    */
   synchronized void offer(CommittedEntry entry, Digest digest) {
     if (entry.index() <= given) {
@@ -156,8 +156,8 @@ final class EntryArchive implements AutoCloseable {
       LOG.error("log entries are not archived from index {} on: {}", entry.index(), failure);
       return;
     }
-    Segment.Entry archivable =
-        new Segment.Entry(
+    ArchiveSegment.Entry archivable =
+        new ArchiveSegment.Entry(
             previous,
             new CommittedEntry(entry.index(), entry.term(), entry.command(), null),
             digest);
@@ -236,7 +236,7 @@ final class EntryArchive implements AutoCloseable {
   }
 
   private void run() {
-    SegmentWriter writer = null;
+    ArchiveSegmentWriter writer = null;
     long last = -1;
     try {
       while (true) {
@@ -244,7 +244,7 @@ final class EntryArchive implements AutoCloseable {
           if (last < 0) {
             last = recover();
           }
-          List<Segment.Entry> entries = next();
+          List<ArchiveSegment.Entry> entries = next();
           if (entries.isEmpty()) {
             break;
           }
@@ -275,16 +275,17 @@ final class EntryArchive implements AutoCloseable {
     }
   }
 
-  private SegmentWriter nextFile(SegmentWriter former, long previous) throws IOException {
+  private ArchiveSegmentWriter nextFile(ArchiveSegmentWriter former, long previous)
+      throws IOException {
     if (former != null) {
       // First: only the last file may be without its end.
       former.finish();
       close(former);
     }
-    return SegmentWriter.create(directory, previous, cluster, database);
+    return ArchiveSegmentWriter.create(directory, previous, cluster, database);
   }
 
-  private static void close(SegmentWriter writer) {
+  private static void close(ArchiveSegmentWriter writer) {
     if (writer != null) {
       try {
         writer.close();
@@ -300,7 +301,7 @@ final class EntryArchive implements AutoCloseable {
     List<Path> files = ArchiveDirectory.segments(directory);
     long last = 0;
     for (int i = files.size() - 1; i >= 0; i--) {
-      last = SegmentWriter.complete(files.get(i));
+      last = ArchiveSegmentWriter.complete(files.get(i));
       if (Files.exists(files.get(i))) {
         break;
       }
@@ -322,8 +323,8 @@ final class EntryArchive implements AutoCloseable {
   }
 
   /** The next entries, when they have waited for others; empty if it is closed. */
-  private List<Segment.Entry> next() throws IOException {
-    List<Segment.Entry> entries = new ArrayList<>();
+  private List<ArchiveSegment.Entry> next() throws IOException {
+    List<ArchiveSegment.Entry> entries = new ArrayList<>();
     synchronized (this) {
       try {
         while (!closed && (queue.isEmpty() || (!isHurried() && waitedMillis() < GATHER_MILLIS))) {
@@ -352,7 +353,7 @@ final class EntryArchive implements AutoCloseable {
   }
 
   private void requireRoom() throws IOException {
-    DiskRoom.require(directory, ROOM_BYTES_LEFT, "archived log entries");
+    DiskSpace.require(directory, ROOM_BYTES_LEFT, "archived log entries");
     if (kind == Kind.SPOOL) {
       long bytes = 0;
       for (Path file : ArchiveDirectory.segments(directory)) {
@@ -371,9 +372,9 @@ final class EntryArchive implements AutoCloseable {
     return wanted > archived || queueBytes > APPEND_BYTES_MAX;
   }
 
-  private void report(List<Segment.Entry> entries, long last) throws IOException {
+  private void report(List<ArchiveSegment.Entry> entries, long last) throws IOException {
     long before = last;
-    for (Segment.Entry entry : entries) {
+    for (ArchiveSegment.Entry entry : entries) {
       if (entry.previous() > before) {
         GapMarkers.put(directory, entry.previous());
         miss(before, entry.previous());

@@ -1,6 +1,6 @@
 package dev.lockstep.server.backup;
 
-import dev.lockstep.server.state.StateCopy;
+import dev.lockstep.server.state.snapshot.StateCopy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,9 +4,9 @@ import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.SetClock;
 import dev.lockstep.server.state.AppliedState;
-import dev.lockstep.server.state.StateCopy;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.sql.connection.SqliteWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -324,7 +324,7 @@ public final class PointInTime {
    */
   private long correctionAfter(Path directory, long leap) {
     try (ArchivedEntries entries = ArchivedEntries.after(directory, leap, fetcher)) {
-      for (Segment.Entry next = entries.next(); next != null; next = entries.next()) {
+      for (ArchiveSegment.Entry next = entries.next(); next != null; next = entries.next()) {
         if (Command.decode(next.entry().command()) instanceof SetClock set) {
           return target.includes(next.index(), set.clockMillis()) ? next.index() : 0;
         }
@@ -347,9 +347,9 @@ public final class PointInTime {
     List<BackupFile> bases = ArchiveDirectory.bases(directory, damage -> {});
     try (ArchivedEntries entries =
         ArchivedEntries.after(directory, replica.appliedIndex(), fetcher)) {
-      List<Segment.Entry> together = new ArrayList<>();
+      List<ArchiveSegment.Entry> together = new ArrayList<>();
       long bytes = 0;
-      Segment.Entry next = next(entries);
+      ArchiveSegment.Entry next = next(entries);
       while (next != null) {
         long former = clock;
         clock = Command.decode(next.entry().command()).clockAfter(clock);
@@ -374,7 +374,7 @@ public final class PointInTime {
   }
 
   /** What follows the target may be missing or damaged, and is not looked at. */
-  private Segment.Entry next(ArchivedEntries entries) throws IOException {
+  private ArchiveSegment.Entry next(ArchivedEntries entries) throws IOException {
     return entries.last() < target.index() ? entries.next() : null;
   }
 
@@ -395,10 +395,10 @@ public final class PointInTime {
     }
   }
 
-  private void apply(Replica replica, ReplayCheck check, List<Segment.Entry> entries)
+  private void apply(Replica replica, ReplayCheck check, List<ArchiveSegment.Entry> entries)
       throws IOException {
     if (!entries.isEmpty()) {
-      replica.apply(entries.stream().map(Segment.Entry::entry).iterator());
+      replica.apply(entries.stream().map(ArchiveSegment.Entry::entry).iterator());
       if (replica.fault().isPresent()) {
         throw new BackupException(
             "the entries cannot be applied after index "

@@ -1,7 +1,7 @@
 package dev.lockstep.server.backup;
 
 import dev.lockstep.server.apply.Replica;
-import dev.lockstep.sql.SqliteReader;
+import dev.lockstep.sql.connection.SqliteReader;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -48,8 +48,8 @@ final class ReplayCheck {
    *
    * @throws IOException if one of them has another result than in the archive
    */
-  void applied(List<Segment.Entry> entries) throws IOException {
-    for (Segment.Entry entry : entries) {
+  void applied(List<ArchiveSegment.Entry> entries) throws IOException {
+    for (ArchiveSegment.Entry entry : entries) {
       if (differs || !entry.hasDigest()) {
         continue;
       }
@@ -86,7 +86,7 @@ final class ReplayCheck {
     LOG.warn("{}", doubt);
   }
 
-  private String difference(Segment.Entry entry) {
+  private String difference(ArchiveSegment.Entry entry) {
     String where =
         entry.previous() <= verifiedIndex
             ? "at index " + entry.index()

@@ -1,7 +1,7 @@
 package dev.lockstep.server.backup;
 
-import dev.lockstep.server.state.PrivateFiles;
-import dev.lockstep.server.state.StateCopy;
+import dev.lockstep.server.disk.PrivateFiles;
+import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.store.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -130,19 +130,19 @@ final class SegmentUpload implements AutoCloseable {
 
   /** Returns false if there is no entry in the file yet. */
   private boolean carry(Path file) throws IOException {
-    long previous = Segment.previousOf(file);
+    long previous = ArchiveSegment.previousOf(file);
     Path copies = spool.resolve(COPIES);
     // A killed process may have left some.
     StateCopy.remove(copies);
     try {
       Path copy = PrivateFiles.createDirectories(copies).resolve(file.getFileName());
       Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
-      long last = SegmentWriter.complete(copy);
+      long last = ArchiveSegmentWriter.complete(copy);
       if (last == previous) {
         return false;
       }
       if (stored == null) {
-        stored = Segment.uncovered(store.list(""));
+        stored = ArchiveSegment.uncovered(store.list(""));
       }
       put(copy, previous, last);
       return true;
@@ -153,23 +153,25 @@ final class SegmentUpload implements AutoCloseable {
 
   /** Puts what is new there, and what is to be joined with it. */
   private void put(Path file, long previous, long last) throws IOException {
-    List<String> parts = stored.stream().filter(name -> Segment.lastOf(name) > previous).toList();
-    long from = parts.isEmpty() ? previous : Segment.lastOf(parts.get(parts.size() - 1));
+    List<String> parts =
+        stored.stream().filter(name -> ArchiveSegment.lastOf(name) > previous).toList();
+    long from = parts.isEmpty() ? previous : ArchiveSegment.lastOf(parts.get(parts.size() - 1));
     if (from >= last) {
       uploaded(last);
       return;
     }
-    NavigableMap<Long, Long> ends = SegmentReader.ends(file);
+    NavigableMap<Long, Long> ends = ArchiveSegmentReader.ends(file);
     int kept = parts.size();
     while (kept > 0
-        && Segment.previousOf(parts.get(kept - 1)) >= previous
-        && bytes(ends, Segment.previousOf(parts.get(kept - 1)), from) <= bytes(ends, from, last)) {
+        && ArchiveSegment.previousOf(parts.get(kept - 1)) >= previous
+        && bytes(ends, ArchiveSegment.previousOf(parts.get(kept - 1)), from)
+            <= bytes(ends, from, last)) {
       kept--;
-      from = Segment.previousOf(parts.get(kept));
+      from = ArchiveSegment.previousOf(parts.get(kept));
     }
-    String name = Segment.storedName(from, last);
+    String name = ArchiveSegment.storedName(from, last);
     Path part = file.resolveSibling(name);
-    SegmentWriter.copyAfter(from, file, part);
+    ArchiveSegmentWriter.copyAfter(from, file, part);
     store.put(name, part);
     uploaded(last);
     List<String> joined = parts.subList(kept, parts.size());

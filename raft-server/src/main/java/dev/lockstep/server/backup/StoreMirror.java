@@ -1,6 +1,6 @@
 package dev.lockstep.server.backup;
 
-import dev.lockstep.server.state.StateCopy;
+import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.store.ObjectStore;
 import dev.lockstep.server.store.StoreLocation;
 import java.io.IOException;
@@ -118,11 +118,11 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
         there = joined;
       }
     }
-    long previous = Segment.previousOf(fileOf(name));
-    if (Segment.previousOf(fileOf(there)) < previous) {
+    long previous = ArchiveSegment.previousOf(fileOf(name));
+    if (ArchiveSegment.previousOf(fileOf(there)) < previous) {
       Path whole = part.resolveSibling(part.getFileName() + ".joined");
       Files.move(part, whole, StandardCopyOption.REPLACE_EXISTING);
-      SegmentWriter.copyAfter(previous, whole, part);
+      ArchiveSegmentWriter.copyAfter(previous, whole, part);
       Files.delete(whole);
     }
   }
@@ -133,7 +133,7 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
     String directory = name.substring(0, name.length() - file.length());
     return store.list(directory).stream()
         .filter(other -> fileOf(other).length() == other.length() - directory.length())
-        .filter(other -> !other.equals(name) && Segment.covers(fileOf(other), file))
+        .filter(other -> !other.equals(name) && ArchiveSegment.covers(fileOf(other), file))
         .findFirst()
         .orElse("");
   }

@@ -1,6 +1,24 @@
 package dev.lockstep.server.cli;
 
-import dev.lockstep.server.state.NativeLibraries;
+import dev.lockstep.server.cli.admin.BackupCommand;
+import dev.lockstep.server.cli.admin.DiagnosticsCommand;
+import dev.lockstep.server.cli.admin.DowngradeCommand;
+import dev.lockstep.server.cli.admin.MemberCommand;
+import dev.lockstep.server.cli.admin.RebuildCommand;
+import dev.lockstep.server.cli.admin.RecoverCommand;
+import dev.lockstep.server.cli.admin.ResetClockCommand;
+import dev.lockstep.server.cli.admin.RestoreCommand;
+import dev.lockstep.server.cli.admin.StatusCommand;
+import dev.lockstep.server.cli.admin.VerifyCommand;
+import dev.lockstep.server.cli.common.ArgumentEncoding;
+import dev.lockstep.server.cli.common.DatabaseFlag;
+import dev.lockstep.server.cli.common.ExitCodes;
+import dev.lockstep.server.cli.common.NearestName;
+import dev.lockstep.server.cli.common.Settings;
+import dev.lockstep.server.cli.doctor.DoctorCommand;
+import dev.lockstep.server.cli.start.SettingsCommand;
+import dev.lockstep.server.cli.start.StartCommand;
+import dev.lockstep.server.disk.NativeLibraries;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +91,7 @@ public final class Main {
     if (System.getProperty(LOGBACK_PROPERTY) == null) {
       System.setProperty(LOGBACK_PROPERTY, "dev/lockstep/server/cli/logback.xml");
     }
-    Optional<String> misread = ReadArguments.misread(args);
+    Optional<String> misread = ArgumentEncoding.misread(args);
     if (misread.isPresent()) {
       commandLine.getErr().println("lockstep: " + misread.get());
       System.exit(ExitCodes.USAGE);

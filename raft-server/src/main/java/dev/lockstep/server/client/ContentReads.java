@@ -8,7 +8,7 @@ import dev.lockstep.protocol.ServerMessage.StatePart;
 import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.compare.ContentPart;
 import dev.lockstep.server.request.Failures;
-import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.error.SqlErrors;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import org.slf4j.Logger;

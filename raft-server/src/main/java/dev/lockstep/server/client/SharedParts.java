@@ -7,7 +7,7 @@ import dev.lockstep.server.request.MemoryBudget;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.Workers;
 import dev.lockstep.server.write.Writes;
-import dev.lockstep.sql.SystemContent;
+import dev.lockstep.sql.system.SystemContent;
 import java.util.concurrent.Semaphore;
 
 /**

@@ -5,11 +5,11 @@ import com.google.common.io.Files;
 import dev.lockstep.protocol.ClientMessage.ReadState;
 import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.StatePart;
+import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.state.AppliedState;
-import dev.lockstep.server.state.NoRoomException;
-import dev.lockstep.server.state.StateCopy;
+import dev.lockstep.server.state.snapshot.StateCopy;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -65,7 +65,7 @@ final class StateSource {
         return Failures.statement("55000", "a state is read from its beginning on");
       }
       return part(request.offset(), request.bytesMax());
-    } catch (NoRoomException e) {
+    } catch (DiskFullException e) {
       LOG.warn("the state is not copied for another node: {}", e.getMessage());
       remove();
       return Failures.diskFull(e.getMessage());

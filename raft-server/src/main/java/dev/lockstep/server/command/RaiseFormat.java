@@ -3,7 +3,7 @@ package dev.lockstep.server.command;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
-import dev.lockstep.sql.RandomKey;
+import dev.lockstep.sql.function.RandomKey;
 
 /**
  * Says that all members read a newer format: from this entry on the log may hold what only that

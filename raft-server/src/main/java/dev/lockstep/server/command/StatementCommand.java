@@ -6,7 +6,7 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.protocol.ZoneOffsets;
-import dev.lockstep.sql.NextValueFunction;
+import dev.lockstep.sql.function.NextValueFunction;
 import java.util.ArrayList;
 import java.util.List;
 

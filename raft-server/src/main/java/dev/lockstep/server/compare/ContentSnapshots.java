@@ -3,7 +3,7 @@ package dev.lockstep.server.compare;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.state.AppliedState;
-import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.error.SqlErrors;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayDeque;

@@ -1,2 +1,2 @@
-/** Makes files and directories durable, on every platform. */
+/** Files on the node's disk: fsync, atomic replacement, permissions and free space. */
 package dev.lockstep.server.disk;

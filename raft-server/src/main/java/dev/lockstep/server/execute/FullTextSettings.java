@@ -1,7 +1,7 @@
 package dev.lockstep.server.execute;
 
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.SqlErrors;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;

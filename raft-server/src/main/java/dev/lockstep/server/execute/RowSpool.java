@@ -1,9 +1,9 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.protocol.Column;
-import dev.lockstep.server.state.Disk;
-import dev.lockstep.server.state.DiskRoom;
-import dev.lockstep.server.state.NoRoomException;
+import dev.lockstep.server.disk.DiskFullException;
+import dev.lockstep.server.disk.DiskSpace;
+import dev.lockstep.server.disk.FileOperations;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,7 +29,7 @@ public final class RowSpool implements RowSink, AutoCloseable {
   private static final int LOOK_BYTES = 4 << 20;
 
   private final Path directory;
-  private final Disk disk;
+  private final FileOperations disk;
   private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
   private FileChannel file;
   private List<Column> columns;
@@ -39,7 +39,7 @@ public final class RowSpool implements RowSink, AutoCloseable {
   private long rowsLeft;
 
   /** Makes no file yet. */
-  public RowSpool(Path directory, Disk disk) {
+  public RowSpool(Path directory, FileOperations disk) {
     this.directory = directory;
     this.disk = disk;
   }
@@ -92,7 +92,7 @@ public final class RowSpool implements RowSink, AutoCloseable {
     bytes += more;
     if (bytes > allowedBytes) {
       allowedBytes = bytes + LOOK_BYTES;
-      DiskRoom.require(disk, directory, allowedBytes + LOOK_BYTES + more, "a result");
+      DiskSpace.require(disk, directory, allowedBytes + LOOK_BYTES + more, "a result");
     }
   }
 
@@ -118,7 +118,7 @@ public final class RowSpool implements RowSink, AutoCloseable {
   private StatementRefused refusal(IOException cause) {
     refused = true;
     close();
-    if (cause instanceof NoRoomException) {
+    if (cause instanceof DiskFullException) {
       return StatementRefused.noRoomForRows(bytes);
     }
     LOG.warn("a result was not written to a temporary file in {}", directory, cause);

@@ -1,10 +1,9 @@
 package dev.lockstep.server.execute;
 
-import dev.lockstep.sql.GreatestRowid;
 import java.sql.SQLException;
 
 /**
- * A statement that failed may have given a row the greatest rowid before (see {@link
+ * A statement that failed may have given a row the greatest rowid before (see {@code
  * GreatestRowid}), so that its error may be one of chance: it must be undone and run again under
  * watch.
  */

@@ -1,11 +1,11 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.sql.GreatestRowid;
-import dev.lockstep.sql.RowidRisk;
-import dev.lockstep.sql.ScriptConnection;
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqlFailure;
+import dev.lockstep.sql.connection.GreatestRowid;
+import dev.lockstep.sql.connection.ScriptConnection;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.program.RowidRisk;
 import java.sql.SQLException;
 
 /**

@@ -9,17 +9,17 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.command.TransactionCommand.Step;
-import dev.lockstep.server.state.DiskRoom;
+import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
-import dev.lockstep.sql.AccessStatements;
-import dev.lockstep.sql.DatabaseSettings;
-import dev.lockstep.sql.NextValueFunction;
-import dev.lockstep.sql.ReservedNumbers;
-import dev.lockstep.sql.SqlError;
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqlFailure;
+import dev.lockstep.sql.analysis.AccessStatements;
+import dev.lockstep.sql.analysis.DatabaseSettings;
+import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.function.NextValueFunction;
+import dev.lockstep.sql.function.ReservedNumbers;
 import dev.lockstep.sql.standard.SequenceUpdate;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ public final class ScriptRunner {
   private static final StepNumbers NO_NUMBERS = new StepNumbers(List.of());
 
   private final StateConnection connection;
-  private final DiskRoom room;
+  private final DiskSpace room;
   private final StatementRunner statements;
   private final StepDigest digest = new StepDigest();
   private long stepOperations;
@@ -49,7 +49,7 @@ public final class ScriptRunner {
   /** The sequences of whose tables the next run may take numbers; null for all. */
   private Predicate<String> nextMayTake;
 
-  public ScriptRunner(StateConnection connection, DiskRoom room) {
+  public ScriptRunner(StateConnection connection, DiskSpace room) {
     this.connection = connection;
     this.room = room;
     this.statements = new StatementRunner(connection.writer(), connection);
@@ -59,12 +59,14 @@ public final class ScriptRunner {
    * Runs the statements of a command.
    *
    * @param resultBytesMax bytes of returned rows at most
-   * @throws Dissolved if the open transaction cannot be used any more, but the result is known
+   * @throws TransactionAbortedException if the open transaction cannot be used any more, but the
+   *     result is known
    * @throws Interrupted if {@link #requestStop} came between
    * @throws ReplicaFault if it failed for a reason that is this node's own
    */
-  public CommandResult runCommand(List<StatementCommand> list, Script script, int resultBytesMax)
-      throws Dissolved, Interrupted {
+  public CommandResult runCommand(
+      List<StatementCommand> list, ScriptContext script, int resultBytesMax)
+      throws TransactionAbortedException, Interrupted {
     Failed refusal = refuse(list, Kind.SAVEPOINT);
     if (refusal != null) {
       return refusal;
@@ -80,8 +82,8 @@ public final class ScriptRunner {
   }
 
   /** Runs the statements of one step of a transaction; otherwise like {@link #runCommand}. */
-  public CommandResult runStep(List<StatementCommand> list, Script script)
-      throws Dissolved, Interrupted {
+  public CommandResult runStep(List<StatementCommand> list, ScriptContext script)
+      throws TransactionAbortedException, Interrupted {
     return runStep(list, script, TransactionLimits.RESULT_BYTES_MAX);
   }
 
@@ -89,8 +91,9 @@ public final class ScriptRunner {
    * The same, with less room for rows than a script's steps have: if it fails for that, it cannot
    * be a step of a script.
    */
-  public CommandResult runStep(List<StatementCommand> list, Script script, int resultBytesMax)
-      throws Dissolved, Interrupted {
+  public CommandResult runStep(
+      List<StatementCommand> list, ScriptContext script, int resultBytesMax)
+      throws TransactionAbortedException, Interrupted {
     Predicate<String> mayTake = nextMayTake;
     nextMayTake = null;
     numbers = NO_NUMBERS;
@@ -141,10 +144,11 @@ public final class ScriptRunner {
    * Runs the steps of a script until one shows something else than it has shown before.
    *
    * @return its number, or -1 if there is none
-   * @throws Dissolved with {@link #changed} if a step undoes the SQLite transaction around it,
-   *     which no step of a script that is to be committed did before
+   * @throws TransactionAbortedException with {@link #changed} if a step undoes the SQLite
+   *     transaction around it, which no step of a script that is to be committed did before
    */
-  public int firstDifference(List<Step> steps, Script script) throws Dissolved, Interrupted {
+  public int firstDifference(List<Step> steps, ScriptContext script)
+      throws TransactionAbortedException, Interrupted {
     for (int i = 0; i < steps.size(); i++) {
       if (connection.writer().isStopRequested()) {
         throw new Interrupted();
@@ -154,8 +158,8 @@ public final class ScriptRunner {
         if (!digestOf(runStep(step.statements(), script)).equals(step.seen())) {
           return i;
         }
-      } catch (Dissolved e) {
-        throw new Dissolved(changed(i));
+      } catch (TransactionAbortedException e) {
+        throw new TransactionAbortedException(changed(i));
       }
     }
     return -1;
@@ -201,11 +205,11 @@ public final class ScriptRunner {
 
   private CommandResult run(
       List<StatementCommand> list,
-      Script script,
+      ScriptContext script,
       boolean savepoint,
       int resultBytesMax,
       Predicate<String> mayTake)
-      throws Dissolved, Interrupted {
+      throws TransactionAbortedException, Interrupted {
     SessionValues before = script.values();
     int statementsRun = script.statementsRun();
     try {
@@ -238,11 +242,11 @@ public final class ScriptRunner {
    */
   private CommandResult runOnce(
       List<StatementCommand> list,
-      Script script,
+      ScriptContext script,
       boolean savepoint,
       Predicate<String> mayTake,
       StatementRunner.Run run)
-      throws SQLException, Dissolved, Interrupted, RowidDoubt {
+      throws SQLException, TransactionAbortedException, Interrupted, RowidDoubt {
     SessionValues before = script.values();
     numbers = new StepNumbers(list.get(0).numbers());
     connection.writer().setNumbers(numbers);
@@ -272,7 +276,7 @@ public final class ScriptRunner {
     } catch (RowidDoubt doubt) {
       script.setValues(before);
       if (!isUndone(savepoint, run)) {
-        throw new Dissolved(failed(doubt.failure(), run));
+        throw new TransactionAbortedException(failed(doubt.failure(), run));
       }
       throw doubt;
     } finally {
@@ -394,9 +398,9 @@ public final class ScriptRunner {
   }
 
   private void undo(Failed failed, boolean savepoint, StatementRunner.Run run)
-      throws SQLException, Dissolved {
+      throws SQLException, TransactionAbortedException {
     if (!isUndone(savepoint, run)) {
-      throw new Dissolved(failed);
+      throw new TransactionAbortedException(failed);
     }
   }
 

@@ -2,8 +2,8 @@ package dev.lockstep.server.execute;
 
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.server.command.CommandResult;
-import dev.lockstep.server.state.NoRoomException;
-import dev.lockstep.sql.GreatestRowid;
+import dev.lockstep.server.disk.DiskFullException;
+import dev.lockstep.sql.connection.GreatestRowid;
 import java.io.IOException;
 import org.sqlite.SQLiteErrorCode;
 
@@ -92,7 +92,7 @@ public final class StatementRefused extends Exception {
 
   static StatementRefused noRoomForRows(long bytes) {
     return new StatementRefused(
-        NoRoomException.SQL_STATE,
+        DiskFullException.SQL_STATE,
         Limits.RESULT_TOO_LARGE,
         "the leader's disk has no room to keep a result of more than "
             + bytes

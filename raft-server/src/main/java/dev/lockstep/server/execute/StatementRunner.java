@@ -14,14 +14,14 @@ import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.state.SchemaAccess;
 import dev.lockstep.server.state.SessionValues;
-import dev.lockstep.sql.ColumnInfo;
-import dev.lockstep.sql.GreatestRowid;
-import dev.lockstep.sql.InsertedRowids;
-import dev.lockstep.sql.ResultColumns;
-import dev.lockstep.sql.ScriptConnection;
-import dev.lockstep.sql.SqliteReader;
-import dev.lockstep.sql.SqliteWriter;
-import dev.lockstep.sql.Stepping;
+import dev.lockstep.sql.connection.GreatestRowid;
+import dev.lockstep.sql.connection.InsertedRowids;
+import dev.lockstep.sql.connection.ScriptConnection;
+import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.connection.Stepping;
+import dev.lockstep.sql.statement.ColumnInfo;
+import dev.lockstep.sql.statement.ResultColumns;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Iterator;
@@ -101,7 +101,7 @@ public final class StatementRunner {
 
   /** What the statements of one command or step share, and how far they are. */
   public static final class Run {
-    private final Script script;
+    private final ScriptContext script;
     private final int resultBytesMax;
     private final boolean careful;
     private long totalChangesBefore;
@@ -109,14 +109,14 @@ public final class StatementRunner {
     private int statement = -1;
     private int row;
 
-    private Run(Script script, int resultBytesMax, long totalChanges, boolean careful) {
+    private Run(ScriptContext script, int resultBytesMax, long totalChanges, boolean careful) {
       this.script = script;
       this.careful = careful;
       this.resultBytesMax = resultBytesMax;
       this.totalChangesBefore = totalChanges;
     }
 
-    Script script() {
+    ScriptContext script() {
       return script;
     }
 
@@ -136,12 +136,12 @@ public final class StatementRunner {
     }
   }
 
-  public Run begin(Script script, int resultBytesMax, long totalChanges) {
+  public Run begin(ScriptContext script, int resultBytesMax, long totalChanges) {
     return new Run(script, resultBytesMax, totalChanges, false);
   }
 
   /** The same again after a {@link RowidDoubt}: slower, and without doubts. */
-  Run beginCarefully(Script script, int resultBytesMax, long totalChanges) {
+  Run beginCarefully(ScriptContext script, int resultBytesMax, long totalChanges) {
     return new Run(script, resultBytesMax, totalChanges, true);
   }
 

@@ -4,9 +4,9 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Cause;
 import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.sql.QueryRoom;
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.connection.QueryMemory;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.SqlErrors;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -18,7 +18,7 @@ import java.util.List;
  * @param bytesMax of a text, blob or row
  */
 public record ValueLimit(int bytesMax) {
-  public static final ValueLimit NONE = new ValueLimit(QueryRoom.VALUE_BYTES_MAX);
+  public static final ValueLimit NONE = new ValueLimit(QueryMemory.VALUE_BYTES_MAX);
 
   /** The result of statements that have exceeded the limit. They are undone. */
   public static final Failed EXCEEDED =
@@ -30,7 +30,7 @@ public record ValueLimit(int bytesMax) {
 
   /** A run of the statements. */
   public interface Run {
-    CommandResult get() throws Dissolved, Interrupted;
+    CommandResult get() throws TransactionAbortedException, Interrupted;
   }
 
   /** Whether it is lower than the limit that every statement has. */
@@ -40,7 +40,7 @@ public record ValueLimit(int bytesMax) {
 
   /** Returns the result of the run, or {@link #EXCEEDED}. */
   public CommandResult run(SqliteWriter writer, List<StatementCommand> statements, Run run)
-      throws SQLException, Dissolved, Interrupted {
+      throws SQLException, TransactionAbortedException, Interrupted {
     if (!isLower()) {
       return run.get();
     }
@@ -48,8 +48,8 @@ public record ValueLimit(int bytesMax) {
       writer.limitValues(bytesMax, statements.stream().map(each -> each.call().sql()).toList());
       CommandResult result = run.get();
       return exceeds(result) ? EXCEEDED : result;
-    } catch (Dissolved e) {
-      throw exceeds(e.result()) ? new Dissolved(EXCEEDED) : e;
+    } catch (TransactionAbortedException e) {
+      throw exceeds(e.result()) ? new TransactionAbortedException(EXCEEDED) : e;
     } finally {
       writer.allowAllValues();
     }

@@ -59,7 +59,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   }
 
   private final ClientService service;
-  private final FrontDoorOptions options;
+  private final ListenerOptions options;
   private final MemoryBudget memory;
 
   /** Memory of large answers until they are sent, of all connections. */
@@ -76,7 +76,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   private final Lock lock = new ReentrantLock();
 
   private ChannelHandlerContext context;
-  private ProgressWatch watch;
+  private StalledClientDetector watch;
   private ClientOutput output;
   private long receivedBytes;
   private volatile ReplyQueue replyQueue;
@@ -97,7 +97,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
 
   ClientChannel(
       ClientService service,
-      FrontDoorOptions options,
+      ListenerOptions options,
       MemoryBudget memory,
       ReplyQueueOf replyQueues,
       ReplyEncoder encoder,
@@ -226,7 +226,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   public void handlerAdded(ChannelHandlerContext added) {
     context = added;
     replyQueue = replyQueues.of(added.channel());
-    watch = new ProgressWatch(added.executor(), this::progress, this::stopped);
+    watch = new StalledClientDetector(added.executor(), this::progress, this::stopped);
     output = new ClientOutput(added, encoder, results, watch, this::execute);
   }
 
@@ -268,7 +268,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
       return receivedBytes + out.currentProgress() - unsent;
     }
     if (!assembler.holdsMemory()) {
-      return ProgressWatch.DONE;
+      return StalledClientDetector.DONE;
     }
     // Where nothing is read, the client waits for this node.
     return mayRead() ? receivedBytes : System.nanoTime();

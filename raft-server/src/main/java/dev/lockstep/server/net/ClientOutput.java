@@ -22,7 +22,7 @@ final class ClientOutput {
   private final ChannelHandlerContext context;
   private final ReplyEncoder encoder;
   private final MemoryBudget results;
-  private final ProgressWatch watch;
+  private final StalledClientDetector watch;
   private final Executor eventLoop;
   private final DirectWrite direct;
   private boolean unflushed;
@@ -32,7 +32,7 @@ final class ClientOutput {
       ChannelHandlerContext context,
       ReplyEncoder encoder,
       MemoryBudget results,
-      ProgressWatch watch,
+      StalledClientDetector watch,
       Executor eventLoop) {
     this.eventLoop = eventLoop;
     this.context = context;

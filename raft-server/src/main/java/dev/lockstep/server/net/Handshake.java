@@ -13,7 +13,7 @@ import dev.lockstep.server.client.ClientService.Greeting;
 /** What a client is answered until it has logged in. Lives on its connection's event loop. */
 final class Handshake {
   private final ClientService service;
-  private final FrontDoorOptions options;
+  private final ListenerOptions options;
   private final boolean overLimit;
 
   /** What the client's next message goes to; null before its Hello. */
@@ -22,7 +22,7 @@ final class Handshake {
   /**
    * @param overLimit whether the client was let in only to be told that there are too many
    */
-  Handshake(ClientService service, FrontDoorOptions options, boolean overLimit) {
+  Handshake(ClientService service, ListenerOptions options, boolean overLimit) {
     this.service = service;
     this.options = options;
     this.overLimit = overLimit;

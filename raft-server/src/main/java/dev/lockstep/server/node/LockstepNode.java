@@ -1,17 +1,24 @@
 package dev.lockstep.server.node;
 
 import dev.lockstep.server.apply.ReplicaListener;
+import dev.lockstep.server.disk.FileOperations;
+import dev.lockstep.server.disk.NativeLibraries;
+import dev.lockstep.server.disk.TemporaryFiles;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.jraft.JRaftLog;
-import dev.lockstep.server.log.jraft.PeerAccess;
-import dev.lockstep.server.log.jraft.PeerFilter;
+import dev.lockstep.server.log.jraft.transport.PeerAccess;
+import dev.lockstep.server.log.jraft.transport.PeerFilter;
 import dev.lockstep.server.metrics.Measurements;
-import dev.lockstep.server.state.CondemnedStates;
-import dev.lockstep.server.state.Disk;
-import dev.lockstep.server.state.NativeLibraries;
-import dev.lockstep.server.state.StateCopy;
+import dev.lockstep.server.node.directory.DataDirectory;
+import dev.lockstep.server.node.directory.RebuildMark;
+import dev.lockstep.server.node.membership.Members;
+import dev.lockstep.server.node.repair.Rebuild;
+import dev.lockstep.server.node.repair.StateReceiver;
+import dev.lockstep.server.node.runtime.Node;
+import dev.lockstep.server.node.runtime.PartOptions;
 import dev.lockstep.server.state.StateDamagedException;
-import dev.lockstep.server.state.TemporaryFiles;
+import dev.lockstep.server.state.snapshot.CondemnedStates;
+import dev.lockstep.server.state.snapshot.StateCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +46,7 @@ public final class LockstepNode implements AutoCloseable {
   private final Rebuild rebuild;
 
   /** Replaced under this node's lock; null only before the start is done. */
-  private volatile NodeParts parts;
+  private volatile Node parts;
 
   private volatile boolean stopping;
   private boolean stopped;
@@ -60,7 +67,7 @@ public final class LockstepNode implements AutoCloseable {
         new CondemnedStates(
             directory.condemnedOf(config.database()),
             directory.stateOf(config.database()),
-            new Disk());
+            new FileOperations());
     this.rebuild =
         new Rebuild(
             config,
@@ -146,7 +153,7 @@ public final class LockstepNode implements AutoCloseable {
   }
 
   /** Opens the parts with the state that the directory has, or without one if that is wrong. */
-  private NodeParts open() throws NodeStartException {
+  private Node open() throws NodeStartException {
     try {
       mark.removeUnfinished();
       String condemned = mark.read();
@@ -179,8 +186,8 @@ public final class LockstepNode implements AutoCloseable {
         NodeStartException.Reason.FAILED, "node " + config.node() + " cannot start: " + why, cause);
   }
 
-  private NodeParts openParts(String condemned) throws NodeStartException {
-    return NodeParts.open(
+  private Node openParts(String condemned) throws NodeStartException {
+    return Node.open(
         config,
         directory,
         members,
@@ -319,7 +326,7 @@ public final class LockstepNode implements AutoCloseable {
    * given back. Idempotent.
    */
   public void stop() {
-    stop(NodeParts::stop);
+    stop(Node::stop);
   }
 
   /**
@@ -327,10 +334,10 @@ public final class LockstepNode implements AutoCloseable {
    * first, no leadership is handed over. For tests. Idempotent.
    */
   public void kill() {
-    stop(NodeParts::kill);
+    stop(Node::kill);
   }
 
-  private void stop(Consumer<NodeParts> how) {
+  private void stop(Consumer<Node> how) {
     stopping = true;
     // Waits for its thread, which may be replacing the parts.
     rebuild.close();

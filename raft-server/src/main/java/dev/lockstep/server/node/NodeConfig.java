@@ -363,7 +363,7 @@ public record NodeConfig(
     }
   }
 
-  static void checkMembers(List<Member> members) {
+  public static void checkMembers(List<Member> members) {
     if (members.isEmpty()) {
       throw new IllegalArgumentException("no members");
     }

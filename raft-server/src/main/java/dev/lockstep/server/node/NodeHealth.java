@@ -31,7 +31,7 @@ public record NodeHealth(boolean live, boolean ready, List<String> reasons) {
    *
    * @param lagMillisMax how long to wait for that; 0 to say only what is known without it
    */
-  static NodeHealth of(ReplicatedLog log, Replica replica, int lagMillisMax) {
+  public static NodeHealth of(ReplicatedLog log, Replica replica, int lagMillisMax) {
     List<String> reasons = new ArrayList<>();
     boolean stopped = log.status().role() == LogStatus.Role.STOPPED;
     String fault = replica.fault().orElse(stopped ? "the log is closed" : null);

@@ -2,9 +2,9 @@ package dev.lockstep.server.node;
 
 import dev.lockstep.protocol.ScramVerifier;
 import dev.lockstep.server.access.LoginOptions;
-import dev.lockstep.server.log.jraft.PeerAccess;
-import dev.lockstep.server.log.jraft.PeerFilter;
-import dev.lockstep.server.log.jraft.PeerSecret;
+import dev.lockstep.server.log.jraft.transport.PeerAccess;
+import dev.lockstep.server.log.jraft.transport.PeerFilter;
+import dev.lockstep.server.log.jraft.transport.PeerSecret;
 import dev.lockstep.server.tls.NodeTls;
 
 /**
@@ -76,7 +76,7 @@ public record NodeSecurity(
     return new PeerAccess(tls, secret, filter);
   }
 
-  LoginOptions loginOptions() {
+  public LoginOptions loginOptions() {
     return new LoginOptions(
         tls, verifier(clusterSecret), verifier(adminPassword), loginRequired, secretRequired);
   }

@@ -6,7 +6,7 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.sql.SqliteReader;
+import dev.lockstep.sql.connection.SqliteReader;
 import java.sql.SQLException;
 
 /** The time zone that {@code localtime} means in the statements of one connection. */

@@ -63,8 +63,8 @@ public final class Cursors {
   }
 
   /** The cursor for use until {@link #giveBack}; null if there is no such one, or it is in use. */
-  Cursor take(long id) {
-    return take(id, Cursor.class);
+  QueryCursor take(long id) {
+    return take(id, QueryCursor.class);
   }
 
   /** The same for one that is served from a file. */

@@ -2,11 +2,11 @@ package dev.lockstep.server.query;
 
 import dev.lockstep.protocol.ClientMessage.Execute;
 import dev.lockstep.protocol.ServerMessage.Failure;
-import dev.lockstep.sql.AnalyzedStatement;
-import dev.lockstep.sql.ColumnInfo;
-import dev.lockstep.sql.Explanation;
-import dev.lockstep.sql.NodeValues;
-import dev.lockstep.sql.SystemTable;
+import dev.lockstep.sql.rules.NodeValues;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.ColumnInfo;
+import dev.lockstep.sql.statement.Explanation;
+import dev.lockstep.sql.system.SystemTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

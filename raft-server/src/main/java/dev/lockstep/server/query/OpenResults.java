@@ -11,9 +11,9 @@ import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.MemoryBudget;
-import dev.lockstep.server.request.QueryWatch;
+import dev.lockstep.server.request.QueryMemoryGuard;
 import dev.lockstep.server.request.RefusedException;
-import dev.lockstep.sql.QueryRoom;
+import dev.lockstep.sql.connection.QueryMemory;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -23,16 +23,16 @@ import java.util.Objects;
 /** The results of a request in the making, and their cursors. */
 public final class OpenResults implements AutoCloseable {
   private Plan plan;
-  private final List<Cursor> cursors = new ArrayList<>(1);
+  private final List<QueryCursor> cursors = new ArrayList<>(1);
   private final List<StatementResult> results = new ArrayList<>(1);
   private final MemoryBudget budget;
   private final RowsMemory memory;
-  private final QueryWatch.Query query;
+  private final QueryMemoryGuard.Query query;
 
   /**
    * @param budget accounts the rows until this is closed
    */
-  OpenResults(MemoryBudget budget, QueryWatch.Query query) {
+  OpenResults(MemoryBudget budget, QueryMemoryGuard.Query query) {
     this.query = query;
     this.budget = budget;
     this.memory = new RowsMemory(budget);
@@ -43,7 +43,7 @@ public final class OpenResults implements AutoCloseable {
     return new OpenResults(budget, query);
   }
 
-  QueryRoom room() {
+  QueryMemory room() {
     return query.room();
   }
 
@@ -64,7 +64,7 @@ public final class OpenResults implements AutoCloseable {
     if (first == null) {
       return false;
     }
-    Cursor cursor = cursors.get(fetched.result());
+    QueryCursor cursor = cursors.get(fetched.result());
     RowsDigest digest = new RowsDigest();
     digest.add(first.batch());
     take(cursor, fetched.rows().count() - first.batch().rowCount(), digest);
@@ -99,7 +99,7 @@ public final class OpenResults implements AutoCloseable {
    * Takes a cursor over, and the first of its rows that the client does not have yet. If that
    * fails, the cursor is closed.
    */
-  void add(Cursor cursor, Execute execute) throws SQLException, RefusedException {
+  void add(QueryCursor cursor, Execute execute) throws SQLException, RefusedException {
     try {
       StatementResult result = first(cursor, execute);
       cursor.onRelease(query.handOverSort());
@@ -111,7 +111,7 @@ public final class OpenResults implements AutoCloseable {
     }
   }
 
-  private StatementResult first(Cursor cursor, Execute execute)
+  private StatementResult first(QueryCursor cursor, Execute execute)
       throws SQLException, RefusedException {
     if (!cursor.hasRows()) {
       return StatementResult.ofCounts(0);
@@ -134,7 +134,7 @@ public final class OpenResults implements AutoCloseable {
   }
 
   /** Passes over the rows that the client has, if they are the same. */
-  private void skip(Cursor cursor, RowsSeen seen) throws SQLException, RefusedException {
+  private void skip(QueryCursor cursor, RowsSeen seen) throws SQLException, RefusedException {
     RowsDigest digest = new RowsDigest();
     take(cursor, seen.count(), digest);
     if (!digest.seen().equals(seen)) {
@@ -144,7 +144,7 @@ public final class OpenResults implements AutoCloseable {
     }
   }
 
-  private void take(Cursor cursor, long count, RowsDigest digest) throws SQLException {
+  private void take(QueryCursor cursor, long count, RowsDigest digest) throws SQLException {
     long left = count;
     while (left > 0 && !cursor.exhausted()) {
       try (RowsMemory memory = new RowsMemory(budget)) {
@@ -161,8 +161,8 @@ public final class OpenResults implements AutoCloseable {
     List<StatementResult> numbered = new ArrayList<>(executed.results());
     List<Long> kept = new ArrayList<>(1);
     int result = 0;
-    for (Iterator<Cursor> each = cursors.iterator(); each.hasNext(); result++) {
-      Cursor cursor = each.next();
+    for (Iterator<QueryCursor> each = cursors.iterator(); each.hasNext(); result++) {
+      QueryCursor cursor = each.next();
       if (cursor.exhausted()) {
         continue;
       }
@@ -188,6 +188,6 @@ public final class OpenResults implements AutoCloseable {
   @Override
   public void close() {
     memory.close();
-    cursors.forEach(Cursor::close);
+    cursors.forEach(QueryCursor::close);
   }
 }

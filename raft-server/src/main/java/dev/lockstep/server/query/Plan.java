@@ -9,23 +9,22 @@ import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.request.Failures;
-import dev.lockstep.server.request.QueryWatch;
+import dev.lockstep.server.request.QueryMemoryGuard;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.transaction.StepCost;
-import dev.lockstep.sql.AccessChange;
-import dev.lockstep.sql.Analysis;
-import dev.lockstep.sql.AnalyzedStatement;
-import dev.lockstep.sql.DateUse;
-import dev.lockstep.sql.Explanation;
-import dev.lockstep.sql.NodeValues;
-import dev.lockstep.sql.PairwiseCalls;
-import dev.lockstep.sql.RowLock;
-import dev.lockstep.sql.StatementCost;
-import dev.lockstep.sql.StatementCost.Loops;
-import dev.lockstep.sql.StatementException;
-import dev.lockstep.sql.StatementKind;
-import dev.lockstep.sql.SystemRead;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.program.DateUse;
+import dev.lockstep.sql.program.PairwiseCalls;
+import dev.lockstep.sql.program.StatementCost.Loops;
 import dev.lockstep.sql.rows.KeyedInsert;
+import dev.lockstep.sql.rules.NodeValues;
+import dev.lockstep.sql.statement.AccessChange;
+import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.Explanation;
+import dev.lockstep.sql.statement.RowLock;
+import dev.lockstep.sql.system.SystemRead;
+import dev.lockstep.sql.text.StatementKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -205,7 +204,7 @@ public record Plan(
   }
 
   /** What its statements may take as a step, or in a trial. */
-  public StepCost cost(QueryWatch memory) {
+  public StepCost cost(QueryMemoryGuard memory) {
     return new StepCost(loops(), new ValueLimit(memory.valueBytesMax(largeValues())), mayHang());
   }
 

@@ -6,10 +6,10 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.state.SessionState;
-import dev.lockstep.sql.ColumnInfo;
-import dev.lockstep.sql.SqliteReader;
-import dev.lockstep.sql.SystemContent;
-import dev.lockstep.sql.SystemRead;
+import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.statement.ColumnInfo;
+import dev.lockstep.sql.system.SystemContent;
+import dev.lockstep.sql.system.SystemRead;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -86,7 +86,7 @@ public final class QueryRunner {
           () -> {
             fixClock.run();
             results.add(
-                Cursor.open(lease, call, columns, counted, alone, execute.maxRows()), execute);
+                QueryCursor.open(lease, call, columns, counted, alone, execute.maxRows()), execute);
             return null;
           });
     }

@@ -7,7 +7,7 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.MemoryBudget;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
-import dev.lockstep.sql.SqliteReader;
+import dev.lockstep.sql.connection.SqliteReader;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayDeque;

@@ -8,13 +8,13 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.MemoryBudget;
-import dev.lockstep.server.request.QueryWatch;
+import dev.lockstep.server.request.QueryMemoryGuard;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqlFailure;
-import dev.lockstep.sql.SqliteReader;
+import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
 import java.sql.SQLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,7 +71,7 @@ public final class Reads {
   /** Does work that an end of the request interrupts. Cursors that stay open retain the lease. */
   public ServerMessage run(Request request, ReaderPool.Lease lease, Work work)
       throws RefusedException {
-    QueryWatch.Query query = database.queries().begin(request);
+    QueryMemoryGuard.Query query = database.queries().begin(request);
     try {
       return runNow(request, query, lease, work);
     } finally {
@@ -80,7 +80,7 @@ public final class Reads {
   }
 
   private ServerMessage runNow(
-      Request request, QueryWatch.Query query, ReaderPool.Lease lease, Work work)
+      Request request, QueryMemoryGuard.Query query, ReaderPool.Lease lease, Work work)
       throws RefusedException {
     request.begun(System.nanoTime());
     try (OpenResults results = new OpenResults(memory, query)) {
@@ -118,7 +118,7 @@ public final class Reads {
    * @return null if it has answered, and has read the next rows while the client took these
    */
   public ServerMessage fetch(Request request, Fetch fetch) throws RefusedException {
-    QueryWatch.Query query = database.queries().begin(request);
+    QueryMemoryGuard.Query query = database.queries().begin(request);
     try {
       return fetchNow(request, fetch);
     } finally {
@@ -127,7 +127,7 @@ public final class Reads {
   }
 
   private ServerMessage fetchNow(Request request, Fetch fetch) throws RefusedException {
-    Cursor cursor = cursors.take(fetch.cursor());
+    QueryCursor cursor = cursors.take(fetch.cursor());
     if (cursor == null) {
       return closed(fetch.cursor());
     }

@@ -50,11 +50,11 @@ final class SpooledRows implements OpenRows {
     int taken = 0;
     while (!spool.exhausted() && taken < max) {
       int end = size + spool.nextRowBytes();
-      if (taken > 0 && end > Cursor.BATCH_BYTES) {
+      if (taken > 0 && end > QueryCursor.BATCH_BYTES) {
         break;
       }
       if (end > rows.length) {
-        int grown = Math.max(end, Math.min(2 * rows.length, Cursor.BATCH_BYTES));
+        int grown = Math.max(end, Math.min(2 * rows.length, QueryCursor.BATCH_BYTES));
         try {
           memory.take(grown - rows.length);
           rows = Arrays.copyOf(rows, grown);

@@ -9,12 +9,12 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.sql.Analysis;
-import dev.lockstep.sql.AnalyzedStatement;
-import dev.lockstep.sql.Explanation;
-import dev.lockstep.sql.Patience;
-import dev.lockstep.sql.SqliteReader;
-import dev.lockstep.sql.StatementException;
+import dev.lockstep.sql.connection.Cancellation;
+import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.Explanation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,7 +131,7 @@ public final class Statements {
   }
 
   /** Analysis goes on as long as the request has neither an answer nor an end. */
-  private static Patience patienceOf(Request request) {
+  private static Cancellation patienceOf(Request request) {
     return () -> request.isOver() ? 0 : Long.MAX_VALUE;
   }
 
@@ -140,7 +140,7 @@ public final class Statements {
    *
    * @param patience the request's
    */
-  public Plan analyze(Execute execute, Plan.Purpose purpose, Patience patience)
+  public Plan analyze(Execute execute, Plan.Purpose purpose, Cancellation patience)
       throws RefusedException, SQLException {
     List<StatementCall> calls = execute.calls();
     List<Analysis> analyses = new ArrayList<>(calls.size());
@@ -167,7 +167,7 @@ public final class Statements {
    *
    * @return null if that does not help
    */
-  private Plan analyzeTogether(Execute execute, Plan.Purpose purpose, Patience patience)
+  private Plan analyzeTogether(Execute execute, Plan.Purpose purpose, Cancellation patience)
       throws RefusedException, SQLException {
     List<StatementCall> calls = execute.calls();
     if (calls.size() < 2 || calls.stream().anyMatch(call -> call.parameterCount() > 0)) {
@@ -252,7 +252,7 @@ public final class Statements {
     }
   }
 
-  private ServerMessage.Described described(Describe describe, Patience patience)
+  private ServerMessage.Described described(Describe describe, Cancellation patience)
       throws RefusedException, SQLException {
     try {
       return Descriptions.of(

@@ -11,14 +11,14 @@ import dev.lockstep.server.execute.RowEncoder;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.server.transaction.ProvisionalTransaction;
-import dev.lockstep.sql.ResultColumns;
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqlFailure;
-import dev.lockstep.sql.SqliteReader;
-import dev.lockstep.sql.Stepping;
-import dev.lockstep.sql.SystemContent;
-import dev.lockstep.sql.SystemRead;
+import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.connection.Stepping;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.statement.ResultColumns;
+import dev.lockstep.sql.system.SystemContent;
+import dev.lockstep.sql.system.SystemRead;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class SystemQuery {
    * @throws RefusedException if the query fails
    */
   public ServerMessage.Executed run(
-      Plan.Statement statement, long maxRows, int bytesMax, ProvisionalTransaction transaction)
+      Plan.Statement statement, long maxRows, int bytesMax, ActiveTransaction transaction)
       throws RefusedException, SQLException {
     SystemRead read = statement.analyzed().systemRead();
     try (SqliteReader reader = SqliteReader.open(database.replica().currentFile())) {

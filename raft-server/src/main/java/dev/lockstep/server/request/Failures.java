@@ -9,10 +9,10 @@ import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.execute.StatementRefused;
 import dev.lockstep.server.log.LogFailure;
-import dev.lockstep.server.transaction.ProvisionalTransaction;
+import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.TransactionLostException;
-import dev.lockstep.sql.SqlError;
-import dev.lockstep.sql.StatementException;
+import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.StatementException;
 
 /** What clients are told when something is not done, and how results of commands become answers. */
 public final class Failures {
@@ -23,7 +23,7 @@ public final class Failures {
 
   /** A step of a transaction was not run; the client tries it again. */
   public static final Failure TOO_MANY_STEPS =
-      new Failure(FailureKind.BUSY, "53200", ProvisionalTransaction.NO_ROOM.message());
+      new Failure(FailureKind.BUSY, "53200", ActiveTransaction.NO_ROOM.message());
 
   /** Nothing was done for want of memory. Made while there is some. */
   public static final Failure NO_MEMORY =

@@ -9,7 +9,7 @@ import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReadLease;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.transaction.TransactionRegistry;
-import dev.lockstep.sql.StatementAnalyzer;
+import dev.lockstep.sql.analysis.StatementAnalyzer;
 import java.security.SecureRandom;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
@@ -27,7 +27,7 @@ public final class ServedDatabase {
   private final ScheduledThreadPoolExecutor timer;
   private final DatabaseClock clock = new DatabaseClock();
   private final SecureRandom random = new SecureRandom();
-  private final QueryWatch queries;
+  private final QueryMemoryGuard queries;
   private volatile boolean stopping;
 
   public ServedDatabase(
@@ -45,7 +45,7 @@ public final class ServedDatabase {
     this.transactions = transactions;
     this.analyzer = analyzer;
     this.timer = timer;
-    this.queries = QueryWatch.ofThisProcess(timer);
+    this.queries = QueryMemoryGuard.ofThisProcess(timer);
   }
 
   public String name() {
@@ -84,7 +84,7 @@ public final class ServedDatabase {
     return timer;
   }
 
-  public QueryWatch queries() {
+  public QueryMemoryGuard queries() {
     return queries;
   }
 

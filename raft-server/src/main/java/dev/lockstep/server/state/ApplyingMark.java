@@ -1,5 +1,6 @@
 package dev.lockstep.server.state;
 
+import dev.lockstep.server.disk.MappedLongs;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

@@ -4,8 +4,8 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.CommandResult.LockBusy;
-import dev.lockstep.server.state.LockTable.Lock;
-import dev.lockstep.sql.NamedLocks;
+import dev.lockstep.server.state.NamedLockTable.Lock;
+import dev.lockstep.sql.function.NamedLocks;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -27,7 +27,7 @@ public final class LockCalls implements NamedLocks {
   private static final double SECONDS_MAX = 1e9;
 
   private final SessionTable sessions;
-  private final LockTable locks;
+  private final NamedLockTable locks;
   private final Map<String, Lock> changed = new LinkedHashMap<>();
   private Session session;
   private long clockMillis;
@@ -56,7 +56,7 @@ public final class LockCalls implements NamedLocks {
     session = caller;
     clockMillis = clock;
     waits = callerWaits;
-    sessionMax = limited ? LockTable.SESSION_LOCKS_MAX : LockTable.LOCKS_MAX;
+    sessionMax = limited ? NamedLockTable.SESSION_LOCKS_MAX : NamedLockTable.LOCKS_MAX;
   }
 
   /**
@@ -106,8 +106,8 @@ public final class LockCalls implements NamedLocks {
       }
       return false;
     }
-    if (held == null && locks.count() + added >= LockTable.LOCKS_MAX) {
-      throw new Refused("the database has " + LockTable.LOCKS_MAX + " named locks already");
+    if (held == null && locks.count() + added >= NamedLockTable.LOCKS_MAX) {
+      throw new Refused("the database has " + NamedLockTable.LOCKS_MAX + " named locks already");
     }
     // Who has fewer locks than there are needs not be counted.
     if (locks.count() + added >= sessionMax && own() >= sessionMax) {

@@ -1,7 +1,7 @@
 package dev.lockstep.server.state;
 
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqlFailure;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
 import java.sql.SQLException;
 
 /** Something that must not happen on this node alone: it stops serving the database. */

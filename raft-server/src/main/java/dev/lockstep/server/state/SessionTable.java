@@ -28,7 +28,7 @@ public final class SessionTable {
   /** Changed since the last commit; null stands for a removed session. */
   private final Map<SessionId, Session> changed = new LinkedHashMap<>();
 
-  private final LockTable locks = new LockTable();
+  private final NamedLockTable locks = new NamedLockTable();
   private final Set<Long> removedRows = new TreeSet<>();
   private int count;
 
@@ -63,7 +63,7 @@ public final class SessionTable {
     rollback();
   }
 
-  public LockTable locks() {
+  public NamedLockTable locks() {
     return locks;
   }
 
@@ -119,7 +119,7 @@ public final class SessionTable {
     if (locks.count() == 0) {
       return;
     }
-    for (LockTable.Lock lock : locks.held()) {
+    for (NamedLockTable.Lock lock : locks.held()) {
       Session holder = get(lock.session());
       if (holder != null
           && holder.opened() == lock.opened()

@@ -1,5 +1,6 @@
 package dev.lockstep.server.state;
 
+import dev.lockstep.server.disk.FileOperations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ public final class SkippedEntries {
     List<String> lines = all.stream().map(String::valueOf).toList();
     Path file = fileOf(state);
     Path unfinished = file.resolveSibling(file.getFileName() + ".new");
-    Disk disk = new Disk();
+    FileOperations disk = new FileOperations();
     Files.write(unfinished, lines);
     disk.force(unfinished);
     disk.rename(unfinished, file);

@@ -1,12 +1,12 @@
 package dev.lockstep.server.state;
 
 import dev.lockstep.server.command.Digest;
-import dev.lockstep.sql.AccessStatements;
-import dev.lockstep.sql.NextValueFunction;
-import dev.lockstep.sql.RandomKey;
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqliteVersion;
-import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.analysis.AccessStatements;
+import dev.lockstep.sql.connection.SqliteVersion;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.function.NextValueFunction;
+import dev.lockstep.sql.function.RandomKey;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;

@@ -1,5 +1,6 @@
 package dev.lockstep.server.state;
 
+import dev.lockstep.server.disk.FileOperations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -19,10 +20,10 @@ public final class StateDirectory {
   private static final String UNFINISHED = ".new";
 
   private final Path directory;
-  private final Disk disk;
+  private final FileOperations disk;
   private long generation;
 
-  private StateDirectory(Path directory, Disk disk, long generation) {
+  private StateDirectory(Path directory, FileOperations disk, long generation) {
     this.directory = directory;
     this.disk = disk;
     this.generation = generation;
@@ -41,7 +42,8 @@ public final class StateDirectory {
    *
    * @param first makes the first generation if there is none
    */
-  public static StateDirectory open(Path directory, Disk disk, Content first) throws IOException {
+  public static StateDirectory open(Path directory, FileOperations disk, Content first)
+      throws IOException {
     Files.createDirectories(directory);
     StateDirectory state = new StateDirectory(directory, disk, 0);
     state.generation =
@@ -62,7 +64,7 @@ public final class StateDirectory {
    * Makes the next generation the state. On failure, or a crash at any point, either the former
    * generation is the state, or the whole new one is.
    */
-  void install(Content content) throws IOException {
+  public void install(Content content) throws IOException {
     Path unfinished = directory.resolve(generation + 1 + UNFINISHED);
     if (Files.exists(unfinished)) {
       disk.deleteTree(unfinished);
@@ -91,7 +93,7 @@ public final class StateDirectory {
   }
 
   /** The entries of a directory that are named by a number, in its order; none if it is missing. */
-  static List<Path> numberedIn(Path directory) throws IOException {
+  public static List<Path> numberedIn(Path directory) throws IOException {
     try (Stream<Path> entries = Files.list(directory)) {
       return entries
           .filter(entry -> numberOf(entry) > 0)
@@ -109,7 +111,7 @@ public final class StateDirectory {
   }
 
   /** The generation's number, or -1 for anything else. */
-  static long numberOf(Path entry) {
+  public static long numberOf(Path entry) {
     String name = entry.getFileName().toString();
     return name.matches("[1-9][0-9]{0,17}") ? Long.parseLong(name) : -1;
   }

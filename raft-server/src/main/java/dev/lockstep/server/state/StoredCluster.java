@@ -2,8 +2,8 @@ package dev.lockstep.server.state;
 
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.server.access.Users;
-import dev.lockstep.sql.AccessStatements;
-import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.analysis.AccessStatements;
+import dev.lockstep.sql.connection.SqliteWriter;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;

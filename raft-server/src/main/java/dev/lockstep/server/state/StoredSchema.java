@@ -1,8 +1,7 @@
 package dev.lockstep.server.state;
 
-import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.Digest;
-import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.connection.SqliteWriter;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -34,7 +33,7 @@ public final class StoredSchema {
     }
   }
 
-  /** See {@link Command#triggerDigest}. Never 0. */
+  /** See {@code Command.triggerDigest}. Never 0. */
   public int triggerDigest() throws SQLException {
     Digest digest = Digest.ZERO;
     try (Statement statement = writer.connection().createStatement();

@@ -1,7 +1,7 @@
 package dev.lockstep.server.state;
 
 import dev.lockstep.protocol.SessionId;
-import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.connection.SqliteWriter;
 import java.nio.ByteBuffer;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -103,7 +103,7 @@ public final class StoredSessions {
   }
 
   /** Reads all named locks. */
-  void readLocks(Consumer<LockTable.Lock> sink) throws SQLException {
+  void readLocks(Consumer<NamedLockTable.Lock> sink) throws SQLException {
     try (Statement statement = writer.connection().createStatement();
         ResultSet row =
             statement.executeQuery(
@@ -111,7 +111,7 @@ public final class StoredSessions {
       while (row.next()) {
         ByteBuffer id = ByteBuffer.wrap(row.getBytes(2));
         sink.accept(
-            new LockTable.Lock(
+            new NamedLockTable.Lock(
                 row.getString(1),
                 new SessionId(id.getLong(), id.getLong()),
                 row.getLong(3),
@@ -120,7 +120,7 @@ public final class StoredSessions {
     }
   }
 
-  void writeLock(LockTable.Lock lock) throws SQLException {
+  void writeLock(NamedLockTable.Lock lock) throws SQLException {
     writeLock.setString(1, lock.name());
     writeLock.setBytes(2, StateConnection.bytesOf(lock.session().high(), lock.session().low()));
     writeLock.setLong(3, lock.opened());

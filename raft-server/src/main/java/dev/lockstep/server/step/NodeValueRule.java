@@ -5,8 +5,8 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
-import dev.lockstep.server.transaction.ProvisionalTransaction;
-import dev.lockstep.sql.NodeValues;
+import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.sql.rules.NodeValues;
 import java.util.List;
 
 /**
@@ -35,7 +35,7 @@ final class NodeValueRule {
    *
    * @throws RefusedException 0AL01 if the step breaks the rule; the transaction goes on without it
    */
-  static void admit(Plan plan, List<StatementCommand> step, ProvisionalTransaction transaction)
+  static void admit(Plan plan, List<StatementCommand> step, ActiveTransaction transaction)
       throws RefusedException {
     boolean confines = plan.nodeValues() == NodeValues.WITH_ROWS;
     if (!confines && !transaction.isConfinedToSnapshot()) {

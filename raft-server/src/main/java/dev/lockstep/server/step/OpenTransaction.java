@@ -8,10 +8,10 @@ import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.log.CommitDelay;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
-import dev.lockstep.server.transaction.DrawnKeys;
+import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
-import dev.lockstep.server.transaction.ProvisionalTransaction;
-import dev.lockstep.server.transaction.RowTakenException;
+import dev.lockstep.server.transaction.RowLockedException;
+import dev.lockstep.server.transaction.RowidAllocator;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.server.transaction.TransactionStart;
@@ -27,7 +27,7 @@ final class OpenTransaction {
 
   private final long number;
   private final TransactionStart start;
-  private final ProvisionalTransaction provisional;
+  private final ActiveTransaction provisional;
   private final LargeResults results;
   private boolean over;
   private boolean committing;
@@ -37,10 +37,7 @@ final class OpenTransaction {
   private long queuedNanos;
 
   OpenTransaction(
-      long number,
-      TransactionStart start,
-      ProvisionalTransaction provisional,
-      LargeResults results) {
+      long number, TransactionStart start, ActiveTransaction provisional, LargeResults results) {
     this.number = number;
     this.start = start;
     this.provisional = provisional;
@@ -51,7 +48,7 @@ final class OpenTransaction {
     return number;
   }
 
-  ProvisionalTransaction provisional() {
+  ActiveTransaction provisional() {
     return provisional;
   }
 
@@ -71,14 +68,14 @@ final class OpenTransaction {
    * @param firstKey 0 if none was drawn
    */
   Receipt receipt(Digest seen, long firstKey) {
-    long low = firstKey == 0 ? seen.low() : HAS_KEY << DrawnKeys.KEY_BITS | firstKey;
+    long low = firstKey == 0 ? seen.low() : HAS_KEY << RowidAllocator.KEY_BITS | firstKey;
     return new Receipt(start.clockMillis(), start.seed(), new Fingerprint(seen.high(), low));
   }
 
   /** The key in a receipt, or 0. */
   static long firstKeyOf(Fingerprint seen) {
-    long key = seen.low() ^ (HAS_KEY << DrawnKeys.KEY_BITS);
-    return key >>> DrawnKeys.KEY_BITS == 0 ? key : 0;
+    long key = seen.low() ^ (HAS_KEY << RowidAllocator.KEY_BITS);
+    return key >>> RowidAllocator.KEY_BITS == 0 ? key : 0;
   }
 
   /** Work that may have to wait for a lock. */
@@ -107,7 +104,7 @@ final class OpenTransaction {
       } catch (LockWaitException wait) {
         try {
           provisional.waited(request.await(wait.outcome()));
-        } catch (RowTakenException e) {
+        } catch (RowLockedException e) {
           throw refusal(e);
         }
       }
@@ -115,7 +112,7 @@ final class OpenTransaction {
   }
 
   /** The driver asks again for a row that it waits for, so that its own time limit counts. */
-  static RefusedException refusal(RowTakenException taken) {
+  static RefusedException refusal(RowLockedException taken) {
     return new RefusedException(
         new Failure(
             taken.waits() ? FailureKind.BUSY : FailureKind.STATEMENT, "55P03", taken.getMessage()));

@@ -28,10 +28,10 @@ import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.Workers;
 import dev.lockstep.server.transaction.TransactionView;
-import dev.lockstep.sql.Patience;
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqlFailure;
-import dev.lockstep.sql.SqliteReader;
+import dev.lockstep.sql.connection.Cancellation;
+import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
 import java.sql.SQLException;
 
 /**
@@ -272,7 +272,7 @@ public final class ReadOnlyTransactions {
       long indexMin)
       throws SQLException, RefusedException {
     try (results) {
-      Plan plan = statements.analyze(execute, Plan.Purpose.TRANSACTION, Patience.ENDLESS);
+      Plan plan = statements.analyze(execute, Plan.Purpose.TRANSACTION, Cancellation.ENDLESS);
       if (plan.joinsSystemTables()) {
         // The join is not run again: see NodeValueRule.PLACEHOLDER.
         snapshot.setStatementsRun(snapshot.statementsRun() + 1);

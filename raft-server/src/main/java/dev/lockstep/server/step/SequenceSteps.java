@@ -6,8 +6,8 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.server.transaction.DrawnNumbers;
-import dev.lockstep.server.write.SequenceDraws;
+import dev.lockstep.server.transaction.SequenceReservations;
+import dev.lockstep.server.write.SequenceAllocator;
 import dev.lockstep.server.write.SequenceUses;
 import dev.lockstep.sql.standard.SequenceUpdate;
 import java.sql.SQLException;
@@ -23,11 +23,11 @@ final class SequenceSteps {
   /** A longer name may not fit a receipt. */
   private static final int NAME_CHARACTERS_MAX = 1_000;
 
-  private final SequenceDraws draws;
+  private final SequenceAllocator draws;
   private final SequenceUses uses;
   private final Request request;
   private final List<StatementCall> calls;
-  private final DrawnNumbers drawn;
+  private final SequenceReservations drawn;
   private final List<NumberRange> ranges = new ArrayList<>(0);
 
   /** How often the request has run and lacked numbers. */
@@ -35,10 +35,10 @@ final class SequenceSteps {
 
   SequenceSteps(
       ServedDatabase database,
-      SequenceDraws draws,
+      SequenceAllocator draws,
       Request request,
       List<StatementCall> calls,
-      DrawnNumbers drawn) {
+      SequenceReservations drawn) {
     this.draws = draws;
     this.uses = new SequenceUses(database.analyzer());
     this.request = request;

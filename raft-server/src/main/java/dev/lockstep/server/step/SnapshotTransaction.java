@@ -7,7 +7,7 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.query.ReaderPool;
 import dev.lockstep.server.transaction.TransactionView;
-import dev.lockstep.sql.SqliteReader;
+import dev.lockstep.sql.connection.SqliteReader;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -24,30 +24,30 @@ import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.query.SystemQuery;
 import dev.lockstep.server.request.Failures;
-import dev.lockstep.server.request.QueryWatch;
+import dev.lockstep.server.request.QueryMemoryGuard;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.server.transaction.DrawnKeys;
+import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.KeyedStep;
 import dev.lockstep.server.transaction.LockWaitException;
-import dev.lockstep.server.transaction.ProvisionalTransaction;
 import dev.lockstep.server.transaction.RowChoice;
-import dev.lockstep.server.transaction.RowTakenException;
+import dev.lockstep.server.transaction.RowLockedException;
+import dev.lockstep.server.transaction.RowidAllocator;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.write.Writes;
-import dev.lockstep.sql.Analysis;
-import dev.lockstep.sql.NextValueFunction;
-import dev.lockstep.sql.NodeValues;
-import dev.lockstep.sql.QueryRoom;
-import dev.lockstep.sql.RowLock;
-import dev.lockstep.sql.StatementAnalyzer;
-import dev.lockstep.sql.StatementException;
-import dev.lockstep.sql.SystemContent;
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.QueryMemory;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.rows.KeyedInsert;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.rows.RowAccesses;
+import dev.lockstep.sql.rules.NodeValues;
 import dev.lockstep.sql.standard.SequenceUpdate;
+import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.statement.RowLock;
+import dev.lockstep.sql.system.SystemContent;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -90,7 +90,7 @@ public final class Steps {
   /** Runs a step. */
   ServerMessage run(Request request, Execute execute, OpenTransaction transaction)
       throws RefusedException {
-    ProvisionalTransaction provisional = transaction.provisional();
+    ActiveTransaction provisional = transaction.provisional();
     Foreseen foreseen = foresee(request, execute, provisional);
     SequenceSteps sequences =
         new SequenceSteps(
@@ -169,23 +169,23 @@ public final class Steps {
 
   private ServerMessage watched(
       Request request,
-      ProvisionalTransaction provisional,
+      ActiveTransaction provisional,
       Runnable interrupt,
       OpenTransaction.Locking<ServerMessage> work)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
-    QueryWatch.Query query = database.queries().begin(request);
+    QueryMemoryGuard.Query query = database.queries().begin(request);
     try {
       query.enter(interrupt);
       provisional.setRoom(query.room());
       return work.run();
     } finally {
-      provisional.setRoom(QueryRoom.UNCOUNTED);
+      provisional.setRoom(QueryMemory.UNCOUNTED);
       query.end();
     }
   }
 
   /** Null if it is not that simple. Whatever is wrong with it is found again by the step. */
-  private Foreseen foresee(Request request, Execute execute, ProvisionalTransaction provisional) {
+  private Foreseen foresee(Request request, Execute execute, ActiveTransaction provisional) {
     String text = execute.calls().get(0).sql();
     StatementAnalyzer analyzer = database.analyzer();
     if (execute.calls().size() > 1
@@ -223,7 +223,7 @@ public final class Steps {
   /** Whether it is an INSERT that returns its key, or that must avoid the keys of those that do. */
   private boolean drawsKeys(Plan plan) throws SQLException {
     Plan.Statement only = plan.soleInsert();
-    DrawnKeys keys = database.transactions().keys();
+    RowidAllocator keys = database.transactions().keys();
     if (only == null || (!only.analyzed().returnsRows() && keys.isEmpty())) {
       return false;
     }
@@ -369,7 +369,7 @@ public final class Steps {
             : null;
     RowChoice choice = new RowChoice(List.of());
     StepResult result = run(plan, commands, keyed, choice, transaction.provisional());
-    if (result.result() == ProvisionalTransaction.NO_ROOM) {
+    if (result.result() == ActiveTransaction.NO_ROOM) {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
     }
     if (result.seen() == null) {
@@ -388,7 +388,7 @@ public final class Steps {
   }
 
   /** Whether it is a query of node-local values that the writing connection cannot answer. */
-  private static boolean runsBeside(Plan plan, ProvisionalTransaction provisional) {
+  private static boolean runsBeside(Plan plan, ActiveTransaction provisional) {
     return plan.systemRead() != null
         || (plan.nodeValues() == NodeValues.FUNCTION && !plan.usesSession())
         || (plan.isOfTheNode() && provisional.isConfinedToSnapshot());
@@ -397,7 +397,7 @@ public final class Steps {
   private ServerMessage runBeside(
       Execute execute, Plan plan, OpenTransaction transaction, SystemQuery query)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
-    ProvisionalTransaction provisional = transaction.provisional();
+    ActiveTransaction provisional = transaction.provisional();
     if (plan.joinsSystemTables()) {
       NodeValueRule.admit(plan, NodeValueRule.PLACEHOLDER, provisional);
     }
@@ -408,7 +408,7 @@ public final class Steps {
       return executed;
     }
     StepResult placeholder = provisional.step(NodeValueRule.PLACEHOLDER);
-    if (placeholder.result() == ProvisionalTransaction.NO_ROOM) {
+    if (placeholder.result() == ActiveTransaction.NO_ROOM) {
       throw new RefusedException(Failures.TOO_MANY_STEPS);
     }
     return placeholder.seen() == null
@@ -422,7 +422,7 @@ public final class Steps {
    *
    * @return null if it is none: it does not tell anything, or the schema is another one by now
    */
-  private static StepResult refusal(RefusedException refused, ProvisionalTransaction provisional)
+  private static StepResult refusal(RefusedException refused, ActiveTransaction provisional)
       throws TransactionLostException, LockWaitException {
     String probe = refused.probe();
     if (probe == null || probe.getBytes(StandardCharsets.UTF_8).length > Limits.SQL_BYTES_MAX) {
@@ -439,7 +439,7 @@ public final class Steps {
       List<StatementCommand> commands,
       KeyedStep keyed,
       RowChoice choice,
-      ProvisionalTransaction provisional)
+      ActiveTransaction provisional)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     NodeValueRule.admit(plan, commands, provisional);
     provisional.expect(plan.cost(database.queries()));
@@ -455,14 +455,14 @@ public final class Steps {
       List<StatementCommand> commands,
       KeyedStep keyed,
       RowChoice choice,
-      ProvisionalTransaction provisional)
+      ActiveTransaction provisional)
       throws TransactionLostException, LockWaitException, RefusedException {
     if (lock == null) {
       return keyed == null ? provisional.step(commands) : provisional.step(keyed);
     }
     try {
       return provisional.stepLocking(commands.get(0), lock, choice);
-    } catch (RowTakenException e) {
+    } catch (RowLockedException e) {
       throw OpenTransaction.refusal(e);
     }
   }
@@ -476,7 +476,7 @@ public final class Steps {
 
   private boolean isAsBefore(Execute execute, ScriptStep step, OpenTransaction transaction)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
-    ProvisionalTransaction provisional = transaction.provisional();
+    ActiveTransaction provisional = transaction.provisional();
     StepResult result;
     long firstKey = 0;
     boolean isPlaceholder = false;
@@ -502,7 +502,7 @@ public final class Steps {
       // Was it refused then, and for the same reason? Or is a table gone, or another one now?
       result = refusal(e, provisional);
     }
-    if (result != null && result.result() == ProvisionalTransaction.NO_ROOM) {
+    if (result != null && result.result() == ActiveTransaction.NO_ROOM) {
       // The client tries the whole script again, from its beginning.
       transaction.rollback();
       throw new RefusedException(Failures.TOO_MANY_STEPS);
@@ -513,7 +513,7 @@ public final class Steps {
             || transaction.receipt(result.seen(), firstKey).seen().equals(step.seen()));
   }
 
-  private Plan plan(Execute execute, ProvisionalTransaction provisional)
+  private Plan plan(Execute execute, ActiveTransaction provisional)
       throws TransactionLostException, LockWaitException, RefusedException, SQLException {
     List<Analysis> analyses = new ArrayList<>(execute.calls().size());
     for (StatementCall call : execute.calls()) {

@@ -10,6 +10,7 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.TransactionOptions;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.execute.RowSpool;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.log.CommitDelay;
@@ -20,9 +21,8 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.server.state.Disk;
+import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
-import dev.lockstep.server.transaction.ProvisionalTransaction;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
@@ -135,7 +135,7 @@ public final class WritingTransactions {
             },
             foreignKeys,
             limits(options).inFormat(database.replica().format()));
-    ProvisionalTransaction provisional = database.transactions().begin(start);
+    ActiveTransaction provisional = database.transactions().begin(start);
     LargeResults results = new LargeResults(spooled, this::newSpool);
     if (options.resultBytesMax() == TransactionOptions.ANY_SIZE
         && database.replica().format() >= StatementCommand.ANY_SIZE_FORMAT) {
@@ -147,7 +147,7 @@ public final class WritingTransactions {
   /** Beside the generations of the state, where a node that starts removes whatever else is. */
   private RowSpool newSpool() {
     Path generation = database.replica().currentFile().getParent();
-    return new RowSpool(generation.getParent(), new Disk());
+    return new RowSpool(generation.getParent(), new FileOperations());
   }
 
   /** Those asked for; the registry cuts them to the node's own. */
@@ -179,7 +179,7 @@ public final class WritingTransactions {
     ServerMessage answer;
     try {
       transaction.beginRequest(request);
-      ProvisionalTransaction provisional = transaction.provisional();
+      ActiveTransaction provisional = transaction.provisional();
       if (!provisional.hasWritten() && !provisional.hasReadOneState()) {
         // What it has read is compared with the state, which must be as fresh as the commit.
         freshness.awaitCommitted(request);
@@ -211,7 +211,7 @@ public final class WritingTransactions {
    */
   private ServerMessage propose(Request request, Commit commit, OpenTransaction transaction)
       throws TransactionLostException, LockWaitException {
-    ProvisionalTransaction provisional = transaction.provisional();
+    ActiveTransaction provisional = transaction.provisional();
     if (transaction.clockMillis() - database.clockMillis() > DatabaseClock.WAIT_MILLIS_MAX) {
       // It would take the time of the database ahead again.
       transaction.abort();

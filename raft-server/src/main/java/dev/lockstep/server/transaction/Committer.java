@@ -9,9 +9,9 @@ import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.OperationBudget;
-import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.log.Blocking;
-import dev.lockstep.sql.StatementCost.Loops;
+import dev.lockstep.sql.program.StatementCost.Loops;
 import dev.lockstep.sql.rows.KeyRange;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -36,7 +36,7 @@ final class Committer {
   private final TransactionContext context;
   private final TransactionStart start;
   private final TransactionState state;
-  private final TakenSteps steps;
+  private final ExecutedSteps steps;
   private final TransactionLocks locks;
   private final LongWork longWork;
   private final WriterSession session;
@@ -65,7 +65,7 @@ final class Committer {
       TransactionContext context,
       TransactionStart start,
       TransactionState state,
-      TakenSteps steps,
+      ExecutedSteps steps,
       TransactionLocks locks,
       LongWork longWork,
       WriterSession session) {
@@ -245,7 +245,7 @@ final class Committer {
       // A definition that became no step has left its traces in the connection.
       if (session.holdsAllSteps()
           && (steps.definesSchema() || !access.connection().isBeingDefined())) {
-        Script script = session.script();
+        ScriptContext script = session.script();
         access.keep(new ExecutedEntry(entry, result, script.valuesBefore(), script.values()));
       }
     } finally {

@@ -3,16 +3,16 @@ package dev.lockstep.server.transaction;
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
-import dev.lockstep.server.execute.Dissolved;
 import dev.lockstep.server.execute.Interrupted;
-import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.ScriptContext;
+import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.server.state.ReplicaFault;
-import dev.lockstep.sql.NamedLocks;
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqlFailure;
-import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.function.NamedLocks;
 import java.sql.SQLException;
 import java.util.function.BooleanSupplier;
 
@@ -84,8 +84,9 @@ public final class DryRun {
       throws SQLException {
     WriterAccess access = context.writer;
     SqliteWriter writer = access.connection().writer();
-    Script script =
-        new Script(write.clockMillis(), write.seed(), context.replica.valuesOf(write.session()));
+    ScriptContext script =
+        new ScriptContext(
+            write.clockMillis(), write.seed(), context.replica.valuesOf(write.session()));
     long deadline = System.nanoTime() + NANOS_MAX;
     BooleanSupplier timeIsOver = () -> System.nanoTime() - deadline > 0;
     NamedLocks locks = writer.setNamedLocks(PRETENDED_LOCKS);
@@ -101,7 +102,7 @@ public final class DryRun {
                   access
                       .runner()
                       .runCommand(write.statements(), script, TransactionLimits.RESULT_BYTES_MAX));
-    } catch (Dissolved e) {
+    } catch (TransactionAbortedException e) {
       result = e.result();
     } catch (Interrupted e) {
       return Verdict.LONG;

@@ -2,9 +2,9 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqliteWriter;
-import dev.lockstep.sql.Stepping;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.connection.Stepping;
+import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.rows.KeyedInsert;
 import java.sql.SQLException;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class KeyedStep {
 
   /** The step with keys that take as much room as any can. */
   List<StatementCommand> atItsLargest() {
-    return withKeys(1L << DrawnKeys.KEY_BITS);
+    return withKeys(1L << RowidAllocator.KEY_BITS);
   }
 
   String table() {
@@ -50,8 +50,8 @@ public final class KeyedStep {
    *
    * @param own the greatest key of earlier steps that are not in place, if it is positive
    */
-  List<StatementCommand> draw(DrawnKeys keys, Object transaction, SqliteWriter writer, long own)
-      throws SQLException {
+  List<StatementCommand> draw(
+      RowidAllocator keys, Object transaction, SqliteWriter writer, long own) throws SQLException {
     int count = command.call().parameterRows().size();
     if (given > 0) {
       firstKey = given;

@@ -33,8 +33,8 @@ final class LeaderSteps {
   }
 
   /** The steps as the log gets them. */
-  List<Step> scriptOf(TakenSteps steps) {
-    List<TakenStep> taken = steps.list();
+  List<Step> scriptOf(ExecutedSteps steps) {
+    List<ExecutedStep> taken = steps.list();
     List<Step> script = new ArrayList<>(taken.size());
     for (int i = 0; i < taken.size(); i++) {
       int end = i + 1 < taken.size() ? taken.get(i + 1).firstStatement : steps.nextStatement();

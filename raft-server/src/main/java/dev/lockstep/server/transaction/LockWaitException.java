@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A step or commit has to wait for a lock; nothing was done. The caller waits for the request's
- * outcome, tells it to {@link ProvisionalTransaction#waited}, and tries the same again.
+ * outcome, tells it to {@link ActiveTransaction#waited}, and tries the same again.
  */
 public final class LockWaitException extends Exception {
   private static final long serialVersionUID = 1L;

@@ -7,17 +7,17 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.execute.Dissolved;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.StatementRefused;
 import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.lock.Lock;
 import dev.lockstep.server.lock.LockMode;
-import dev.lockstep.sql.RowLock;
-import dev.lockstep.sql.RowLock.WhenTaken;
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.statement.RowLock;
+import dev.lockstep.sql.statement.RowLock.WhenTaken;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -41,10 +41,10 @@ final class LockingStep {
   private static final int ROW_RANGES_MAX = 128;
 
   /** How it has ended: with one of these. */
-  record End(StepResult result, RowTakenException taken) {}
+  record End(StepResult result, RowLockedException taken) {}
 
   private final TransactionContext context;
-  private final TakenSteps steps;
+  private final ExecutedSteps steps;
   private final TransactionLocks locks;
   private final WriterSession session;
   private final StepExecutor executor;
@@ -56,7 +56,7 @@ final class LockingStep {
   /** May block on the analysis, and so is not to be called with the writer's lock. */
   LockingStep(
       TransactionContext context,
-      TakenSteps steps,
+      ExecutedSteps steps,
       TransactionLocks locks,
       WriterSession session,
       StepExecutor executor,
@@ -79,7 +79,11 @@ final class LockingStep {
   }
 
   End run(NewStep step, RowChoice choice)
-      throws SQLException, Dissolved, Interrupted, TransactionLostException, LockWaitException {
+      throws SQLException,
+          TransactionAbortedException,
+          Interrupted,
+          TransactionLostException,
+          LockWaitException {
     session.validate();
     BitSet needs = executor.prepare(step.ranges(), step.ranges().reads());
     List<KeyRange> reads = step.ranges().reads(writer());
@@ -119,7 +123,7 @@ final class LockingStep {
           rows,
           skips ? rowRanges : Stream.concat(reads.stream(), rowRanges.stream()).toList(),
           lock.whenTaken());
-    } catch (RowTakenException e) {
+    } catch (RowLockedException e) {
       return new End(null, e);
     }
     Map<String, List<Object>> found =
@@ -145,7 +149,7 @@ final class LockingStep {
   }
 
   private static End refusal(String message) {
-    return new End(new StepResult(TakenSteps.tooLarge(message), null), null);
+    return new End(new StepResult(ExecutedSteps.tooLarge(message), null), null);
   }
 
   private static boolean fits(String sql) {

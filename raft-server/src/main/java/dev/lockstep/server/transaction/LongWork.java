@@ -1,10 +1,10 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.protocol.SessionId;
-import dev.lockstep.server.apply.Reservation;
+import dev.lockstep.server.apply.WriterLease;
 import dev.lockstep.server.apply.WriterLock;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.log.Blocking;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import java.util.List;
@@ -40,7 +40,7 @@ final class LongWork implements WriterLock.Interruptible {
   /** The latest hold, which may still be ending; of the working thread. */
   private LogHold lastHold;
 
-  private volatile Reservation reservation;
+  private volatile WriterLease reservation;
   private volatile boolean mayHang;
 
   // Guarded by this.
@@ -96,7 +96,7 @@ final class LongWork implements WriterLock.Interruptible {
       pauseNanos = rested ? now - restsSinceNanos : 0;
       lookedNanos = hold == null ? now : lookedNanos;
     }
-    if (Script.containsDefinition(statements)) {
+    if (ScriptContext.containsDefinition(statements)) {
       budget.allow(BlockingBudget.LONGEST_MILLIS);
     }
     if (lastHold != null) {
@@ -150,7 +150,7 @@ final class LongWork implements WriterLock.Interruptible {
       }
     }
     context.counters.count(Event.RESERVATION);
-    reservation = new Reservation(nanos);
+    reservation = new WriterLease(nanos);
     context.writer.lock().reserve(reservation);
   }
 
@@ -275,7 +275,7 @@ final class LongWork implements WriterLock.Interruptible {
 
   /** Others need not wait any more. Idempotent; never blocks. */
   void release() {
-    Reservation present = reservation;
+    WriterLease present = reservation;
     if (present != null) {
       present.end();
     }

@@ -4,16 +4,16 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.RowSink;
-import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.lock.ContentionPolicy;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
-import dev.lockstep.sql.QueryRoom;
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqlFailure;
-import dev.lockstep.sql.StatementCost.Loops;
+import dev.lockstep.sql.connection.QueryMemory;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.program.StatementCost.Loops;
 import dev.lockstep.sql.rows.KeyRange;
 import java.sql.SQLException;
 import java.util.List;
@@ -37,7 +37,7 @@ final class ReadView {
   private final TransactionContext context;
   private final TransactionStart start;
   private final TransactionState state;
-  private final TakenSteps steps;
+  private final ExecutedSteps steps;
   private final TransactionLocks locks;
 
   // Guarded by this, and owned by the working thread while it works.
@@ -52,7 +52,7 @@ final class ReadView {
       TransactionContext context,
       TransactionStart start,
       TransactionState state,
-      TakenSteps steps,
+      ExecutedSteps steps,
       TransactionLocks locks) {
     this.context = context;
     this.start = start;
@@ -79,7 +79,7 @@ final class ReadView {
    * @param reads its ranges, before any lookup
    * @return null if it has to run on the writer, because stale steps that write must run first
    */
-  StepResult run(NewStep step, List<KeyRange> reads, TransactionLimits limits, QueryRoom room)
+  StepResult run(NewStep step, List<KeyRange> reads, TransactionLimits limits, QueryMemory room)
       throws TransactionLostException, LockWaitException, Interrupted {
     return work(
         () -> {
@@ -89,7 +89,7 @@ final class ReadView {
   }
 
   /** Returns what the step reads, once it has its locks and a snapshot that is fresh enough. */
-  private List<KeyRange> lockAndRefresh(NewStep step, List<KeyRange> unresolved, QueryRoom room)
+  private List<KeyRange> lockAndRefresh(NewStep step, List<KeyRange> unresolved, QueryMemory room)
       throws SQLException, TransactionLostException, LockWaitException {
     // Without a snapshot that lasts, only locks keep the reads of a reader together.
     boolean locking =
@@ -130,14 +130,14 @@ final class ReadView {
    *
    * @return false if only the writer can tell
    */
-  private boolean move(QueryRoom room) throws SQLException, TransactionLostException {
+  private boolean move(QueryMemory room) throws SQLException, TransactionLostException {
     setCandidate(context.readers.take());
     List<KeyRange> changes =
         steps.count() == 0
             ? List.of()
             : context.applied.between(steps.validAt(), candidate.index(), context::rangesOf);
     for (int i = 0; !changes.isEmpty() && i < steps.count(); i++) {
-      TakenStep step = steps.list().get(i);
+      ExecutedStep step = steps.list().get(i);
       if (!KeyRange.anyOverlap(steps.dependenciesOf(step), changes)) {
         continue;
       }
@@ -160,10 +160,10 @@ final class ReadView {
     return true;
   }
 
-  private boolean showsSame(TakenStep step, SnapshotReader reader, QueryRoom room)
+  private boolean showsSame(ExecutedStep step, SnapshotReader reader, QueryMemory room)
       throws SQLException {
     context.counters.count(Event.REPLAYED_STEP);
-    Script script = scriptAt(step.firstStatement);
+    ScriptContext script = scriptAt(step.firstStatement);
     StepResult now =
         reader.run(
             step.step.statements(),
@@ -176,22 +176,23 @@ final class ReadView {
     return same;
   }
 
-  private Script scriptAt(int statement) {
-    Script script =
-        new Script(start.clockMillis(), start.seed(), context.replica.valuesOf(start.session()));
+  private ScriptContext scriptAt(int statement) {
+    ScriptContext script =
+        new ScriptContext(
+            start.clockMillis(), start.seed(), context.replica.valuesOf(start.session()));
     script.setStatementsRun(statement);
     return script;
   }
 
   private StepResult runOnSnapshot(
-      NewStep step, List<KeyRange> reads, TransactionLimits limits, QueryRoom room)
+      NewStep step, List<KeyRange> reads, TransactionLimits limits, QueryMemory room)
       throws SQLException {
     context.counters.count(Event.READER_STEP);
     if (step.cost().loops() != Loops.NONE) {
       locks.setScanning();
     }
     long began = ProcessorTime.nanos();
-    Script script;
+    ScriptContext script;
     List<StatementCommand> tried;
     StepResult result;
     do {
@@ -202,8 +203,9 @@ final class ReadView {
     if (!step.counts(result.result(), limits)) {
       return new StepResult(result.result(), null);
     }
-    TakenStep taken =
-        new TakenStep(new Step(tried, result.seen()), steps.nextStatement(), step.ranges(), reads);
+    ExecutedStep taken =
+        new ExecutedStep(
+            new Step(tried, result.seen()), steps.nextStatement(), step.ranges(), reads);
     taken.ranAt = snapshot.index();
     steps.add(taken, step.bytes(), script.statementsRun(), ProcessorTime.nanos() - began);
     if (steps.onlyPlainReads() && steps.processorNanos() > BlockingBudget.SHORT_NANOS) {
@@ -223,7 +225,7 @@ final class ReadView {
    *
    * @param fresh whether its snapshots were taken after a read index; else the latest state counts
    */
-  void certify(boolean fresh, QueryRoom room)
+  void certify(boolean fresh, QueryMemory room)
       throws TransactionLostException, LockWaitException, Interrupted {
     if (fresh && haveRunTogether()) {
       return;
@@ -234,7 +236,7 @@ final class ReadView {
             setCandidate(context.readers.take());
             takeCandidate();
           }
-          for (TakenStep step : steps.list()) {
+          for (ExecutedStep step : steps.list()) {
             if (step.ranAt != snapshot.index() && !showsSame(step, snapshot, room)) {
               throw state.lose(locks.conflict());
             }

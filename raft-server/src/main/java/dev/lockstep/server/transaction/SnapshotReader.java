@@ -5,18 +5,18 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.execute.RowSink;
 import dev.lockstep.server.execute.RowidDoubt;
-import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.StatementRefused;
 import dev.lockstep.server.execute.StatementRunner;
 import dev.lockstep.server.execute.StepDigest;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.state.SchemaAccess;
-import dev.lockstep.sql.QueryRoom;
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqlFailure;
-import dev.lockstep.sql.SqliteReader;
-import dev.lockstep.sql.Stepping;
+import dev.lockstep.sql.connection.QueryMemory;
+import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.connection.Stepping;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -101,7 +101,11 @@ final class SnapshotReader implements AutoCloseable {
    * @throws SQLException SQLITE_INTERRUPT, or a fault of this node
    */
   StepResult run(
-      List<StatementCommand> step, Script script, int resultBytesMax, RowSink sink, QueryRoom room)
+      List<StatementCommand> step,
+      ScriptContext script,
+      int resultBytesMax,
+      RowSink sink,
+      QueryMemory room)
       throws SQLException {
     int before = script.statementsRun();
     StatementRunner.Run[] run = {statements.begin(script, resultBytesMax, 0)};

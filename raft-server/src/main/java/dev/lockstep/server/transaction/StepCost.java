@@ -1,7 +1,7 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.execute.ValueLimit;
-import dev.lockstep.sql.StatementCost.Loops;
+import dev.lockstep.sql.program.StatementCost.Loops;
 
 /**
  * What the analysis says that the statements of a step may take.

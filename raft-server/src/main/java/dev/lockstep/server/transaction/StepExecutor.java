@@ -3,18 +3,18 @@ package dev.lockstep.server.transaction;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand.Step;
-import dev.lockstep.server.execute.Dissolved;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.RowSink;
-import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptRunner;
 import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.lock.ContentionPolicy;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
-import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rows.KeyRange;
 import java.sql.SQLException;
@@ -36,18 +36,18 @@ final class StepExecutor {
   private static final int SHORT_ROWS_MAX = 1_024;
 
   private final TransactionContext context;
-  private final TakenSteps steps;
+  private final ExecutedSteps steps;
   private final TransactionLocks locks;
   private final WriterSession session;
-  private final DrawnNumbers numbers;
+  private final SequenceReservations numbers;
   private final TransactionLimits limits;
 
   StepExecutor(
       TransactionContext context,
-      TakenSteps steps,
+      ExecutedSteps steps,
       TransactionLocks locks,
       WriterSession session,
-      DrawnNumbers numbers,
+      SequenceReservations numbers,
       TransactionLimits limits) {
     this.context = context;
     this.steps = steps;
@@ -80,7 +80,11 @@ final class StepExecutor {
 
   /** Runs an INSERT with keys that the leader draws. */
   StepResult runKeyed(NewStep step, KeyedStep keyed, StepRanges withoutKeys)
-      throws SQLException, Dissolved, Interrupted, TransactionLostException, LockWaitException {
+      throws SQLException,
+          TransactionAbortedException,
+          Interrupted,
+          TransactionLostException,
+          LockWaitException {
     session.validate();
     long own = session.isLong() ? 0 : steps.greatestDrawnKey(keyed.table());
     if (own < 0) {
@@ -93,7 +97,7 @@ final class StepExecutor {
     StepResult result =
         runValidated(new NewStep(ranges, step.bytes(), false, step.large(), step.cost()));
     if (result.seen() != null && keyed.firstKey() != 0) {
-      TakenStep taken = steps.list().get(steps.count() - 1);
+      ExecutedStep taken = steps.list().get(steps.count() - 1);
       taken.keyedTable = keyed.table();
       taken.lastKey = keyed.firstKey() + drawn.get(0).call().parameterRows().size() - 1;
     }
@@ -101,13 +105,21 @@ final class StepExecutor {
   }
 
   StepResult run(NewStep step)
-      throws SQLException, Dissolved, Interrupted, TransactionLostException, LockWaitException {
+      throws SQLException,
+          TransactionAbortedException,
+          Interrupted,
+          TransactionLostException,
+          LockWaitException {
     session.validate();
     return runValidated(step);
   }
 
   private StepResult runValidated(NewStep step)
-      throws SQLException, Dissolved, Interrupted, TransactionLostException, LockWaitException {
+      throws SQLException,
+          TransactionAbortedException,
+          Interrupted,
+          TransactionLostException,
+          LockWaitException {
     StepRanges ranges = step.ranges();
     List<KeyRange> reads = ranges.reads();
     BitSet needs = prepare(ranges, reads);
@@ -129,8 +141,8 @@ final class StepExecutor {
     if (run.step == null) {
       return run.toResult();
     }
-    TakenStep taken =
-        new TakenStep(run.step, steps.nextStatement(), ranges, concat(reads, observed));
+    ExecutedStep taken =
+        new ExecutedStep(run.step, steps.nextStatement(), ranges, concat(reads, observed));
     taken.changes = changes;
     if (run.hasCountedRows()) {
       locks.pinChanges(changes, ranges.appendedTables());
@@ -140,7 +152,7 @@ final class StepExecutor {
 
   private StepResult runAndLock(
       NewStep step, List<KeyRange> reads, BitSet needs, List<KeyRange> observed)
-      throws SQLException, Dissolved, Interrupted, LockWaitException {
+      throws SQLException, TransactionAbortedException, Interrupted, LockWaitException {
     StateConnection connection = context.writer.connection();
     ChangeCapture capture = writer().capture();
     StepRanges ranges = step.ranges();
@@ -154,8 +166,10 @@ final class StepExecutor {
       }
       SessionValues before = session.script().values();
       Run run = execute(step);
-      TakenStep taken =
-          run.step == null ? null : new TakenStep(run.step, steps.nextStatement(), ranges, reads);
+      ExecutedStep taken =
+          run.step == null
+              ? null
+              : new ExecutedStep(run.step, steps.nextStatement(), ranges, reads);
       boolean succeeded = taken != null && run.result instanceof CommandResult.Executed;
       if (succeeded) {
         capture.afterRun();
@@ -187,7 +201,7 @@ final class StepExecutor {
     }
   }
 
-  private void lock(TakenStep taken, List<KeyRange> observed)
+  private void lock(ExecutedStep taken, List<KeyRange> observed)
       throws SQLException, LockWaitException {
     locks.noteIntent(taken.changes);
     try {
@@ -205,12 +219,16 @@ final class StepExecutor {
    * @param ranges null if the reads are not those of its text
    */
   StepResult runLocked(NewStep step, StepRanges ranges, List<KeyRange> reads, BitSet needs)
-      throws SQLException, Dissolved, Interrupted {
+      throws SQLException, TransactionAbortedException, Interrupted {
     Run run = execute(step);
     return run.step == null
         ? run.toResult()
         : add(
-            new TakenStep(run.step, steps.nextStatement(), ranges, reads), needs, step, run, true);
+            new ExecutedStep(run.step, steps.nextStatement(), ranges, reads),
+            needs,
+            step,
+            run,
+            true);
   }
 
   /**
@@ -232,10 +250,10 @@ final class StepExecutor {
     }
   }
 
-  private Run execute(NewStep step) throws SQLException, Dissolved, Interrupted {
+  private Run execute(NewStep step) throws SQLException, TransactionAbortedException, Interrupted {
     context.counters.count(Event.WRITER_STEP);
     ScriptRunner runner = context.writer.runner();
-    Script script = session.script();
+    ScriptContext script = session.script();
     long began = ProcessorTime.nanos();
     while (true) {
       List<StatementCommand> statements = step.large().form(step.statements());
@@ -270,7 +288,7 @@ final class StepExecutor {
     }
   }
 
-  private StepResult add(TakenStep taken, BitSet needs, NewStep step, Run run, boolean inPlace) {
+  private StepResult add(ExecutedStep taken, BitSet needs, NewStep step, Run run, boolean inPlace) {
     taken.needs = needs;
     taken.operations = run.operations;
     steps.add(taken, step.bytes(), run.statementsRun, run.cpuNanos);

@@ -2,8 +2,8 @@ package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
-import dev.lockstep.sql.ScriptConnection;
-import dev.lockstep.sql.SqlErrors;
+import dev.lockstep.sql.connection.ScriptConnection;
+import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.StatementRanges;
 import java.sql.SQLException;

@@ -6,7 +6,7 @@ import dev.lockstep.server.lock.Alarm;
 import dev.lockstep.server.lock.ContentionPolicy;
 import dev.lockstep.server.lock.LockManager;
 import dev.lockstep.server.state.ReplicaFault;
-import dev.lockstep.sql.StatementAnalyzer;
+import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.StatementRanges;
 import java.sql.SQLException;
@@ -22,7 +22,7 @@ final class TransactionContext {
   final TransactionOptions options;
   final LongSupplier nanoTime;
   final LockManager locks;
-  final DrawnKeys keys;
+  final RowidAllocator keys;
   final SnapshotReaders readers;
   final ContentionPolicy policy = new ContentionPolicy();
   final AppliedChanges applied = new AppliedChanges();
@@ -48,7 +48,7 @@ final class TransactionContext {
     this.options = options;
     this.nanoTime = nanoTime;
     this.locks = new LockManager(nanoTime, alarm, options.lendAfterMillis(), options.turnMillis());
-    this.keys = new DrawnKeys(nanoTime);
+    this.keys = new RowidAllocator(nanoTime);
     this.readers = new SnapshotReaders(replica);
     applied.forget(replica.appliedIndex());
   }

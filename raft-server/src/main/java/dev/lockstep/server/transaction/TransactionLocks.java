@@ -8,8 +8,8 @@ import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.server.lock.LockOwner;
 import dev.lockstep.server.lock.LockRequest;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
-import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.statement.RowLock;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -198,10 +198,10 @@ final class TransactionLocks {
   /**
    * Locks the rows of FOR UPDATE, and what the query has read to find them.
    *
-   * @throws RowTakenException if it must not wait, and another transaction has a row
+   * @throws RowLockedException if it must not wait, and another transaction has a row
    */
   void lockRows(List<Lock> rows, List<KeyRange> read, RowLock.WhenTaken whenTaken)
-      throws LockWaitException, RowTakenException {
+      throws LockWaitException, RowLockedException {
     boolean waits = whenTaken == RowLock.WhenTaken.WAIT;
     List<Lock> locks = new ArrayList<>(rows);
     for (int i = 0; !optimistic && i < read.size(); i++) {
@@ -212,7 +212,7 @@ final class TransactionLocks {
     if (waits && !resuming) {
       await(manager.acquire(owner, locks));
     } else if (!manager.acquireAtOnce(owner, locks)) {
-      throw new RowTakenException(waits);
+      throw new RowLockedException(waits);
     }
     ranges += locks.size() - rows.size();
   }

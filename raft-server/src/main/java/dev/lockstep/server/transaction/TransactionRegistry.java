@@ -10,7 +10,7 @@ import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.server.transaction.TransactionState.Phase;
-import dev.lockstep.sql.StatementAnalyzer;
+import dev.lockstep.sql.analysis.StatementAnalyzer;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -39,7 +39,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
 
   private final TransactionContext context;
   private final Alarm alarm;
-  private final Map<Long, ProvisionalTransaction> open = new ConcurrentSkipListMap<>();
+  private final Map<Long, ActiveTransaction> open = new ConcurrentSkipListMap<>();
   private final Host host = new Host();
 
   // Guarded by this.
@@ -76,7 +76,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     return registry;
   }
 
-  private final class Host implements ProvisionalTransaction.Host {
+  private final class Host implements ActiveTransaction.Host {
     /** One transaction gets whatever it wants while no other one holds anything. */
     @Override
     public boolean takeRoom(long id, long bytes) {
@@ -105,20 +105,18 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
 
   /**
    * Begins a transaction; never blocks. Whoever begins it ends it: by {@link
-   * ProvisionalTransaction#rollback} or {@link ProvisionalTransaction#commit}, unless one of its
-   * methods has thrown {@link TransactionLostException}.
+   * ActiveTransaction#rollback} or {@link ActiveTransaction#commit}, unless one of its methods has
+   * thrown {@link TransactionLostException}.
    */
-  public ProvisionalTransaction begin(TransactionStart start) {
+  public ActiveTransaction begin(TransactionStart start) {
     return begin(start, start.limits().cappedBy(limits()), context.options.stepMillisMax());
   }
 
-  ProvisionalTransaction begin(
-      TransactionStart start, TransactionLimits limits, long budgetMillis) {
+  ActiveTransaction begin(TransactionStart start, TransactionLimits limits, long budgetMillis) {
     context.counters.count(Event.BEGUN);
-    ProvisionalTransaction transaction;
+    ActiveTransaction transaction;
     synchronized (this) {
-      transaction =
-          new ProvisionalTransaction(context, host, ++lastId, start, limits, budgetMillis);
+      transaction = new ActiveTransaction(context, host, ++lastId, start, limits, budgetMillis);
       if (leads) {
         open.put(lastId, transaction);
         return transaction;
@@ -143,7 +141,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   }
 
   /** The generated keys that are given out. */
-  public DrawnKeys keys() {
+  public RowidAllocator keys() {
     return context.keys;
   }
 
@@ -153,10 +151,10 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   }
 
   /** How many other transactions are at work, and so will probably commit soon. */
-  public int siblingsOf(ProvisionalTransaction transaction) {
+  public int siblingsOf(ActiveTransaction transaction) {
     long now = context.nanoTime.getAsLong();
     int busy = 0;
-    for (ProvisionalTransaction other : open.values()) {
+    for (ActiveTransaction other : open.values()) {
       TransactionState state = other.state();
       boolean works =
           state.phase() == Phase.WORKING
@@ -219,7 +217,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     }
     AppliedChanges.Captured captured = null;
     if (command instanceof TransactionCommand) {
-      for (Iterator<ProvisionalTransaction> each = open.values().iterator();
+      for (Iterator<ActiveTransaction> each = open.values().iterator();
           captured == null && each.hasNext(); ) {
         captured = each.next().committer().capturedOf(entry.command());
       }

@@ -26,7 +26,7 @@ public final class WriteTrial implements AutoCloseable {
 
   private final TransactionContext context;
   private final ExecuteCommand command;
-  private final ProvisionalTransaction transaction;
+  private final ActiveTransaction transaction;
   private CommandResult result;
   private boolean proposed;
 

@@ -3,17 +3,17 @@ package dev.lockstep.server.transaction;
 import dev.lockstep.server.apply.WriterAccess;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.execute.Dissolved;
 import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.OperationBudget;
 import dev.lockstep.server.execute.SchemaStamp;
-import dev.lockstep.server.execute.Script;
+import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.ScriptRunner;
+import dev.lockstep.server.execute.TransactionAbortedException;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqlFailure;
-import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.rows.KeyRange;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -41,21 +41,25 @@ final class WriterSession {
   /** Work on the writer. It begins with {@link #validate}, and then {@link #replay}s. */
   interface Work<T> {
     T run()
-        throws SQLException, Dissolved, Interrupted, TransactionLostException, LockWaitException;
+        throws SQLException,
+            TransactionAbortedException,
+            Interrupted,
+            TransactionLostException,
+            LockWaitException;
   }
 
   private final TransactionContext context;
   private final WriterAccess access;
   private final TransactionStart start;
   private final TransactionState state;
-  private final TakenSteps steps;
+  private final ExecutedSteps steps;
   private final TransactionLocks locks;
   private final LongWork longWork;
 
   /** The steps that have run in the open SQLite transaction, in their order. */
   private final BitSet ran = new BitSet();
 
-  private Script script;
+  private ScriptContext script;
   private boolean isLong;
 
   /** Whether a replay or a write has been large. */
@@ -71,7 +75,7 @@ final class WriterSession {
       TransactionContext context,
       TransactionStart start,
       TransactionState state,
-      TakenSteps steps,
+      ExecutedSteps steps,
       TransactionLocks locks,
       LongWork longWork) {
     this.context = context;
@@ -124,7 +128,7 @@ final class WriterSession {
     return schema.triggerDigest();
   }
 
-  Script script() {
+  ScriptContext script() {
     return script;
   }
 
@@ -229,7 +233,7 @@ final class WriterSession {
     } catch (Interrupted e) {
       access.rollback();
       throw e;
-    } catch (Dissolved e) {
+    } catch (TransactionAbortedException e) {
       access.rollback();
       throw state.lose(
           new TransactionLostException(
@@ -238,7 +242,11 @@ final class WriterSession {
   }
 
   private <T> T interruptibly(Work<T> work)
-      throws SQLException, Dissolved, TransactionLostException, LockWaitException, Interrupted {
+      throws SQLException,
+          TransactionAbortedException,
+          TransactionLostException,
+          LockWaitException,
+          Interrupted {
     long began = System.nanoTime();
     access.start(longWork);
     try {
@@ -268,7 +276,8 @@ final class WriterSession {
     ran.clear();
     replayNanos = 0;
     script =
-        new Script(start.clockMillis(), start.seed(), context.replica.valuesOf(start.session()));
+        new ScriptContext(
+            start.clockMillis(), start.seed(), context.replica.valuesOf(start.session()));
   }
 
   /**
@@ -319,7 +328,7 @@ final class WriterSession {
     }
     SqliteWriter writer = access.connection().writer();
     for (int i = 0; i < steps.count(); i++) {
-      TakenStep step = steps.list().get(i);
+      ExecutedStep step = steps.list().get(i);
       boolean hit = KeyRange.anyOverlap(step.reads, changes);
       if (step.isPlainQuery && !hit && steps.neededBy(step.reads, i, Set.of()).isEmpty()) {
         continue;
@@ -361,7 +370,7 @@ final class WriterSession {
     context.counters.count(Event.REPLAY);
     long operations = 0;
     for (int i = missing.nextSetBit(0); i >= 0; i = missing.nextSetBit(i + 1)) {
-      TakenStep step = steps.list().get(i);
+      ExecutedStep step = steps.list().get(i);
       runAgain(i, step);
       operations += step.operations;
     }
@@ -371,7 +380,7 @@ final class WriterSession {
     return true;
   }
 
-  private CommandResult runAgain(int number, TakenStep step)
+  private CommandResult runAgain(int number, ExecutedStep step)
       throws SQLException, Interrupted, TransactionLostException {
     context.counters.count(Event.REPLAYED_STEP);
     SqliteWriter writer = access.connection().writer();
@@ -391,7 +400,7 @@ final class WriterSession {
         ran.set(number);
         return result;
       }
-    } catch (Dissolved e) {
+    } catch (TransactionAbortedException e) {
       // It has not done that before.
     } catch (Interrupted e) {
       if (!writer.isOverLimit()) {

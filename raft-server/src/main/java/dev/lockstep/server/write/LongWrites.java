@@ -11,13 +11,13 @@ import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.log.RepeatedTask;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.Failures;
-import dev.lockstep.server.request.QueryWatch;
+import dev.lockstep.server.request.QueryMemoryGuard;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.BlockingBudget;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.WriteTrial;
-import dev.lockstep.sql.StatementCost.Loops;
+import dev.lockstep.sql.program.StatementCost.Loops;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -270,7 +270,7 @@ final class LongWrites {
     private Failure tryOut(Request request, WriteTrial trial) throws TransactionLostException {
       long begun = System.nanoTime();
       Future<?> watch = watchForHang(request);
-      QueryWatch.Query memory = database.queries().begin(request);
+      QueryMemoryGuard.Query memory = database.queries().begin(request);
       CommandResult result;
       try {
         result = trial.run();
@@ -288,7 +288,7 @@ final class LongWrites {
         LOG.info(
             "took {} ms before it is logged: {}",
             millisSince(begun),
-            LogHolds.textOf(command.statements().get(0).call().sql()));
+            WriteBarrier.textOf(command.statements().get(0).call().sql()));
         followersLag = true;
       }
       trial.propose(

@@ -32,14 +32,14 @@ public final class Outcomes implements PendingWrite.Proposer {
   private final ServedDatabase database;
   private final Freshness freshness;
   private final Proposals proposals;
-  private final RoomKeeper room;
+  private final DiskFullGuard room;
   private final LongWrites longWrites;
 
   Outcomes(
       ServedDatabase database,
       Freshness freshness,
       Proposals proposals,
-      RoomKeeper room,
+      DiskFullGuard room,
       LongWrites longWrites) {
     this.database = database;
     this.freshness = freshness;

@@ -69,7 +69,7 @@ public final class PendingWrite implements CommandProposal {
   private final Admission admission;
   private final Supplier<Topology> topology;
   private final Proposer proposer;
-  private final RoomKeeper room;
+  private final DiskFullGuard room;
   private final Measurements measurements;
   private final long proposedNanos = System.nanoTime();
 
@@ -86,7 +86,7 @@ public final class PendingWrite implements CommandProposal {
       byte[] command,
       Admission admission,
       Supplier<Topology> topology,
-      RoomKeeper room,
+      DiskFullGuard room,
       Proposer proposer,
       Measurements measurements) {
     this.request = request;

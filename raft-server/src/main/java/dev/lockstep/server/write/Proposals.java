@@ -13,11 +13,11 @@ import dev.lockstep.server.request.ServedDatabase;
 public final class Proposals {
   private final ServedDatabase database;
   private final Admission admission;
-  private final RoomKeeper room;
+  private final DiskFullGuard room;
   private final Measurements measurements;
 
   Proposals(
-      ServedDatabase database, Admission admission, RoomKeeper room, Measurements measurements) {
+      ServedDatabase database, Admission admission, DiskFullGuard room, Measurements measurements) {
     this.database = database;
     this.admission = admission;
     this.room = room;

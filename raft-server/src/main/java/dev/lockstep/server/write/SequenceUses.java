@@ -1,13 +1,13 @@
 package dev.lockstep.server.write;
 
-import dev.lockstep.sql.AnalyzedStatement;
-import dev.lockstep.sql.SqlNames;
-import dev.lockstep.sql.SqlToken;
-import dev.lockstep.sql.SqlTokens;
-import dev.lockstep.sql.StatementAnalyzer;
-import dev.lockstep.sql.StatementException;
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rows.RowAccesses;
 import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.Set;

@@ -13,7 +13,7 @@ import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.DryRun;
 import dev.lockstep.server.transaction.TransactionLostException;
-import dev.lockstep.sql.StatementCost.Loops;
+import dev.lockstep.sql.program.StatementCost.Loops;
 
 /**
  * Decides which way an autocommit write takes into the log. Replicas apply every entry to its end,
@@ -30,10 +30,10 @@ import dev.lockstep.sql.StatementCost.Loops;
  */
 final class WriteScreening {
   private final ServedDatabase database;
-  private final LogHolds holds;
+  private final WriteBarrier holds;
   private final LongWrites longWrites;
 
-  WriteScreening(ServedDatabase database, LogHolds holds, LongWrites longWrites) {
+  WriteScreening(ServedDatabase database, WriteBarrier holds, LongWrites longWrites) {
     this.database = database;
     this.holds = holds;
     this.longWrites = longWrites;

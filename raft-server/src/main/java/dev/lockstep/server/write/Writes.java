@@ -24,7 +24,7 @@ import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
-import dev.lockstep.server.transaction.DrawnKeys;
+import dev.lockstep.server.transaction.RowidAllocator;
 import dev.lockstep.sql.rows.KeyedInsert;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.standard.SequenceUpdate;
@@ -43,16 +43,16 @@ public final class Writes implements AutoCloseable {
   private final ServedDatabase database;
   private final SizeLimit size;
   private final Admission admission;
-  private final RoomKeeper room;
+  private final DiskFullGuard room;
   private final Proposals proposals;
-  private final LockWaits lockWaits;
+  private final NamedLockWaiters lockWaits;
   private final LongWrites longWrites;
   private final WriteScreening screening;
   private final Outcomes outcomes;
   private final FaultyLeader faultyLeader;
-  private final DrawnKeys keys;
-  private final NumberStock stock;
-  private final SequenceDraws draws;
+  private final RowidAllocator keys;
+  private final SequenceCache stock;
+  private final SequenceAllocator draws;
 
   /** Held from drawing keys until the log has them, so that it has them in their order. */
   private final Object drawing = new Object();
@@ -64,8 +64,8 @@ public final class Writes implements AutoCloseable {
       NodeStatuses others,
       Measurements measurements) {
     Replica replica = database.replica();
-    LogHolds holds =
-        new LogHolds(
+    WriteBarrier holds =
+        new WriteBarrier(
             database.log(),
             database.timer(),
             replica::lockHolders,
@@ -75,18 +75,18 @@ public final class Writes implements AutoCloseable {
     this.keys = database.transactions().keys();
     this.admission =
         new Admission(database.limits().proposalsMax(), database.limits().proposalBytesMax());
-    this.room = new RoomKeeper(database);
+    this.room = new DiskFullGuard(database);
     this.proposals = new Proposals(database, admission, room, measurements);
-    this.lockWaits = new LockWaits(database.timer());
+    this.lockWaits = new NamedLockWaiters(database.timer());
     this.longWrites =
         new LongWrites(
             database, proposals, new Followers(() -> replica.members().members(), others));
     this.screening = new WriteScreening(database, holds, longWrites);
     this.outcomes = new Outcomes(database, freshness, proposals, room, longWrites);
     this.faultyLeader = new FaultyLeader(database.membership(), database.log(), replica);
-    this.stock = new NumberStock(term -> leads(database.log().status(), term), System::nanoTime);
-    this.draws = new SequenceDraws(database, stock);
-    database.transactions().useHolds(new StockedHolds(database, holds, stock, draws));
+    this.stock = new SequenceCache(term -> leads(database.log().status(), term), System::nanoTime);
+    this.draws = new SequenceAllocator(database, stock);
+    database.transactions().useHolds(new SequenceCachingBarrier(database, holds, stock, draws));
     replica.addListener(lockWaits);
   }
 
@@ -94,7 +94,7 @@ public final class Writes implements AutoCloseable {
     return status.leads() && status.term() == term;
   }
 
-  public SequenceDraws draws() {
+  public SequenceAllocator draws() {
     return draws;
   }
 
@@ -173,9 +173,9 @@ public final class Writes implements AutoCloseable {
             .withTriggerDigest(schema.triggerDigest());
     boolean isShort = screening.isShort(request, plan, command, schema, mayBlock);
     if (plan.usesNamedLocks()) {
-      RefusedException.throwIfAny(isShort ? null : LockRequest.TAKES_LONG);
+      RefusedException.throwIfAny(isShort ? null : NamedLockRequest.TAKES_LONG);
       request.park(why -> outcomes.notDone(request, why));
-      new LockRequest(
+      new NamedLockRequest(
               database,
               proposals,
               lockWaits,

@@ -1,12 +1,12 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.sql.QueryRoom;
+import dev.lockstep.sql.connection.QueryMemory;
 
 /** Counts a transaction's memory without limiting it. */
-public final class CountedRoom implements QueryRoom {
+public final class CountedRoom implements QueryMemory {
   /** Computes a value that needs the largest room, and returns a small one. */
   public static final String LARGE_READ =
-      "SELECT typeof(zeroblob(" + (QueryRoom.MEDIUM_BYTES + 1) + "))";
+      "SELECT typeof(zeroblob(" + (QueryMemory.MEDIUM_BYTES + 1) + "))";
 
   @Override
   public int valueBytesMax() {

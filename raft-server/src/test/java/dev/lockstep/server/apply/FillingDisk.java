@@ -1,13 +1,13 @@
 package dev.lockstep.server.apply;
 
-import dev.lockstep.server.state.Disk;
+import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.state.SessionLimits;
 import dev.lockstep.server.state.StateOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /** A disk that is full when it is told so, and a replica on it. */
-public final class FillingDisk extends Disk {
+public final class FillingDisk extends FileOperations {
   private volatile boolean full;
 
   public void fill() {

@@ -5,16 +5,16 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.Proposal;
 import dev.lockstep.server.state.CrashingDisk;
-import dev.lockstep.server.state.Disk;
 import dev.lockstep.server.state.SessionLimits;
+import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
-import dev.lockstep.server.transaction.ProvisionalTransaction;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionOptions;
-import dev.lockstep.sql.SqliteCheckpoint;
+import dev.lockstep.sql.file.SqliteCheckpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ final class GeneratedFollower {
   /** Null unless it runs transactions. */
   private LeaderParts parts;
 
-  private ProvisionalTransaction open;
+  private ActiveTransaction open;
 
   /** What happens to the replica while it applies the log. */
   enum Fate {
@@ -80,7 +80,7 @@ final class GeneratedFollower {
 
   private void run() throws SQLException, IOException {
     directory = place.resolve("d" + directories++);
-    replica = open(new Disk());
+    replica = open(new FileOperations());
     try {
       for (GeneratedLog.Mark mark : log.marks()) {
         while (replica.appliedIndex() < mark.index()) {
@@ -102,7 +102,7 @@ final class GeneratedFollower {
     }
   }
 
-  private Replica open(Disk disk) {
+  private Replica open(FileOperations disk) {
     Replica opened = Replica.open(TestReplica.options(directory), disk, SessionLimits.DEFAULT);
     parts = fate == Fate.DISTURBED ? new LeaderParts(opened, TransactionOptions.DEFAULT) : null;
     opened.leadershipGained(GeneratedLeader.TERM);
@@ -137,7 +137,7 @@ final class GeneratedFollower {
 
   private void restart() {
     close();
-    replica = open(new Disk());
+    replica = open(new FileOperations());
   }
 
   /** The process is gone at once, or the machine's power with a part of the WAL. */
@@ -148,7 +148,7 @@ final class GeneratedFollower {
     KilledState.copy(former, directory, power ? dice : null);
     close();
     delete(former);
-    replica = open(new Disk());
+    replica = open(new FileOperations());
   }
 
   private void install() throws IOException, SQLException {
@@ -171,7 +171,7 @@ final class GeneratedFollower {
         // Its process is gone.
       }
       close();
-      replica = open(new Disk());
+      replica = open(new FileOperations());
       long after = replica.appliedIndex();
       check(after == before || after == snapshot.index(), "applied " + after + " after " + before);
       if (dice.percent(30)) {

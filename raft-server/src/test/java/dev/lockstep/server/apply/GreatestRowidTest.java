@@ -13,7 +13,7 @@ import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.transaction.ProvisionalTransaction;
+import dev.lockstep.server.transaction.ActiveTransaction;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -396,8 +396,7 @@ final class GreatestRowidTest {
     for (TestReplica replica : List.of(one, other)) {
       replica.replica.leadershipGained(1);
     }
-    ProvisionalTransaction transaction =
-        one.registry().begin(LogGenerator.start(SESSION, 1_000, 1));
+    ActiveTransaction transaction = one.registry().begin(LogGenerator.start(SESSION, 1_000, 1));
     List<CommandResult> results = new ArrayList<>();
     for (String sql :
         List.of(

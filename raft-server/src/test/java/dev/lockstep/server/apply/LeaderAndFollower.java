@@ -6,17 +6,17 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.apply.TestReplica.Waiter;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.LogFailure;
-import dev.lockstep.server.state.Disk;
 import dev.lockstep.server.state.SessionLimits;
 import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionOptions;
 import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.server.transaction.TransactionStart;
-import dev.lockstep.sql.AnalyzedStatement;
-import dev.lockstep.sql.StatementException;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -40,9 +40,11 @@ public final class LeaderAndFollower implements AutoCloseable {
 
   public LeaderAndFollower(Path directory, TransactionOptions options) {
     leader =
-        new TestReplica(directory.resolve("leader"), new Disk(), SessionLimits.DEFAULT, options);
+        new TestReplica(
+            directory.resolve("leader"), new FileOperations(), SessionLimits.DEFAULT, options);
     follower =
-        new TestReplica(directory.resolve("follower"), new Disk(), SessionLimits.DEFAULT, options);
+        new TestReplica(
+            directory.resolve("follower"), new FileOperations(), SessionLimits.DEFAULT, options);
     leader.replica.leadershipGained(1);
   }
 

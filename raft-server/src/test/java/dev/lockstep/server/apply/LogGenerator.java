@@ -15,17 +15,17 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.state.SessionState;
+import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
-import dev.lockstep.server.transaction.ProvisionalTransaction;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
-import dev.lockstep.sql.AnalyzedStatement;
-import dev.lockstep.sql.RandomKey;
-import dev.lockstep.sql.SqliteReader;
-import dev.lockstep.sql.StatementAnalyzer;
-import dev.lockstep.sql.StatementException;
-import dev.lockstep.sql.StatementKind;
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.RandomKey;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.text.StatementKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -320,7 +320,7 @@ final class LogGenerator implements AutoCloseable {
 
   /** What a transaction does before its commit. */
   private interface Steps {
-    void take(ProvisionalTransaction transaction)
+    void take(ActiveTransaction transaction)
         throws SQLException, TransactionLostException, LockWaitException;
   }
 
@@ -334,7 +334,7 @@ final class LogGenerator implements AutoCloseable {
     if (leader.replica.session(session).isEmpty()) {
       return;
     }
-    ProvisionalTransaction transaction =
+    ActiveTransaction transaction =
         leader.parts.registry.begin(
             new TransactionStart(
                 session,
@@ -405,7 +405,7 @@ final class LogGenerator implements AutoCloseable {
   }
 
   /** Mixes reads on a snapshot with questions about the schema. */
-  private void readsOnSnapshot(ProvisionalTransaction transaction)
+  private void readsOnSnapshot(ActiveTransaction transaction)
       throws SQLException, TransactionLostException, LockWaitException {
     counts.add("reads on a snapshot");
     step(transaction, new Call(CountedRoom.LARGE_READ, List.of()));
@@ -420,7 +420,7 @@ final class LogGenerator implements AutoCloseable {
     }
   }
 
-  private void applicationSteps(ProvisionalTransaction transaction)
+  private void applicationSteps(ActiveTransaction transaction)
       throws SQLException, TransactionLostException, LockWaitException {
     step(transaction, application.query());
     if (dice.percent(15)) {
@@ -429,7 +429,7 @@ final class LogGenerator implements AutoCloseable {
     step(transaction, dice.percent(80) ? application.take() : application.change());
   }
 
-  private void randomSteps(ProvisionalTransaction transaction)
+  private void randomSteps(ActiveTransaction transaction)
       throws SQLException, TransactionLostException, LockWaitException {
     for (int i = dice.between(1, 6); i > 0; i--) {
       step(transaction, randomCall());
@@ -461,7 +461,7 @@ final class LogGenerator implements AutoCloseable {
     return call.parameters().isEmpty() ? List.of() : List.<Object[]>of(call.parameters().toArray());
   }
 
-  private void step(ProvisionalTransaction transaction, Call call)
+  private void step(ActiveTransaction transaction, Call call)
       throws SQLException, TransactionLostException, LockWaitException {
     String sql = call.sql();
     transaction.beginRequest();

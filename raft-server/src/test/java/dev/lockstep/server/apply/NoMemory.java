@@ -11,11 +11,11 @@ import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Executed;
-import dev.lockstep.server.transaction.ProvisionalTransaction;
+import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.TransactionLostException;
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqlFailure;
-import dev.lockstep.sql.SqliteReader;
+import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.ResultSet;
@@ -88,8 +88,7 @@ final class NoMemory {
 
   private static void step(TestReplica test) throws Exception {
     test.replica.leadershipGained(1);
-    ProvisionalTransaction transaction =
-        test.registry().begin(LogGenerator.start(SESSION, 1_000, 1));
+    ActiveTransaction transaction = test.registry().begin(LogGenerator.start(SESSION, 1_000, 1));
     assertThat(
             LeaderParts.step(transaction, List.of(statement("INSERT INTO t(v) VALUES (1)")))
                 .result())

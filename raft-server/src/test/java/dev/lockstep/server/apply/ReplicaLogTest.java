@@ -152,13 +152,13 @@ final class ReplicaLogTest {
   void entriesThatWereNotTakenStayTheLogs() {
     List<CommittedEntry> batch = new ArrayList<>();
     List<Waiter> waiters = new ArrayList<>();
-    for (int i = 0; i < TakenEntries.ENTRIES_MAX + 1; i++) {
+    for (int i = 0; i < EntryBatch.ENTRIES_MAX + 1; i++) {
       waiters.add(i == 0 ? new Waiter(new byte[] {1}) : waiter(i + 1));
       batch.add(entry(3 + i, 1, waiters.get(i)));
     }
     assertThatThrownBy(() -> test.replica.apply(batch.iterator())).isInstanceOf(ReplicaFault.class);
-    assertThat(waiters.get(TakenEntries.ENTRIES_MAX - 1).failures).hasSize(1);
-    assertThat(waiters.get(TakenEntries.ENTRIES_MAX).failures).isEmpty();
+    assertThat(waiters.get(EntryBatch.ENTRIES_MAX - 1).failures).hasSize(1);
+    assertThat(waiters.get(EntryBatch.ENTRIES_MAX).failures).isEmpty();
   }
 
   @Test

@@ -12,8 +12,8 @@ import dev.lockstep.server.command.Command;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.OpenSession;
+import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.log.StateMachine;
-import dev.lockstep.server.state.Disk;
 import dev.lockstep.server.state.SessionLimits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,8 +96,8 @@ final class ReplicaSessionPropertyTest {
     Random random = new Random(seed);
     Clients clients = new Clients(random);
     SessionId maker = new SessionId(7, 7);
-    try (TestReplica one = new TestReplica(root.resolve("one"), new Disk(), LIMITS)) {
-      TestReplica other = new TestReplica(root.resolve("other"), new Disk(), LIMITS);
+    try (TestReplica one = new TestReplica(root.resolve("one"), new FileOperations(), LIMITS)) {
+      TestReplica other = new TestReplica(root.resolve("other"), new FileOperations(), LIMITS);
       try {
         List<Command> commands = new ArrayList<>();
         commands.add(open(maker));
@@ -140,7 +140,8 @@ final class ReplicaSessionPropertyTest {
       writer.write(snapshot);
     }
     from.close();
-    TestReplica next = new TestReplica(root.resolve("replica" + number), new Disk(), LIMITS);
+    TestReplica next =
+        new TestReplica(root.resolve("replica" + number), new FileOperations(), LIMITS);
     next.replica.loadSnapshot(snapshot, from.index, from.term);
     next.index = from.index;
     return next;

@@ -17,7 +17,7 @@ import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.command.RaiseFormat;
 import dev.lockstep.server.command.SetClock;
-import dev.lockstep.server.state.Disk;
+import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.state.SessionLimits;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +39,7 @@ final class ReplicaSessionTest {
 
   @BeforeEach
   void openReplica() {
-    test = new TestReplica(directory, new Disk(), LIMITS);
+    test = new TestReplica(directory, new FileOperations(), LIMITS);
     test.applyOne(open(MAKER));
     test.applyOne(execute(MAKER, 1, "CREATE TABLE t(id INTEGER PRIMARY KEY, v TEXT)"));
     test.applyOne(new CloseSession(DATABASE, MAKER, 1_000));
@@ -126,7 +126,8 @@ final class ReplicaSessionTest {
             insert(2, 2, 1),
             open(session(7)));
     List<CommandResult> together = test.apply(commands);
-    try (TestReplica other = new TestReplica(directory.resolve("other"), new Disk(), LIMITS)) {
+    try (TestReplica other =
+        new TestReplica(directory.resolve("other"), new FileOperations(), LIMITS)) {
       other.applyOne(open(MAKER));
       other.applyOne(execute(MAKER, 1, "CREATE TABLE t(id INTEGER PRIMARY KEY, v TEXT)"));
       other.applyOne(new CloseSession(DATABASE, MAKER, 1_000));

@@ -9,10 +9,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.disk.DiskFullException;
+import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.log.StateMachine;
-import dev.lockstep.server.state.Disk;
-import dev.lockstep.server.state.NoRoomException;
-import dev.lockstep.server.state.StateSnapshot;
+import dev.lockstep.server.state.snapshot.StateSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ final class ReplicaSnapshotTest {
   private TestReplica test;
 
   /** A disk with as much room as a test says. */
-  private static final class RoomyDisk extends Disk {
+  private static final class RoomyDisk extends FileOperations {
     long usable = Long.MAX_VALUE;
 
     @Override
@@ -59,7 +59,7 @@ final class ReplicaSnapshotTest {
     Path target = root.resolve("copy");
     disk.usable = 3_000_000;
     assertThatThrownBy(() -> test.replica.copyState(target, () -> true))
-        .isInstanceOf(NoRoomException.class)
+        .isInstanceOf(DiskFullException.class)
         .hasMessageContaining("53100");
     assertThat(target).isEmptyDirectory();
 

@@ -13,7 +13,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.command.StatementCommand;
-import dev.lockstep.server.transaction.ProvisionalTransaction;
+import dev.lockstep.server.transaction.ActiveTransaction;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -208,8 +208,7 @@ final class ReplicasAlikeTest {
   void analyzeThatIsRolledBackLeavesNoTrace() throws Exception {
     twoIndexes();
     one.replica.leadershipGained(1);
-    ProvisionalTransaction transaction =
-        one.registry().begin(LogGenerator.start(SESSION, 1_000, 1));
+    ActiveTransaction transaction = one.registry().begin(LogGenerator.start(SESSION, 1_000, 1));
     for (String sql : List.of("UPDATE t SET a = b, b = 1", "ANALYZE")) {
       assertThat(LeaderParts.step(transaction, List.of(statement(sql))).result())
           .isInstanceOf(Executed.class);

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.log.StateMachine.SnapshotWriter;
-import dev.lockstep.server.state.SnapshotManifest;
 import dev.lockstep.server.state.StateDirectory;
 import dev.lockstep.server.state.StateException;
+import dev.lockstep.server.state.snapshot.SnapshotManifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,10 +10,10 @@ import dev.lockstep.server.command.OpenSession;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
+import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.SnapshotRules;
-import dev.lockstep.server.state.Disk;
 import dev.lockstep.server.state.SessionLimits;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.server.transaction.TransactionOptions;
@@ -46,19 +46,22 @@ public final class TestReplica implements AutoCloseable {
   int formatMax = Command.FORMAT_VERSION;
 
   public TestReplica(Path directory) {
-    this(directory, new Disk());
+    this(directory, new FileOperations());
   }
 
-  public TestReplica(Path directory, Disk disk) {
+  public TestReplica(Path directory, FileOperations disk) {
     this(directory, disk, SessionLimits.DEFAULT);
   }
 
-  public TestReplica(Path directory, Disk disk, SessionLimits sessionLimits) {
+  public TestReplica(Path directory, FileOperations disk, SessionLimits sessionLimits) {
     this(directory, disk, sessionLimits, TransactionOptions.DEFAULT);
   }
 
   public TestReplica(
-      Path directory, Disk disk, SessionLimits sessionLimits, TransactionOptions transactions) {
+      Path directory,
+      FileOperations disk,
+      SessionLimits sessionLimits,
+      TransactionOptions transactions) {
     this.transactions = transactions;
     this.directory = directory;
     this.sessionLimits = sessionLimits;
@@ -66,7 +69,7 @@ public final class TestReplica implements AutoCloseable {
     index = replica.appliedIndex();
   }
 
-  private void open(Disk disk) {
+  private void open(FileOperations disk) {
     replica =
         Replica.open(
             new StateOptions(
@@ -86,7 +89,7 @@ public final class TestReplica implements AutoCloseable {
 
   public void reopen() {
     close();
-    open(new Disk());
+    open(new FileOperations());
   }
 
   /** Applies commands as one batch. */

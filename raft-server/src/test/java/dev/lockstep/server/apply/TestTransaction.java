@@ -10,13 +10,13 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
-import dev.lockstep.server.transaction.ProvisionalTransaction;
 import dev.lockstep.server.transaction.RowChoice;
-import dev.lockstep.server.transaction.RowTakenException;
+import dev.lockstep.server.transaction.RowLockedException;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionStart;
-import dev.lockstep.sql.AnalyzedStatement;
+import dev.lockstep.sql.statement.AnalyzedStatement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.List;
  */
 public final class TestTransaction {
   public final TransactionStart start;
-  public final ProvisionalTransaction provisional;
+  public final ActiveTransaction provisional;
   public final List<TransactionCommand.Step> script = new ArrayList<>();
 
   /** Null until its commit is proposed. */
@@ -37,7 +37,7 @@ public final class TestTransaction {
   public TransactionLostException lost;
 
   /** Why its last request did not get a row, or null. */
-  public RowTakenException taken;
+  public RowLockedException taken;
 
   private final LeaderAndFollower cluster;
   private Work request;
@@ -46,7 +46,7 @@ public final class TestTransaction {
 
   /** What a request does. It is done again after each wait for a lock. */
   public interface Work {
-    CommandResult run() throws TransactionLostException, LockWaitException, RowTakenException;
+    CommandResult run() throws TransactionLostException, LockWaitException, RowLockedException;
   }
 
   TestTransaction(LeaderAndFollower cluster, TransactionStart start) {
@@ -185,7 +185,7 @@ public final class TestTransaction {
       wait = e;
     } catch (TransactionLostException e) {
       lost = e;
-    } catch (RowTakenException e) {
+    } catch (RowLockedException e) {
       taken = e;
     } finally {
       if (wait == null) {

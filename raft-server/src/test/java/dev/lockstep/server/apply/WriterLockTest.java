@@ -57,7 +57,7 @@ final class WriterLockTest {
   @ParameterizedTest(name = "the applying thread: {0}")
   @ValueSource(booleans = {true, false})
   void othersWaitForAReservationWhileItsOwnerGoesOn(boolean applies) throws Exception {
-    Reservation reservation = new Reservation(TimeUnit.HOURS.toNanos(1));
+    WriterLease reservation = new WriterLease(TimeUnit.HOURS.toNanos(1));
     lock.lock();
     lock.reserve(reservation);
     lock.unlock();

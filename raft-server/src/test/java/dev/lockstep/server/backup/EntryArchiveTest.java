@@ -86,7 +86,7 @@ final class EntryArchiveTest {
   @Test
   void fileWithoutEntriesHidesNoGap() throws Exception {
     archive(0, 1, 2);
-    SegmentWriter.create(directory, 7, "c1", "shop").close();
+    ArchiveSegmentWriter.create(directory, 7, "c1", "shop").close();
 
     archive(7, 8);
 
@@ -170,7 +170,7 @@ final class EntryArchiveTest {
 
   /** Names of the cluster and the database are compared elsewhere. */
   private boolean isRefused(Path file) throws IOException {
-    try (SegmentReader reader = SegmentReader.open(file)) {
+    try (ArchiveSegmentReader reader = ArchiveSegmentReader.open(file)) {
       boolean renamed = !reader.cluster().equals("c1") || !reader.database().equals("shop");
       while (reader.next() != null) {
         // Read to the end.
@@ -208,7 +208,7 @@ final class EntryArchiveTest {
   @Test
   void spoolThatNobodyEmptiesDoesNotFillTheDisk() throws Exception {
     archive(0, 1, 2);
-    Path waiting = Segment.fileAfter(directory, 0);
+    Path waiting = ArchiveSegment.fileAfter(directory, 0);
     archive(2, 3);
     // Without blocks on the disk: only its length counts.
     truncate(waiting, (1L << 30) + 1);
@@ -245,7 +245,7 @@ final class EntryArchiveTest {
   private List<Long> indexesAfter(long index) throws IOException {
     List<Long> indexes = new ArrayList<>();
     try (ArchivedEntries entries = ArchivedEntries.after(directory, index)) {
-      for (Segment.Entry entry = entries.next(); entry != null; entry = entries.next()) {
+      for (ArchiveSegment.Entry entry = entries.next(); entry != null; entry = entries.next()) {
         assertThat(entry.entry().command()).containsExactly((byte) entry.index());
         indexes.add(entry.index());
       }

@@ -28,7 +28,7 @@ final class FormerSpoolTest {
     spool = directory.resolve("spool");
     copy = Files.createDirectories(spool.resolve("base.unfinished"));
     Files.createFile(copy.resolve("state.db"));
-    entries = Files.createFile(Segment.fileAfter(spool, 0));
+    entries = Files.createFile(ArchiveSegment.fileAfter(spool, 0));
   }
 
   @AfterEach

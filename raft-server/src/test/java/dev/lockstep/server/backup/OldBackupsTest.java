@@ -35,12 +35,12 @@ final class OldBackupsTest {
   void onlyWhatFollowsTheOldestKeptBaseStays() throws Exception {
     for (String name :
         List.of(
-            Segment.storedName(0, 1),
-            Segment.storedName(0, 2),
+            ArchiveSegment.storedName(0, 1),
+            ArchiveSegment.storedName(0, 2),
             // Left when the one before was made of it and others.
-            Segment.storedName(1, 2),
-            Segment.storedName(2, 4),
-            Segment.storedName(4, 5),
+            ArchiveSegment.storedName(1, 2),
+            ArchiveSegment.storedName(2, 4),
+            ArchiveSegment.storedName(4, 5),
             // Its manifest is damaged.
             ArchiveDirectory.baseName(0),
             BackupManifest.nameFor(ArchiveDirectory.baseName(0)),
@@ -63,8 +63,8 @@ final class OldBackupsTest {
               () ->
                   assertThat(names())
                       .containsExactly(
-                          Segment.storedName(2, 4),
-                          Segment.storedName(4, 5),
+                          ArchiveSegment.storedName(2, 4),
+                          ArchiveSegment.storedName(4, 5),
                           base,
                           BackupManifest.nameFor(base)));
       assertThat(bases.failure()).isEmpty();
@@ -191,8 +191,8 @@ final class OldBackupsTest {
         bases.start();
         await().atMost(PATIENCE).until(() -> indexOf(bases) == 1);
       }
-      Files.createFile(kept.resolve(Segment.storedName(1, 4)));
-      Files.createFile(kept.resolve(Segment.storedName(4, 5)));
+      Files.createFile(kept.resolve(ArchiveSegment.storedName(1, 4)));
+      Files.createFile(kept.resolve(ArchiveSegment.storedName(4, 5)));
       String good = Files.readString(manifest);
 
       Files.writeString(manifest, good.replace("index=1\n", "index=5\n"));
@@ -202,7 +202,8 @@ final class OldBackupsTest {
         replica.apply(List.of(entry(2)).iterator());
         await().atMost(PATIENCE).until(() -> indexOf(bases) == 2);
       }
-      assertThat(names()).contains(Segment.storedName(1, 4), Segment.storedName(4, 5));
+      assertThat(names())
+          .contains(ArchiveSegment.storedName(1, 4), ArchiveSegment.storedName(4, 5));
 
       Files.write(manifest, new byte[] {'a', (byte) 0xff});
       try (BaseBackups bases = bases(replica, 9)) {

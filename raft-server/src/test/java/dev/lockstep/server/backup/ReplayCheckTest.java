@@ -39,7 +39,7 @@ final class ReplayCheckTest {
   void everyEntryHasItsDigestSoAnotherSqliteNeedsNoFlag() throws Exception {
     archive("n1", OTHER_SQLITE, 2_500);
 
-    assertThat(entriesOf("n1")).hasSize(2_500).allMatch(Segment.Entry::hasDigest);
+    assertThat(entriesOf("n1")).hasSize(2_500).allMatch(ArchiveSegment.Entry::hasDigest);
     assertThat(restore(Target.LATEST, STRICT)).isEqualTo(2_500);
     assertThat(restore(Target.index(3), STRICT)).isEqualTo(3);
   }
@@ -121,23 +121,24 @@ final class ReplayCheckTest {
   }
 
   private void replaceDigests(String node, Map<Long, Digest> digests) throws IOException {
-    List<Segment.Entry> entries = entriesOf(node);
+    List<ArchiveSegment.Entry> entries = entriesOf(node);
     entries.replaceAll(
         entry ->
-            new Segment.Entry(
+            new ArchiveSegment.Entry(
                 entry.previous(),
                 entry.entry(),
                 digests.getOrDefault(entry.index(), entry.digest())));
-    try (SegmentWriter writer = SegmentWriter.create(placeOf(node), 0, "c1", "shop")) {
+    try (ArchiveSegmentWriter writer =
+        ArchiveSegmentWriter.create(placeOf(node), 0, "c1", "shop")) {
       writer.append(entries);
       writer.finish();
     }
   }
 
-  private List<Segment.Entry> entriesOf(String node) throws IOException {
-    List<Segment.Entry> entries = new ArrayList<>();
+  private List<ArchiveSegment.Entry> entriesOf(String node) throws IOException {
+    List<ArchiveSegment.Entry> entries = new ArrayList<>();
     try (ArchivedEntries archived = ArchivedEntries.after(placeOf(node), 0)) {
-      for (Segment.Entry entry = archived.next(); entry != null; entry = archived.next()) {
+      for (ArchiveSegment.Entry entry = archived.next(); entry != null; entry = archived.next()) {
         entries.add(entry);
       }
     }

@@ -32,20 +32,21 @@ final class SegmentUploadTest {
 
   @Test
   void whatIsNewIsCarriedAndJoinedWithWhatIsNotLarger() throws Exception {
-    try (SegmentWriter writer = SegmentWriter.create(spool, 0, "c1", "shop")) {
+    try (ArchiveSegmentWriter writer = ArchiveSegmentWriter.create(spool, 0, "c1", "shop")) {
       writer.append(entries(0, 1, 3));
       carry(3);
-      assertThat(names(stored)).containsExactly(Segment.storedName(0, 3));
+      assertThat(names(stored)).containsExactly(ArchiveSegment.storedName(0, 3));
 
       writer.append(entries(3, 4));
       carry(4);
-      assertThat(names(stored)).containsExactly(Segment.storedName(0, 3), Segment.storedName(3, 4));
+      assertThat(names(stored))
+          .containsExactly(ArchiveSegment.storedName(0, 3), ArchiveSegment.storedName(3, 4));
 
       writer.append(entries(4, 5));
       carry(5);
     }
 
-    assertThat(names(stored)).containsExactly(Segment.storedName(0, 5));
+    assertThat(names(stored)).containsExactly(ArchiveSegment.storedName(0, 5));
     assertThat(indexesIn(stored)).containsExactly(1L, 3L, 4L, 5L);
   }
 
@@ -53,10 +54,11 @@ final class SegmentUploadTest {
   @Test
   void eachEntryIsCarriedAFewTimesOnly() throws Exception {
     int count = 32;
-    try (SegmentWriter writer = SegmentWriter.create(spool, 0, "c1", "shop")) {
+    try (ArchiveSegmentWriter writer = ArchiveSegmentWriter.create(spool, 0, "c1", "shop")) {
       for (int i = 1; i <= count; i++) {
         writer.append(
-            List.of(new Segment.Entry(i - 1, new CommittedEntry(i, 1, new byte[10_000], null))));
+            List.of(
+                new ArchiveSegment.Entry(i - 1, new CommittedEntry(i, 1, new byte[10_000], null))));
         carry(i);
       }
     }
@@ -71,8 +73,8 @@ final class SegmentUploadTest {
   void partsThatAreLeftBesideTheWholeAreNoMatter() throws Exception {
     write(0, 1, 2, 3);
     carry(3);
-    Files.copy(Segment.fileAfter(spool, 0), stored.resolve(Segment.storedName(0, 2)));
-    Files.copy(Segment.fileAfter(spool, 0), stored.resolve(Segment.storedName(2, 3)));
+    Files.copy(ArchiveSegment.fileAfter(spool, 0), stored.resolve(ArchiveSegment.storedName(0, 2)));
+    Files.copy(ArchiveSegment.fileAfter(spool, 0), stored.resolve(ArchiveSegment.storedName(2, 3)));
 
     write(3, 4);
     carry(4);
@@ -85,12 +87,12 @@ final class SegmentUploadTest {
     write(0, 1, 2);
     write(2, 3, 4);
     Path newest = write(4, 5);
-    SegmentWriter.create(spool, 5, "c1", "shop").close();
+    ArchiveSegmentWriter.create(spool, 5, "c1", "shop").close();
 
     carry(5);
 
     assertThat(ArchiveDirectory.segments(spool))
-        .containsExactly(newest, Segment.fileAfter(spool, 5));
+        .containsExactly(newest, ArchiveSegment.fileAfter(spool, 5));
     assertThat(indexesIn(stored)).containsExactly(1L, 2L, 3L, 4L, 5L);
   }
 
@@ -123,19 +125,20 @@ final class SegmentUploadTest {
   }
 
   private Path write(long previous, long... indexes) throws IOException {
-    try (SegmentWriter writer = SegmentWriter.create(spool, previous, "c1", "shop")) {
+    try (ArchiveSegmentWriter writer = ArchiveSegmentWriter.create(spool, previous, "c1", "shop")) {
       writer.append(entries(previous, indexes));
       writer.finish();
     }
-    return Segment.fileAfter(spool, previous);
+    return ArchiveSegment.fileAfter(spool, previous);
   }
 
-  private static List<Segment.Entry> entries(long previous, long... indexes) {
-    List<Segment.Entry> entries = new ArrayList<>();
+  private static List<ArchiveSegment.Entry> entries(long previous, long... indexes) {
+    List<ArchiveSegment.Entry> entries = new ArrayList<>();
     long before = previous;
     for (long index : indexes) {
       entries.add(
-          new Segment.Entry(before, new CommittedEntry(index, 1, new byte[] {(byte) index}, null)));
+          new ArchiveSegment.Entry(
+              before, new CommittedEntry(index, 1, new byte[] {(byte) index}, null)));
       before = index;
     }
     return entries;
@@ -144,7 +147,7 @@ final class SegmentUploadTest {
   private static List<Long> indexesIn(Path archive) throws IOException {
     List<Long> indexes = new ArrayList<>();
     try (ArchivedEntries entries = ArchivedEntries.after(archive, 0)) {
-      for (Segment.Entry entry = entries.next(); entry != null; entry = entries.next()) {
+      for (ArchiveSegment.Entry entry = entries.next(); entry != null; entry = entries.next()) {
         indexes.add(entry.index());
       }
     }

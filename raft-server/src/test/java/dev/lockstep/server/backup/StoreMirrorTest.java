@@ -29,12 +29,12 @@ final class StoreMirrorTest {
 
   @Test
   void fileThatWasCarriedAgainAfterTheListIsReadUnderItsNewName() throws Exception {
-    Files.writeString(stored.resolve(Segment.storedName(0, 3)), "1 2 3");
-    Files.writeString(stored.resolve(Segment.storedName(3, 5)), "4 5");
+    Files.writeString(stored.resolve(ArchiveSegment.storedName(0, 3)), "1 2 3");
+    Files.writeString(stored.resolve(ArchiveSegment.storedName(3, 5)), "4 5");
     try (StoreMirror mirror = mirror()) {
       mirror.outline(ArchiveDirectory::isArchived, ArchiveDirectory::isManifest);
-      Files.writeString(stored.resolve(Segment.storedName(3, 6)), "4 5 6");
-      Files.delete(stored.resolve(Segment.storedName(3, 5)));
+      Files.writeString(stored.resolve(ArchiveSegment.storedName(3, 6)), "4 5 6");
+      Files.delete(stored.resolve(ArchiveSegment.storedName(3, 5)));
 
       List<Path> files = ArchiveDirectory.segments(mirror.directory());
       for (Path file : files) {
@@ -48,27 +48,27 @@ final class StoreMirrorTest {
   @Test
   void fileThatWasJoinedWithOthersAfterTheListIsReadFromTheWhole() throws Exception {
     Path whole = stored.resolve("whole");
-    try (SegmentWriter writer = SegmentWriter.create(directory, 0, "c1", "shop")) {
+    try (ArchiveSegmentWriter writer = ArchiveSegmentWriter.create(directory, 0, "c1", "shop")) {
       for (long index = 1; index <= 4; index++) {
         CommittedEntry entry = new CommittedEntry(index, 1, new byte[1], null);
-        writer.append(List.of(new Segment.Entry(index - 1, entry)));
+        writer.append(List.of(new ArchiveSegment.Entry(index - 1, entry)));
       }
       writer.finish();
     }
-    Files.move(Segment.fileAfter(directory, 0), whole);
-    Path first = stored.resolve(Segment.storedName(0, 2));
-    Path second = stored.resolve(Segment.storedName(2, 3));
-    SegmentWriter.copyAfter(0, whole, first);
-    SegmentWriter.copyAfter(2, whole, second);
+    Files.move(ArchiveSegment.fileAfter(directory, 0), whole);
+    Path first = stored.resolve(ArchiveSegment.storedName(0, 2));
+    Path second = stored.resolve(ArchiveSegment.storedName(2, 3));
+    ArchiveSegmentWriter.copyAfter(0, whole, first);
+    ArchiveSegmentWriter.copyAfter(2, whole, second);
     try (StoreMirror mirror = mirror()) {
       mirror.outline(ArchiveDirectory::isArchived, ArchiveDirectory::isManifest);
-      Files.move(whole, stored.resolve(Segment.storedName(0, 4)));
+      Files.move(whole, stored.resolve(ArchiveSegment.storedName(0, 4)));
       Files.delete(first);
       Files.delete(second);
 
       List<Long> indexes = new ArrayList<>();
       try (ArchivedEntries entries = ArchivedEntries.after(mirror.directory(), 2, mirror)) {
-        for (Segment.Entry next = entries.next(); next != null; next = entries.next()) {
+        for (ArchiveSegment.Entry next = entries.next(); next != null; next = entries.next()) {
           indexes.add(next.index());
         }
       }
@@ -78,7 +78,7 @@ final class StoreMirrorTest {
 
   @Test
   void fileThatIsGoneIsAnError() throws Exception {
-    Path gone = stored.resolve(Segment.storedName(0, 3));
+    Path gone = stored.resolve(ArchiveSegment.storedName(0, 3));
     Files.writeString(gone, "1 2 3");
     try (StoreMirror mirror = mirror()) {
       mirror.outline(ArchiveDirectory::isArchived, ArchiveDirectory::isManifest);

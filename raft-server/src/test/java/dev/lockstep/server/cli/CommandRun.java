@@ -11,13 +11,13 @@ import picocli.CommandLine;
  * @param out what it printed
  * @param err what it complained about
  */
-record CommandRun(int exitCode, String out, String err) {
-  static CommandRun of(String... args) {
+public record CommandRun(int exitCode, String out, String err) {
+  public static CommandRun of(String... args) {
     return in(Map.of(), args);
   }
 
   /** With these variables in the environment, and no others. */
-  static CommandRun in(Map<String, String> environment, String... args) {
+  public static CommandRun in(Map<String, String> environment, String... args) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     CommandLine command =

@@ -3,12 +3,12 @@ package dev.lockstep.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.lockstep.server.node.KnownCluster;
 import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.TestNodes;
+import dev.lockstep.server.node.membership.KnownCluster;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.server.command.Digest;
-import dev.lockstep.sql.RandomKey;
-import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.function.RandomKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -16,6 +16,7 @@ import dev.lockstep.protocol.ServerMessage.Challenge;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.ServerMessage.Welcome;
 import dev.lockstep.server.ProtocolClient;
+import dev.lockstep.server.node.admin.AdminClient;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -186,8 +187,8 @@ final class LoginIT {
           .doesNotContainKey("file");
     }
     PeerLogin asNode = new NodeSecurity(null, CLUSTER, null, true).login();
-    try (PeerClient peer =
-        PeerClient.open(asNode, "127.0.0.1", node.clientPort(), TestNodes.DATABASE, 5_000)
+    try (AdminClient peer =
+        AdminClient.open(asNode, "127.0.0.1", node.clientPort(), TestNodes.DATABASE, 5_000)
             .client()) {
       assertThat(peer.ask(ServerMessage.Done.class, new ClientMessage.FixState()).appliedIndex())
           .isPositive();

@@ -2,7 +2,7 @@ package dev.lockstep.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.server.log.jraft.PeerFilter;
+import dev.lockstep.server.log.jraft.transport.PeerFilter;
 import org.junit.jupiter.api.Test;
 
 final class NodeSecurityTest {

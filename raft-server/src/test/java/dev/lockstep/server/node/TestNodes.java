@@ -22,7 +22,7 @@ public final class TestNodes {
     return configs(data, count).get(0);
   }
 
-  static List<NodeConfig> configs(Path data, int count) throws IOException {
+  public static List<NodeConfig> configs(Path data, int count) throws IOException {
     List<Integer> ports = FreePorts.find(2 * count);
     List<NodeConfig.Member> members = new ArrayList<>();
     for (int i = 0; i < count; i++) {

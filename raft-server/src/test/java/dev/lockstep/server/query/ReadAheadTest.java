@@ -7,7 +7,7 @@ import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.RowReader;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.request.MemoryBudget;
-import dev.lockstep.sql.Stepping;
+import dev.lockstep.sql.connection.Stepping;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +55,7 @@ final class ReadAheadTest {
   @Test
   void eachRowComesOnceWhateverTheFetchSizes() throws SQLException {
     Random random = new Random(1);
-    try (Cursor cursor = open("LIMIT 50000")) {
+    try (QueryCursor cursor = open("LIMIT 50000")) {
       while (!cursor.exhausted()) {
         int count = 1 + random.nextInt(2_000);
         assertThat(fetch(cursor, count).rowCount()).isBetween(1, count);
@@ -66,7 +66,7 @@ final class ReadAheadTest {
 
   @Test
   void errorComesAfterTheBatchesBeforeIt() throws SQLException {
-    try (Cursor cursor = open("WHERE i < 2500 OR json('{' || i)")) {
+    try (QueryCursor cursor = open("WHERE i < 2500 OR json('{' || i)")) {
       fetch(cursor, 1_000);
       reading.join();
 
@@ -78,7 +78,7 @@ final class ReadAheadTest {
 
   @Test
   void closingEndsTheSearchForARowThatNeverComes() throws Exception {
-    try (Cursor cursor = open("WHERE i < 1500")) {
+    try (QueryCursor cursor = open("WHERE i < 1500")) {
       fetch(cursor, 1_000);
     }
     reading.get(1, TimeUnit.MINUTES);
@@ -89,7 +89,7 @@ final class ReadAheadTest {
   @Test
   void withoutMemoryTheFetchReadsForItself() throws SQLException {
     lease.openRows().take(MEMORY_BYTES);
-    try (Cursor cursor = open("LIMIT 5000")) {
+    try (QueryCursor cursor = open("LIMIT 5000")) {
       while (!cursor.exhausted()) {
         fetch(cursor, 1_000);
         reading.join();
@@ -112,7 +112,7 @@ final class ReadAheadTest {
   }
 
   private long heldAfter(int fetches) throws SQLException {
-    try (Cursor cursor = open("WHERE i > 100000")) {
+    try (QueryCursor cursor = open("WHERE i > 100000")) {
       for (int i = 0; i < fetches; i++) {
         fetch(cursor, 500);
         reading.join();
@@ -123,18 +123,18 @@ final class ReadAheadTest {
 
   @Test
   void nothingIsReadAheadBesideAnotherCursor() throws SQLException {
-    try (Cursor one = open("");
-        Cursor other = open("")) {
+    try (QueryCursor one = open("");
+        QueryCursor other = open("")) {
       assertThat(one.reserveAfter(one.next(1_000, memory, false))).isFalse();
       assertThat(other.exhausted()).isFalse();
     }
   }
 
-  private Cursor open(String end) throws SQLException {
-    return Cursor.open(lease, new StatementCall(NUMBERS + end), null, "", false, 0);
+  private QueryCursor open(String end) throws SQLException {
+    return QueryCursor.open(lease, new StatementCall(NUMBERS + end), null, "", false, 0);
   }
 
-  private RowBatch fetch(Cursor cursor, int count) throws SQLException {
+  private RowBatch fetch(QueryCursor cursor, int count) throws SQLException {
     cursor.ready().join();
     RowBatch batch = cursor.next(count, memory, false);
     if (cursor.reserveAfter(batch)) {

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.protocol.Column;
 import dev.lockstep.protocol.RowBatch;
 import dev.lockstep.protocol.WireReader;
+import dev.lockstep.server.disk.FileOperations;
 import dev.lockstep.server.execute.RowSpool;
 import dev.lockstep.server.execute.StatementRefused;
 import dev.lockstep.server.request.MemoryBudget;
-import dev.lockstep.server.state.Disk;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +24,7 @@ final class SpooledRowsTest {
 
   @Test
   void rowsOfAllSizesComeBackAsTheLastRunWroteThem() throws Exception {
-    RowSpool spool = new RowSpool(directory, new Disk());
+    RowSpool spool = new RowSpool(directory, new FileOperations());
     spool.begin(COLUMNS);
     spool.add(new byte[100_000], 100_000);
     spool.begin(COLUMNS);
@@ -43,7 +43,7 @@ final class SpooledRowsTest {
     try (SpooledRows rows = new SpooledRows(spool, "")) {
       while (!rows.exhausted()) {
         RowBatch batch = rows.next(0, bytes -> {});
-        assertThat(batch.rowCount() == 1 || batch.byteCount() <= Cursor.BATCH_BYTES).isTrue();
+        assertThat(batch.rowCount() == 1 || batch.byteCount() <= QueryCursor.BATCH_BYTES).isTrue();
         WireReader in = batch.reader();
         for (int i = 0; i < batch.byteCount(); i++) {
           read.write(in.readByte());
@@ -58,7 +58,7 @@ final class SpooledRowsTest {
 
   @Test
   void aRowForWhichMemoryIsShortCanBeAskedForAgain() throws Exception {
-    RowSpool spool = new RowSpool(directory, new Disk());
+    RowSpool spool = new RowSpool(directory, new FileOperations());
     spool.begin(COLUMNS);
     spool.add(new byte[10], 10);
     spool.add(new byte[100_000], 100_000);
@@ -80,8 +80,8 @@ final class SpooledRowsTest {
   void aResultIsRefusedBeforeItTakesTheRoomThatWritesNeed() throws Exception {
     byte[] row = new byte[1 << 20];
     long[] free = {(256L + 40) << 20};
-    Disk disk =
-        new Disk() {
+    FileOperations disk =
+        new FileOperations() {
           @Override
           public long usableBytes(Path ignored) {
             return free[0];

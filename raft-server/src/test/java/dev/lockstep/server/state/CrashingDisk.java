@@ -1,11 +1,12 @@
 package dev.lockstep.server.state;
 
-import dev.lockstep.server.log.TransferPace;
+import dev.lockstep.server.disk.FileOperations;
+import dev.lockstep.server.disk.TransferThrottle;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /** A disk whose process dies before an operation: after a given number of them nothing happens. */
-public final class CrashingDisk extends Disk {
+public final class CrashingDisk extends FileOperations {
   private int operationsLeft;
 
   public CrashingDisk(int operations) {
@@ -25,13 +26,13 @@ public final class CrashingDisk extends Disk {
   }
 
   @Override
-  void makeDirectory(Path directory) throws IOException {
+  public void makeDirectory(Path directory) throws IOException {
     operation();
     super.makeDirectory(directory);
   }
 
   @Override
-  void copy(Path from, Path to, TransferPace pace) throws IOException {
+  public void copy(Path from, Path to, TransferThrottle pace) throws IOException {
     operation();
     super.copy(from, to, pace);
   }
@@ -43,13 +44,13 @@ public final class CrashingDisk extends Disk {
   }
 
   @Override
-  void rename(Path from, Path to) throws IOException {
+  public void rename(Path from, Path to) throws IOException {
     operation();
     super.rename(from, to);
   }
 
   @Override
-  void delete(Path path) throws IOException {
+  public void delete(Path path) throws IOException {
     operation();
     super.delete(path);
   }

@@ -3,6 +3,7 @@ package dev.lockstep.server.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.server.disk.FileOperations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,8 +34,8 @@ final class StateDirectoryTest {
 
   @Test
   void firstGenerationIsMadeOnce() throws IOException {
-    StateDirectory.open(directory, new Disk(), text("one"));
-    StateDirectory state = StateDirectory.open(directory, new Disk(), none());
+    StateDirectory.open(directory, new FileOperations(), text("one"));
+    StateDirectory state = StateDirectory.open(directory, new FileOperations(), none());
     assertThat(state.file()).hasContent("one");
     assertThat(names()).containsExactly("1");
   }
@@ -45,14 +46,14 @@ final class StateDirectoryTest {
       Files.createDirectory(directory.resolve(name));
       Files.writeString(directory.resolve(name).resolve("data.db"), name);
     }
-    StateDirectory state = StateDirectory.open(directory, new Disk(), none());
+    StateDirectory state = StateDirectory.open(directory, new FileOperations(), none());
     assertThat(state.file()).hasContent("10");
     assertThat(names()).containsExactly("10");
   }
 
   @Test
   void installKeepsTheFormerGenerationForItsReaders() throws IOException {
-    StateDirectory state = StateDirectory.open(directory, new Disk(), text("one"));
+    StateDirectory state = StateDirectory.open(directory, new FileOperations(), text("one"));
     state.install(text("two"));
     state.removeFormer();
     state.install(text("three"));
@@ -63,7 +64,7 @@ final class StateDirectoryTest {
 
   @Test
   void failedInstallLeavesTheStateAsItWas() throws IOException {
-    StateDirectory state = StateDirectory.open(directory, new Disk(), text("one"));
+    StateDirectory state = StateDirectory.open(directory, new FileOperations(), text("one"));
     assertThatThrownBy(
             () ->
                 state.install(
@@ -82,7 +83,7 @@ final class StateDirectoryTest {
     boolean completed = false;
     for (int operations = 0; !completed; operations++) {
       Path place = directory.resolve(Integer.toString(operations));
-      StateDirectory state = StateDirectory.open(place, new Disk(), text("one"));
+      StateDirectory state = StateDirectory.open(place, new FileOperations(), text("one"));
       CrashingDisk disk = new CrashingDisk(operations);
       StateDirectory crashing = StateDirectory.open(place, disk, none());
       try {
@@ -92,7 +93,7 @@ final class StateDirectoryTest {
       } catch (CrashingDisk.Crash expected) {
         // The process is gone; the next start finds what is there.
       }
-      StateDirectory found = StateDirectory.open(place, new Disk(), none());
+      StateDirectory found = StateDirectory.open(place, new FileOperations(), none());
       assertThat(Files.readString(found.file())).isIn("one", "two");
       assertThat(found.file().getParent().getParent()).isEqualTo(place);
       assertThat(state.file().getFileName()).hasToString("data.db");
@@ -110,7 +111,8 @@ final class StateDirectoryTest {
       CrashingDisk disk = new CrashingDisk(operations);
       assertThatThrownBy(() -> StateDirectory.open(place, disk, text("half")))
           .isInstanceOf(CrashingDisk.Crash.class);
-      assertThat(StateDirectory.open(place, new Disk(), text("one")).file()).hasContent("one");
+      assertThat(StateDirectory.open(place, new FileOperations(), text("one")).file())
+          .hasContent("one");
     }
   }
 }

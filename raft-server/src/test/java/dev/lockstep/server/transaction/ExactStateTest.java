@@ -8,7 +8,7 @@ import dev.lockstep.server.apply.TestTransaction;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.ValueLimit;
-import dev.lockstep.sql.StatementCost.Loops;
+import dev.lockstep.sql.program.StatementCost.Loops;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -12,7 +12,7 @@ import dev.lockstep.server.command.CommandResult.Done;
 import dev.lockstep.server.command.CommandResult.Executed;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
-import dev.lockstep.sql.QueryRoom;
+import dev.lockstep.sql.connection.QueryMemory;
 import java.nio.file.Path;
 import java.util.AbstractList;
 import java.util.List;
@@ -63,7 +63,7 @@ final class StepMemoryTest {
     TestTransaction second = begin(bob);
     assertThat(first.step(INSERT, new byte[LARGE])).isInstanceOf(Executed.class);
 
-    assertThat(second.step(INSERT, new byte[LARGE])).isSameAs(ProvisionalTransaction.NO_ROOM);
+    assertThat(second.step(INSERT, new byte[LARGE])).isSameAs(ActiveTransaction.NO_ROOM);
     assertThat(second.step(INSERT, "small")).isInstanceOf(Executed.class);
 
     first.rollback();
@@ -89,7 +89,7 @@ final class StepMemoryTest {
   }
 
   /** Gives whatever is asked for. */
-  private static final class Room implements QueryRoom {
+  private static final class Room implements QueryMemory {
     int valueBytesMax = SMALL_BYTES;
 
     @Override
@@ -123,7 +123,7 @@ final class StepMemoryTest {
 
     assertThat(transaction.step(query)).isInstanceOf(Executed.class);
 
-    assertThat(room.valueBytesMax > QueryRoom.SMALL_BYTES).isEqualTo(asks);
+    assertThat(room.valueBytesMax > QueryMemory.SMALL_BYTES).isEqualTo(asks);
     assertThat(transaction.step(INSERT, new byte[LARGE])).isInstanceOf(Executed.class);
     assertThat(transaction.commit()).isTrue();
     cluster.deliverAll();

@@ -17,7 +17,7 @@ final class Binding {
   /** Of one scan with one row of parameters; beyond it, lists of values give way to their hull. */
   private static final int RANGES_MAX = 256;
 
-  private static final List<Object> NO_CELL = List.of(Values.UNKNOWN);
+  private static final List<Object> NO_CELL = List.of(SqliteValues.UNKNOWN);
 
   private final Scan scan;
   private final Object[] parameters;
@@ -66,7 +66,7 @@ final class Binding {
       if (condition instanceof Between between) {
         interval = between(between);
       } else if (((Equal) condition).terms().size() == 1 && cells.isEmpty()) {
-        Object value = value(((Equal) condition).terms().get(0), Values.UNKNOWN, axis);
+        Object value = value(((Equal) condition).terms().get(0), SqliteValues.UNKNOWN, axis);
         if (value == null && skipsNull(axis)) {
           return;
         }
@@ -78,7 +78,7 @@ final class Binding {
         }
         int count = boxes == null ? 1 : boxes.size();
         if (values.size() > 1
-            && !values.contains(Values.UNKNOWN)
+            && !values.contains(SqliteValues.UNKNOWN)
             && count * values.size() <= RANGES_MAX) {
           boxes = product(boxes == null ? List.<Interval[]>of(box) : boxes, axis, values);
           continue;
@@ -121,7 +121,7 @@ final class Binding {
     return new Interval(
         low == null ? null : low.low(),
         low != null && between.lowExcluded(),
-        high == null ? Values.UNKNOWN : high.high(),
+        high == null ? SqliteValues.UNKNOWN : high.high(),
         high != null && between.highExcluded());
   }
 
@@ -129,7 +129,7 @@ final class Binding {
   private static Interval hull(Set<Object> values) {
     Interval hull = null;
     for (Object value : values) {
-      if (value == Values.UNKNOWN) {
+      if (value == SqliteValues.UNKNOWN) {
         return null;
       }
       hull = hull == null ? Interval.point(value) : Interval.hull(hull, Interval.point(value));
@@ -155,9 +155,9 @@ final class Binding {
     Object value = term.value(parameters, cell);
     // A parameter that is hard to compare makes the range wide, but it must still be locked.
     open |=
-        value == Values.UNKNOWN
-            && cell == Values.UNKNOWN
+        value == SqliteValues.UNKNOWN
+            && cell == SqliteValues.UNKNOWN
             && !(term.origin() instanceof Term.Parameter || term.origin() instanceof Term.Literal);
-    return Values.canonical(value, scan.table.axes.get(axis).collation());
+    return SqliteValues.canonical(value, scan.table.axes.get(axis).collation());
   }
 }

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.SqlNames;
-import dev.lockstep.sql.SqliteWriter;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -58,7 +58,7 @@ public final class ChangeCapture {
     abort();
     List<Object[]> rows = StatementRanges.orNone(parameterRows);
     readsByScan = ranges.readsByScan(rows, writer);
-    for (Write write : ranges.writes) {
+    for (RowWrite write : ranges.writes) {
       if (changed(write.table().name) == null) {
         tables.add(new ChangedTable(write.table(), ranges, rows));
       }

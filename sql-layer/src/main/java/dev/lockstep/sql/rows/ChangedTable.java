@@ -1,7 +1,7 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.ScriptConnection;
-import dev.lockstep.sql.rows.Write.Kind;
+import dev.lockstep.sql.connection.ScriptConnection;
+import dev.lockstep.sql.rows.RowWrite.Kind;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,7 +28,7 @@ final class ChangedTable {
   }
 
   /** A write with its coarse form. */
-  private record Coarse(Write write, List<KeyRange> ranges, boolean choosesRowid) {}
+  private record Coarse(RowWrite write, List<KeyRange> ranges, boolean choosesRowid) {}
 
   private final Table table;
   private final List<Coarse> writes = new ArrayList<>(1);
@@ -48,7 +48,7 @@ final class ChangedTable {
   ChangedTable(Table table, StatementRanges statement, List<Object[]> parameterRows) {
     this.table = table;
     updated = statement.updatedColumns(table);
-    for (Write write : statement.writes) {
+    for (RowWrite write : statement.writes) {
       if (write.table() == table) {
         List<KeyRange> ranges = new ArrayList<>(1);
         Binding.bind(write.rows(), parameterRows, false, ranges);

@@ -1,8 +1,8 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.SqlNames;
 import dev.lockstep.sql.rows.ControlFlow.NotUnderstoodException;
 import dev.lockstep.sql.rows.Schema.Tree;
+import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -123,14 +123,14 @@ final class DataFlow {
 
   private static char affinity(String affinities, int field) {
     return affinities == null || field >= affinities.length()
-        ? Values.BLOB
+        ? SqliteValues.BLOB
         : affinities.charAt(field);
   }
 
   private static String prepend(char affinity, String later) {
     // INTEGER and FLEXNUM convert as NUMERIC does, as far as comparisons can tell.
-    char first = affinity == 'D' || affinity == 'F' ? Values.NUMERIC : affinity;
-    return first <= Values.BLOB || later.indexOf(first) == 0 ? later : first + later;
+    char first = affinity == 'D' || affinity == 'F' ? SqliteValues.NUMERIC : affinity;
+    return first <= SqliteValues.BLOB || later.indexOf(first) == 0 ? later : first + later;
   }
 
   /** The search for the values of one register. */
@@ -167,7 +167,7 @@ final class DataFlow {
         case "Integer", "Int64", "Real", "String8" -> add(literal(op), later);
         case "Null", "SoftNull" -> add(Term.NULL, later);
         case "Copy", "SCopy", "IntCopy", "Move" -> follow(op.p1() + register - op.p2(), op, later);
-        case "MustBeInt" -> follow(register, op, prepend(Values.NUMERIC, later));
+        case "MustBeInt" -> follow(register, op, prepend(SqliteValues.NUMERIC, later));
         case "Cast" -> follow(register, op, prepend(Character.toLowerCase((char) op.p2()), later));
         case "Affinity", "MakeRecord", "TypeCheck" -> convert(op, register, later);
         case "Column" -> column(op, op.p2(), later);
@@ -213,10 +213,11 @@ final class DataFlow {
     private void newRowid(Instruction op, int register, String later) throws SQLException {
       Instruction test = code.get(op.at() - 1);
       boolean ifNull = test.is("NotNull") && test.p1() == register;
-      for (Term given : ifNull ? values(register, test, Values.NUMERIC) : List.of(Term.NULL)) {
+      for (Term given :
+          ifNull ? values(register, test, SqliteValues.NUMERIC) : List.of(Term.NULL)) {
         // To a trigger, the rowid of the row that has fired it is a value like any other.
-        boolean own = op.start() == user.start() && later.indexOf(Values.TEXT) < 0;
-        add(new Term.NewRowid(given), own ? "" : prepend(Values.NUMERIC, later));
+        boolean own = op.start() == user.start() && later.indexOf(SqliteValues.TEXT) < 0;
+        add(new Term.NewRowid(given), own ? "" : prepend(SqliteValues.NUMERIC, later));
       }
     }
 
@@ -268,8 +269,8 @@ final class DataFlow {
   }
 
   private Term sum(Instruction op) throws SQLException {
-    List<Term> left = values(op.p2(), op, Values.BLOB);
-    List<Term> right = values(op.p1(), op, Values.BLOB);
+    List<Term> left = values(op.p2(), op, SqliteValues.BLOB);
+    List<Term> right = values(op.p1(), op, SqliteValues.BLOB);
     return isConstant(left) && isConstant(right)
         ? new Term.Sum(left.get(0), op.is("Add") ? 1 : -1, right.get(0))
         : Term.UNKNOWN;

@@ -3,18 +3,18 @@ package dev.lockstep.sql.rows;
 import java.util.Objects;
 
 /**
- * The canonical values between two bounds, in the order of {@link Values#compare}. An interval
- * without a lower bound begins with NULL, and one without an upper bound ends with {@link
- * Values#UNKNOWN}. Where an interval is expected, null stands for all values.
+ * The canonical values between two bounds, in the order of {@link SqliteValues#compare}. An
+ * interval without a lower bound begins with NULL, and one without an upper bound ends with {@link
+ * SqliteValues#UNKNOWN}. Where an interval is expected, null stands for all values.
  */
 record Interval(Object low, boolean lowExcluded, Object high, boolean highExcluded) {
   /** Null if the value is not known. */
   static Interval point(Object value) {
-    return value == Values.UNKNOWN ? null : new Interval(value, false, value, false);
+    return value == SqliteValues.UNKNOWN ? null : new Interval(value, false, value, false);
   }
 
   static Interval from(Object low) {
-    return new Interval(low, false, Values.UNKNOWN, false);
+    return new Interval(low, false, SqliteValues.UNKNOWN, false);
   }
 
   boolean isPoint() {
@@ -26,7 +26,7 @@ record Interval(Object low, boolean lowExcluded, Object high, boolean highExclud
   }
 
   private boolean beginsBeforeEndOf(Interval other) {
-    int order = Values.compare(low, other.high);
+    int order = SqliteValues.compare(low, other.high);
     return order < 0 || (order == 0 && !lowExcluded && !other.highExcluded);
   }
 
@@ -35,8 +35,8 @@ record Interval(Object low, boolean lowExcluded, Object high, boolean highExclud
     if (a == null || b == null) {
       return null;
     }
-    int lows = Values.compare(a.low, b.low);
-    int highs = Values.compare(a.high, b.high);
+    int lows = SqliteValues.compare(a.low, b.low);
+    int highs = SqliteValues.compare(a.high, b.high);
     Interval lower = lows < 0 || (lows == 0 && b.lowExcluded) ? a : b;
     Interval upper = highs > 0 || (highs == 0 && b.highExcluded) ? a : b;
     return new Interval(lower.low, lower.lowExcluded, upper.high, upper.highExcluded);
@@ -44,7 +44,7 @@ record Interval(Object low, boolean lowExcluded, Object high, boolean highExclud
 
   @Override
   public String toString() {
-    String upper = high == Values.UNKNOWN ? "" : String.valueOf(high);
+    String upper = high == SqliteValues.UNKNOWN ? "" : String.valueOf(high);
     return isPoint()
         ? upper
         : (lowExcluded ? "(" : "[")

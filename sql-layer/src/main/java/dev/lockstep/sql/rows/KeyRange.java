@@ -1,7 +1,7 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.ScriptConnection;
-import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.connection.ScriptConnection;
+import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.ScriptConnection;
-import dev.lockstep.sql.Stepping;
+import dev.lockstep.sql.connection.ScriptConnection;
+import dev.lockstep.sql.connection.Stepping;
 import dev.lockstep.sql.rows.Scan.Between;
 import dev.lockstep.sql.rows.Scan.Condition;
 import java.nio.ByteBuffer;
@@ -70,9 +70,9 @@ final class Lookups {
     List<Object> values = select(scan, range, axis.column(), order, count.intValue());
     Object last =
         values == null || values.size() < count
-            ? Values.UNKNOWN
-            : Values.canonical(values.get(values.size() - 1), axis.collation());
-    if (last == Values.UNKNOWN) {
+            ? SqliteValues.UNKNOWN
+            : SqliteValues.canonical(values.get(values.size() - 1), axis.collation());
+    if (last == SqliteValues.UNKNOWN) {
       return range;
     }
     Interval[] box = range.intervals(table);
@@ -156,7 +156,7 @@ final class Lookups {
     return interval != null
         && (!(condition instanceof Between between)
             || ((between.low().isEmpty() || interval.low() != null || interval.lowExcluded())
-                && (between.high().isEmpty() || interval.high() != Values.UNKNOWN)));
+                && (between.high().isEmpty() || interval.high() != SqliteValues.UNKNOWN)));
   }
 
   private static void addCondition(
@@ -170,7 +170,7 @@ final class Lookups {
       sql.append(" AND ").append(column).append(interval.lowExcluded() ? " > ?" : " >= ?");
       arguments.add(interval.low());
     }
-    if (interval.high() != Values.UNKNOWN) {
+    if (interval.high() != SqliteValues.UNKNOWN) {
       boolean withNull = interval.low() == null && !interval.lowExcluded();
       sql.append(" AND (").append(column).append(interval.highExcluded() ? " < ?" : " <= ?");
       sql.append(withNull ? " OR " + column + " IS NULL)" : ")");
@@ -194,7 +194,8 @@ final class Lookups {
       for (int axis = 0; axis < point.length; axis++) {
         point[axis] =
             Interval.point(
-                Values.canonical(Stepping.value(query, axis), table.axes.get(axis).collation()));
+                SqliteValues.canonical(
+                    Stepping.value(query, axis), table.axes.get(axis).collation()));
       }
       return point;
     } finally {

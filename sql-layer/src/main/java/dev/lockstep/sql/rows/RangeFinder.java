@@ -1,10 +1,10 @@
 package dev.lockstep.sql.rows;
 
 import dev.lockstep.sql.rows.ControlFlow.NotUnderstoodException;
+import dev.lockstep.sql.rows.RowWrite.Kind;
 import dev.lockstep.sql.rows.Scan.Equal;
 import dev.lockstep.sql.rows.Schema.Field;
 import dev.lockstep.sql.rows.Schema.Tree;
-import dev.lockstep.sql.rows.Write.Kind;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,7 +15,7 @@ import java.util.Set;
 
 /**
  * Finds what a compiled statement reads and writes: its {@link Scan}s with their columns, and its
- * {@link Write}s.
+ * {@link RowWrite}s.
  */
 final class RangeFinder {
   /** OPFLAG_NCHANGE, in P2 of Delete. Without it the update hook is not called. */
@@ -29,7 +29,7 @@ final class RangeFinder {
   private final ControlFlow control;
   private final DataFlow data;
   private final ScanFinder scans;
-  private final List<Write> writes = new ArrayList<>();
+  private final List<RowWrite> writes = new ArrayList<>();
 
   /** The Column instructions whose value an update only stores again. */
   private final Set<Instruction> copies = new HashSet<>();
@@ -61,7 +61,7 @@ final class RangeFinder {
     }
     findColumns();
     scans.scans.values().forEach(scan -> scans.replaceFixedCells(scan, updated));
-    for (Write write : writes) {
+    for (RowWrite write : writes) {
       scans.replaceFixedCells(write.rows(), updated);
       if (write.kind() != Kind.INSERT) {
         long set = updated.getOrDefault(write.table(), 0L);
@@ -110,7 +110,7 @@ final class RangeFinder {
     Tree tree = schema.tree(op.p1());
     if (tree.holdsRows()) {
       scans.scans.put(op.at(), new Scan(tree.table(), Table.ALL));
-      writes.add(new Write(Kind.DELETE, new Scan(tree.table(), Table.ALL), false, List.of()));
+      writes.add(new RowWrite(Kind.DELETE, new Scan(tree.table(), Table.ALL), false, List.of()));
     }
   }
 
@@ -152,7 +152,7 @@ final class RangeFinder {
       Scan rows = new Scan(table, columns);
       rows.conditions.addAll(scan.conditions);
       rows.skipsNull = scan.skipsNull;
-      writes.add(new Write(kind, rows, hooked && table.rowidName != null, List.of()));
+      writes.add(new RowWrite(kind, rows, hooked && table.rowidName != null, List.of()));
     }
   }
 
@@ -191,7 +191,7 @@ final class RangeFinder {
     for (int axis = 0; axis < table.axes.size(); axis++) {
       int field = stored.indexOf(table.axes.get(axis).column());
       if (table.isRowid(axis)) {
-        List<Term> rowids = data.values(op.p3(), op, Values.NUMERIC);
+        List<Term> rowids = data.values(op.p3(), op, SqliteValues.NUMERIC);
         row.conditions.add(new Equal(axis, rowids));
         rowids.stream()
             .filter(Term.NewRowid.class::isInstance)
@@ -200,7 +200,7 @@ final class RangeFinder {
         row.conditions.add(new Equal(axis, data.field(record, field)));
       }
     }
-    writes.add(new Write(Kind.INSERT, row, hooked, newRowids));
+    writes.add(new RowWrite(Kind.INSERT, row, hooked, newRowids));
   }
 
   /** Whether it stores the row on which its cursor stands again, under the same key. */

@@ -1,10 +1,10 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.NextValueFunction;
-import dev.lockstep.sql.SqlToken;
-import dev.lockstep.sql.SqlTokens;
+import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.rows.InsertText.Value;
 import dev.lockstep.sql.rows.Schema.Row;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;

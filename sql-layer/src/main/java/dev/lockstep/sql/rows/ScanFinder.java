@@ -113,7 +113,7 @@ final class ScanFinder {
   private List<Term> fixed(Term term, Map<Table, Long> updated) {
     // Values that compare as equal, such as 1 and 1.0, stay equal only under a numeric affinity.
     boolean numeric =
-        term instanceof Term.Converted converted && converted.affinity() == Values.NUMERIC;
+        term instanceof Term.Converted converted && converted.affinity() == SqliteValues.NUMERIC;
     if (!((numeric ? ((Term.Converted) term).term() : term) instanceof Term.Cell cell)) {
       return List.of(term);
     }
@@ -127,7 +127,7 @@ final class ScanFinder {
             && DataFlow.isConstant(equal.terms())) {
           return List.of(
               numeric
-                  ? new Term.Converted(equal.terms().get(0), Values.NUMERIC)
+                  ? new Term.Converted(equal.terms().get(0), SqliteValues.NUMERIC)
                   : equal.terms().get(0));
         }
       }
@@ -168,7 +168,7 @@ final class ScanFinder {
 
   private List<List<Term>> key(Instruction seek, Tree tree) throws SQLException {
     if (tree.isKeyedByRowid()) {
-      return List.of(data.values(seek.p3(), seek, Values.NUMERIC));
+      return List.of(data.values(seek.p3(), seek, SqliteValues.NUMERIC));
     }
     List<List<Term>> key = new ArrayList<>();
     // Without a count in P4, the key is a record.
@@ -176,7 +176,9 @@ final class ScanFinder {
     int length = record == null ? keyLength(seek) : record.p2();
     for (int i = 0; i < length; i++) {
       key.add(
-          record == null ? data.values(seek.p3() + i, seek, Values.BLOB) : data.field(record, i));
+          record == null
+              ? data.values(seek.p3() + i, seek, SqliteValues.BLOB)
+              : data.field(record, i));
     }
     return key.isEmpty() ? List.of(List.of(Term.UNKNOWN)) : key;
   }
@@ -242,7 +244,9 @@ final class ScanFinder {
   /** A loop over rowids ends where its first two instructions compare the rowid and leave. */
   private void rowidRange(Instruction seek, Scan scan) throws SQLException {
     List<Term> first =
-        seek.opcode().startsWith("Seek") ? data.values(seek.p3(), seek, Values.NUMERIC) : List.of();
+        seek.opcode().startsWith("Seek")
+            ? data.values(seek.p3(), seek, SqliteValues.NUMERIC)
+            : List.of();
     List<Term> last = List.of();
     boolean lastExcluded = false;
     Instruction step = stepOf(seek);
@@ -255,7 +259,7 @@ final class ScanFinder {
           && (ascends(seek) ? Set.of("Ge", "Gt") : Set.of("Le", "Lt")).contains(test.opcode())
           && test.p3() == rowid.p2()
           && test.target() > step.at()) {
-        last = data.values(test.p1(), test, Values.NUMERIC);
+        last = data.values(test.p1(), test, SqliteValues.NUMERIC);
         lastExcluded = test.opcode().endsWith("e");
       }
     }
@@ -297,7 +301,7 @@ final class ScanFinder {
         && (code.get(exit.at() - 1).calls("min") || code.get(exit.at() - 1).calls("max"))) {
       scan.limit = new Scan.Limit(order.axis(), ascending, new Term.Literal(1L));
     } else if (exit.is("DecrJumpZero") && ordered) {
-      List<Term> count = data.values(exit.p1(), seek, Values.BLOB);
+      List<Term> count = data.values(exit.p1(), seek, SqliteValues.BLOB);
       scan.limit =
           DataFlow.isConstant(count) ? new Scan.Limit(order.axis(), ascending, count.get(0)) : null;
     }
@@ -319,7 +323,8 @@ final class ScanFinder {
     for (;
         field < Math.min(startLength, endLength) && isSameInBothKeys(field, seek, end);
         field++) {
-      addEqual(scan, tree.fields().get(field), data.values(seek.p3() + field, seek, Values.BLOB));
+      addEqual(
+          scan, tree.fields().get(field), data.values(seek.p3() + field, seek, SqliteValues.BLOB));
     }
     if (field < tree.fields().size() && Math.max(startLength, endLength) <= field + 1) {
       addLimit(scan, tree.fields().get(field), seek, (end == null ? seek : end).at() + 1);
@@ -336,9 +341,9 @@ final class ScanFinder {
         scan,
         bounded.axis(),
         ascends(seek) != bounded.descending(),
-        field < startLength ? data.values(seek.p3() + field, seek, Values.BLOB) : List.of(),
+        field < startLength ? data.values(seek.p3() + field, seek, SqliteValues.BLOB) : List.of(),
         startLength == field + 1 && seek.opcode().endsWith("T"),
-        field < endLength ? data.values(end.p3() + field, end, Values.BLOB) : List.of(),
+        field < endLength ? data.values(end.p3() + field, end, SqliteValues.BLOB) : List.of(),
         endLength == field + 1 && end.opcode().endsWith("E"));
   }
 

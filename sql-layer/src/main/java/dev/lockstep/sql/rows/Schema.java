@@ -1,9 +1,9 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.SqlNames;
-import dev.lockstep.sql.SqlToken;
-import dev.lockstep.sql.SqlTokens;
 import dev.lockstep.sql.rows.Table.Axis;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -120,10 +120,10 @@ public final class Schema {
         stored.add(new Field(column, -1, false));
         table.strictAffinities.append(
             switch (row.text(3)) {
-              case "int", "integer" -> Values.NUMERIC;
-              case "real" -> Values.REAL;
-              case "text" -> Values.TEXT;
-              default -> Values.BLOB;
+              case "int", "integer" -> SqliteValues.NUMERIC;
+              case "real" -> SqliteValues.REAL;
+              case "text" -> SqliteValues.TEXT;
+              default -> SqliteValues.BLOB;
             });
       }
     }

@@ -1,9 +1,9 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.ScriptConnection;
-import dev.lockstep.sql.SqlTokens;
+import dev.lockstep.sql.connection.ScriptConnection;
 import dev.lockstep.sql.rows.ControlFlow.NotUnderstoodException;
-import dev.lockstep.sql.rows.Write.Kind;
+import dev.lockstep.sql.rows.RowWrite.Kind;
+import dev.lockstep.sql.text.SqlTokens;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ public final class StatementRanges {
       List.of("json_each", "json_tree", "jsonb_each", "jsonb_tree");
 
   final List<Scan> scans;
-  final List<Write> writes;
+  final List<RowWrite> writes;
 
   /** By the place of a seek, the scans to look up for the values of its cells. */
   private final Map<Integer, List<Scan>> sources;
@@ -55,7 +55,7 @@ public final class StatementRanges {
 
   StatementRanges(
       List<Scan> scans,
-      List<Write> writes,
+      List<RowWrite> writes,
       Map<Integer, List<Scan>> sources,
       Map<Table, Long> updated) {
     this.scans = scans;
@@ -105,7 +105,7 @@ public final class StatementRanges {
 
   /** For {@link KeyedInsert#atLeast}, which was analysed as {@link KeyedInsert#exact}. */
   private void allowGreaterRowid() {
-    for (Write write : writes) {
+    for (RowWrite write : writes) {
       if (!write.newRowids().isEmpty()
           && write.rows().conditions.get(0) instanceof Scan.Equal key) {
         write.rows().conditions.set(0, new Scan.Between(0, key.terms(), false, List.of(), false));
@@ -152,7 +152,7 @@ public final class StatementRanges {
   private static StatementRanges wholeTables(List<Instruction> code, Schema schema)
       throws SQLException {
     Map<String, Scan> scans = new HashMap<>();
-    Map<String, Write> writes = new HashMap<>();
+    Map<String, RowWrite> writes = new HashMap<>();
     for (Instruction op : code) {
       String name =
           op.opensTree()
@@ -166,7 +166,7 @@ public final class StatementRanges {
               all.table.hasRowid && code.stream().anyMatch(other -> other.is("NewRowid"));
           writes.put(
               name,
-              new Write(
+              new RowWrite(
                   Kind.INSERT,
                   all,
                   false,
@@ -250,7 +250,7 @@ public final class StatementRanges {
       return List.of(KeyRange.EVERYTHING);
     }
     List<KeyRange> changes = new ArrayList<>(writes.size());
-    for (Write write : writes) {
+    for (RowWrite write : writes) {
       Binding.bind(write.rows(), orNone(parameterRows), false, changes);
     }
     return changes;
@@ -271,7 +271,7 @@ public final class StatementRanges {
   /** The same with these parameters: a rowid that is given, and not NULL, is not chosen. */
   public Set<String> appendedTables(List<Object[]> parameterRows) {
     Set<String> tables = new LinkedHashSet<>(0);
-    for (Write write : writes) {
+    for (RowWrite write : writes) {
       if (write.mayChooseRowid(orNone(parameterRows))) {
         tables.add(write.table().name);
       }
@@ -308,7 +308,7 @@ public final class StatementRanges {
 
   /** A measure of the memory that it takes: the number of its terms. */
   public int size() {
-    return Stream.concat(scans.stream(), writes.stream().map(Write::rows))
+    return Stream.concat(scans.stream(), writes.stream().map(RowWrite::rows))
         .mapToInt(scan -> 1 + (int) scan.terms().count())
         .sum();
   }

@@ -6,7 +6,7 @@ sealed interface Term {
   Term UNKNOWN = new Computed(true);
 
   /**
-   * The value, or {@link Values#UNKNOWN}.
+   * The value, or {@link SqliteValues#UNKNOWN}.
    *
    * @param cell the value of the {@link Cell} that is its {@link #origin}, if there is one
    */
@@ -21,7 +21,7 @@ sealed interface Term {
   record Parameter(int number) implements Term {
     @Override
     public Object value(Object[] parameters, Object cell) {
-      return number < parameters.length ? parameters[number] : Values.UNKNOWN;
+      return number < parameters.length ? parameters[number] : SqliteValues.UNKNOWN;
     }
   }
 
@@ -36,7 +36,7 @@ sealed interface Term {
   record Computed(boolean nullable) implements Term {
     @Override
     public Object value(Object[] parameters, Object cell) {
-      return Values.UNKNOWN;
+      return SqliteValues.UNKNOWN;
     }
   }
 
@@ -52,7 +52,7 @@ sealed interface Term {
   record Converted(Term term, char affinity) implements Term {
     @Override
     public Object value(Object[] parameters, Object cell) {
-      return Values.convert(term.value(parameters, cell), affinity);
+      return SqliteValues.convert(term.value(parameters, cell), affinity);
     }
 
     @Override
@@ -65,11 +65,11 @@ sealed interface Term {
   record Sum(Term left, int sign, Term right) implements Term {
     @Override
     public Object value(Object[] parameters, Object cell) {
-      return left.value(parameters, Values.UNKNOWN) instanceof Long a
-              && right.value(parameters, Values.UNKNOWN) instanceof Long b
+      return left.value(parameters, SqliteValues.UNKNOWN) instanceof Long a
+              && right.value(parameters, SqliteValues.UNKNOWN) instanceof Long b
               && Math.abs((double) a) + Math.abs((double) b) < 0x1p62
           ? (Object) (a + sign * b)
-          : Values.UNKNOWN;
+          : SqliteValues.UNKNOWN;
     }
   }
 
@@ -78,7 +78,7 @@ sealed interface Term {
     @Override
     public Object value(Object[] parameters, Object cell) {
       Object value = given.value(parameters, cell);
-      return value == null ? Values.UNKNOWN : value;
+      return value == null ? SqliteValues.UNKNOWN : value;
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.standard;
 
-import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 
 /** {@code IF EXISTS} and {@code IF NOT EXISTS} in ALTER, which the present schema decides. */

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.standard;
 
-import dev.lockstep.sql.SqlNames;
-import dev.lockstep.sql.SqlToken;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
 import java.util.Set;
 
 /** Defaults as schemas for other databases write them: the present, and literals with a cast. */

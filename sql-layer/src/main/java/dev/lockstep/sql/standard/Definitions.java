@@ -1,6 +1,6 @@
 package dev.lockstep.sql.standard;
 
-import dev.lockstep.sql.SqlToken;
+import dev.lockstep.sql.text.SqlToken;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;

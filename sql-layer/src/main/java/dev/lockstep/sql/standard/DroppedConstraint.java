@@ -1,6 +1,6 @@
 package dev.lockstep.sql.standard;
 
-import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 
 /**

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.standard;
 
-import dev.lockstep.sql.SqlToken;
+import dev.lockstep.sql.text.SqlToken;
 import java.util.List;
 
 /** What stands before a query and is SQLite's: EXPLAIN, CREATE VIEW … AS, CREATE TABLE … AS. */

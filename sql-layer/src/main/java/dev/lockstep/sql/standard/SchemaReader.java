@@ -1,8 +1,8 @@
 package dev.lockstep.sql.standard;
 
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqlFailure;
-import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

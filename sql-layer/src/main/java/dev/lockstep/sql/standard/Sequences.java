@@ -1,8 +1,8 @@
 package dev.lockstep.sql.standard;
 
-import dev.lockstep.sql.NextValueFunction;
-import dev.lockstep.sql.SqlNames;
-import dev.lockstep.sql.SqlToken;
+import dev.lockstep.sql.function.NextValueFunction;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.standard;
 
-import dev.lockstep.sql.SqlError;
-import dev.lockstep.sql.StatementException;
+import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.StatementException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.standard;
 
-import dev.lockstep.sql.SqlToken;
+import dev.lockstep.sql.text.SqlToken;
 import java.util.List;
 
 /** What stands behind an INSERT, UPDATE or DELETE and is SQLite's: ON CONFLICT and RETURNING. */

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.standard;
 
-import dev.lockstep.sql.SqlToken;
+import dev.lockstep.sql.text.SqlToken;
 import java.util.List;
 
 /** {@code TRUNCATE [TABLE] name [CONTINUE IDENTITY]}. */

@@ -1,7 +1,7 @@
 package dev.lockstep.sql.standard;
 
-import dev.lockstep.sql.SqlToken;
-import dev.lockstep.sql.SqlTokens;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.types;
 
-import dev.lockstep.sql.SqlToken;
+import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.types.StatementTypes.ResultColumn;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.types;
 
-import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.text.SqlNames;
 import java.util.Map;
 
 /** What values of a type have in common, as far as the rules for expressions go. */

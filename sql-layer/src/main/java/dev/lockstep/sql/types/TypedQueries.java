@@ -1,6 +1,6 @@
 package dev.lockstep.sql.types;
 
-import dev.lockstep.sql.SqlToken;
+import dev.lockstep.sql.text.SqlToken;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.types;
 
-import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.text.SqlNames;
 import java.util.List;
 import java.util.Objects;
 

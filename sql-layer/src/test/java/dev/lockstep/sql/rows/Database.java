@@ -1,9 +1,9 @@
 package dev.lockstep.sql.rows;
 
-import dev.lockstep.sql.SqlErrors;
-import dev.lockstep.sql.SqliteWriter;
-import dev.lockstep.sql.StatementAnalyzer;
-import dev.lockstep.sql.Stepping;
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.connection.Stepping;
+import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.rows.ChangeCapture.Effects;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;

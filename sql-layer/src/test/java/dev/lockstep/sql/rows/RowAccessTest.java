@@ -2,7 +2,7 @@ package dev.lockstep.sql.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.Stepping;
+import dev.lockstep.sql.connection.Stepping;
 import dev.lockstep.sql.rows.Database.Call;
 import java.nio.file.Path;
 import java.sql.SQLException;

@@ -2,9 +2,9 @@ package dev.lockstep.sql.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.RowLock;
 import dev.lockstep.sql.rows.ChangeCapture.Effects;
 import dev.lockstep.sql.rows.Database.Call;
+import dev.lockstep.sql.statement.RowLock;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -21,7 +21,7 @@ public final class SimulatedCluster {
   private final List<String> members;
   private final Path directory;
   private final Host host;
-  private final Exchange exchange = new Exchange(this);
+  private final SimulatedRaft exchange = new SimulatedRaft(this);
   private final History history = new History();
   private final Map<String, DurableLog> disks = new LinkedHashMap<>();
   private final Map<String, SimulatedLog> logs = new LinkedHashMap<>();
@@ -266,7 +266,7 @@ public final class SimulatedCluster {
     return conditions;
   }
 
-  Exchange exchange() {
+  SimulatedRaft exchange() {
     return exchange;
   }
 

@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
-import dev.lockstep.server.node.KnownCluster;
-import dev.lockstep.server.node.LeaderCall;
 import dev.lockstep.server.node.LockstepNode;
-import dev.lockstep.server.node.NewCluster;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.admin.LeaderCall;
+import dev.lockstep.server.node.membership.KnownCluster;
+import dev.lockstep.server.node.runtime.NewCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.lockstep.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.server.node.Recovery;
+import dev.lockstep.server.node.runtime.QuorumLossRecovery;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -30,7 +30,7 @@ final class SkippedEntryIT {
       cluster.stop("n1");
       long applied = appliedIndex(file);
       for (long index = applied + 1; index <= applied + SKIPPED; index++) {
-        Recovery.skipEntry(data, index);
+        QuorumLossRecovery.skipEntry(data, index);
       }
       cluster.start("n1");
       cluster.awaitLeader(PATIENCE);

@@ -79,7 +79,7 @@ public final class EntryLog implements AutoCloseable {
       supply.createFirst();
       numbers.add(1L);
     }
-    Recovery.Tail tail = new Recovery(disk, numbers, segments).run();
+    LogRecovery.Tail tail = new LogRecovery(disk, numbers, segments).run();
     List<Segment> found = segments.all();
     for (Segment sealed : found.subList(0, found.size() - 1)) {
       if (sealed.table().next() - 1 > appliedIndex) {

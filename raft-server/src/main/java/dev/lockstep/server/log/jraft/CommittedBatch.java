@@ -5,6 +5,8 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
 import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.log.Proposal;
+import dev.lockstep.server.log.jraft.request.PendingProposal;
+import dev.lockstep.server.log.jraft.storage.EntryStorage;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
@@ -70,7 +72,7 @@ final class CommittedBatch implements Iterator<CommittedEntry> {
     }
     byte[] command = bytesOf(engine.getData());
     Closure done = engine.done();
-    Proposal proposal = done instanceof OpenProposal open ? open.take() : null;
+    Proposal proposal = done instanceof PendingProposal open ? open.take() : null;
     lastIndex = engine.getIndex();
     given++;
     givenBytes += command.length;

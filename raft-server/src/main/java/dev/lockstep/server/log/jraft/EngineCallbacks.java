@@ -16,6 +16,11 @@ import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.LogStatus.Role;
 import dev.lockstep.server.log.SnapshotRules;
 import dev.lockstep.server.log.StateMachine;
+import dev.lockstep.server.log.jraft.internals.AppliedEntries;
+import dev.lockstep.server.log.jraft.snapshot.PartialSnapshot;
+import dev.lockstep.server.log.jraft.snapshot.SnapshotFiles;
+import dev.lockstep.server.log.jraft.storage.EngineStorage;
+import dev.lockstep.server.log.jraft.transport.Peers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,20 +30,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The state machine as the engine sees it. All methods are called by the engine's one thread for
  * the group; only the copying of a snapshot goes on beside, on a thread given for it.
  */
-final class EngineCallbacks extends StateMachineAdapter {
+public final class EngineCallbacks extends StateMachineAdapter {
+  private static final Logger LOG = LoggerFactory.getLogger(EngineCallbacks.class);
+
   private final StateMachine machine;
   private final EngineStorage storage;
   private final Peers peers;
-  private final StatusBoard board;
+  private final StatusTracker board;
   private final Executor copier;
   private final SnapshotRules snapshots;
   private final Runnable snapshotDue;
-  private final ApplyPace pace = new ApplyPace(System::nanoTime, LockSupport::parkNanos);
+  private final ApplyThrottle pace = new ApplyThrottle(System::nanoTime, LockSupport::parkNanos);
 
   /** Not asked for each batch: that takes a system call. */
   private final Supplier<Long> stateBytes;
@@ -60,7 +69,7 @@ final class EngineCallbacks extends StateMachineAdapter {
       StateMachine machine,
       EngineStorage storage,
       Peers peers,
-      StatusBoard board,
+      StatusTracker board,
       Executor copier,
       SnapshotRules snapshots,
       Runnable snapshotDue) {
@@ -96,7 +105,7 @@ final class EngineCallbacks extends StateMachineAdapter {
   }
 
   /** Whether this member can take new entries. */
-  boolean hasRoom() {
+  public boolean hasRoom() {
     return machine.hasRoom();
   }
 
@@ -191,7 +200,7 @@ final class EngineCallbacks extends StateMachineAdapter {
 
   /** Not EIO, for which the engine would stop the member: the next snapshot may succeed. */
   private static Status snapshotFailed(Throwable cause) {
-    JRaftLog.LOG.warn("no snapshot could be taken", cause);
+    LOG.warn("no snapshot could be taken", cause);
     return new Status(RaftError.EINTERNAL, "no snapshot could be taken: %s", cause);
   }
 
@@ -229,7 +238,7 @@ final class EngineCallbacks extends StateMachineAdapter {
     try {
       reader.close();
     } catch (IOException | RuntimeException e) {
-      JRaftLog.LOG.warn("a received snapshot stays on disk: {}", reader.getPath(), e);
+      LOG.warn("a received snapshot stays on disk: {}", reader.getPath(), e);
     }
   }
 
@@ -263,19 +272,19 @@ final class EngineCallbacks extends StateMachineAdapter {
 
   @Override
   public void onConfigurationCommitted(Configuration members) {
-    JRaftLog.LOG.info("members are now {}", members);
+    LOG.info("members are now {}", members);
   }
 
   @Override
   public void onError(RaftException e) {
     Throwable cause = failure;
     String reason = cause == null ? e.getStatus().toString() : e.getStatus() + ": " + cause;
-    JRaftLog.LOG.error("this member stops: {}", reason, cause == null ? e : cause);
+    LOG.error("this member stops: {}", reason, cause == null ? e : cause);
     board.set(new LogStatus(Role.STOPPED, board.get().term(), ""));
     try {
       machine.stopped(reason);
     } catch (RuntimeException unexpected) {
-      JRaftLog.LOG.error("the state machine threw an exception when it was stopped", unexpected);
+      LOG.error("the state machine threw an exception when it was stopped", unexpected);
     }
   }
 
@@ -300,7 +309,7 @@ final class EngineCallbacks extends StateMachineAdapter {
   }
 
   private void fail(String during, Throwable cause) {
-    JRaftLog.LOG.error("the state machine failed: {}", during, cause);
+    LOG.error("the state machine failed: {}", during, cause);
     failure = cause;
   }
 }

@@ -5,8 +5,12 @@ import com.alipay.sofa.jraft.option.ApplyTaskMode;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
+import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.log.LogOptions;
-import dev.lockstep.server.log.TransferPace;
+import dev.lockstep.server.log.jraft.internals.SendWindow;
+import dev.lockstep.server.log.jraft.snapshot.SnapshotRateLimiter;
+import dev.lockstep.server.log.jraft.storage.EngineStorage;
+import dev.lockstep.server.log.jraft.transport.Peers;
 import java.nio.file.Path;
 
 /** What the engine is told for one member, with the reasons. */
@@ -41,7 +45,7 @@ final class EngineOptions {
       Peers peers,
       EngineCallbacks callbacks,
       EngineStorage storage,
-      TransferPace pace) {
+      TransferThrottle pace) {
     engine.setFsm(callbacks);
     engine.setInitialConf(
         options.beginning() == LogOptions.Beginning.TOGETHER
@@ -55,7 +59,7 @@ final class EngineOptions {
     engine.setElectionTimeoutMs(options.electionTimeoutMillis());
     // Snapshots are begun by the log, see SnapshotRules.
     engine.setSnapshotIntervalSecs(0);
-    engine.setSnapshotThrottle(new PacedThrottle(pace));
+    engine.setSnapshotThrottle(new SnapshotRateLimiter(pace));
     // Whoever reaches the port could change the members by it.
     engine.setDisableCli(true);
     engine.setEnableMetrics(false);

@@ -11,6 +11,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowResponse;
 import com.alipay.sofa.jraft.util.ThreadId;
 import com.google.protobuf.Message;
+import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogFailure.Kind;
 import dev.lockstep.server.log.LogMembers;
@@ -20,7 +21,25 @@ import dev.lockstep.server.log.Proposal;
 import dev.lockstep.server.log.RepeatedTask;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.log.StateMachine;
-import dev.lockstep.server.log.TransferPace;
+import dev.lockstep.server.log.jraft.internals.EngineFields;
+import dev.lockstep.server.log.jraft.internals.EngineVersion;
+import dev.lockstep.server.log.jraft.internals.RaftNode;
+import dev.lockstep.server.log.jraft.internals.TaskQueue;
+import dev.lockstep.server.log.jraft.request.EngineFailures;
+import dev.lockstep.server.log.jraft.request.PendingProposal;
+import dev.lockstep.server.log.jraft.request.PendingProposals;
+import dev.lockstep.server.log.jraft.request.PendingReads;
+import dev.lockstep.server.log.jraft.request.ProposalBatcher;
+import dev.lockstep.server.log.jraft.request.ReadIndexBatcher;
+import dev.lockstep.server.log.jraft.storage.EngineSettings;
+import dev.lockstep.server.log.jraft.storage.EngineStorage;
+import dev.lockstep.server.log.jraft.storage.LogFormats;
+import dev.lockstep.server.log.jraft.transport.MemberOptions;
+import dev.lockstep.server.log.jraft.transport.PeerAccess;
+import dev.lockstep.server.log.jraft.transport.PeerGreeting;
+import dev.lockstep.server.log.jraft.transport.PeerServer;
+import dev.lockstep.server.log.jraft.transport.Peers;
+import dev.lockstep.server.log.jraft.transport.RaftRpcClient;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -51,7 +70,7 @@ import org.slf4j.LoggerFactory;
  * is failed.
  */
 public final class JRaftLog implements ReplicatedLog {
-  static final Logger LOG = LoggerFactory.getLogger(JRaftLog.class);
+  private static final Logger LOG = LoggerFactory.getLogger(JRaftLog.class);
 
   private static final long SWEEP_MILLIS = 500;
 
@@ -69,17 +88,17 @@ public final class JRaftLog implements ReplicatedLog {
 
   private final LogOptions options;
   private final Peers peers;
-  private final StatusBoard board = new StatusBoard();
-  private final OpenProposals proposals;
-  private final OpenReads reads = new OpenReads();
+  private final StatusTracker board = new StatusTracker();
+  private final PendingProposals proposals;
+  private final PendingReads reads = new PendingReads();
   private final ScheduledThreadPoolExecutor background;
   private final ThreadPoolExecutor copier;
   private final StateMachine machine;
-  private final TransferPace pace;
+  private final TransferThrottle pace;
   private final PeerServer server;
   private final EngineCallbacks callbacks;
   private final EngineStorage storage;
-  private final Member node;
+  private final RaftNode node;
 
   /** Of the thread that sweeps, both. */
   private final SilentMembers silent = new SilentMembers();
@@ -88,9 +107,9 @@ public final class JRaftLog implements ReplicatedLog {
 
   private final Acknowledgements acknowledgements = new Acknowledgements();
 
-  private final PeerClient connections;
+  private final RaftRpcClient connections;
   private final EventLoop alarms;
-  private final ReadRounds readRounds;
+  private final ReadIndexBatcher readRounds;
   private final Runnable whenPeerCloses;
   private final AtomicBoolean closing = new AtomicBoolean();
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -101,11 +120,11 @@ public final class JRaftLog implements ReplicatedLog {
   private JRaftLog(LogOptions options, StateMachine machine, PeerAccess access) throws IOException {
     this.options = options;
     this.machine = machine;
-    this.pace = new TransferPace(options.snapshots().bytesPerSecond());
+    this.pace = new TransferThrottle(options.snapshots().bytesPerSecond());
     this.peers = new Peers(options);
     this.proposals =
-        new OpenProposals(
-            options.proposalsMax(), new ProposalGate(this::give, this::after, System::nanoTime));
+        new PendingProposals(
+            options.proposalsMax(), new ProposalBatcher(this::give, this::after, System::nanoTime));
     this.server =
         PeerServer.acquire(peers.self().getEndpoint(), options.cluster(), options.group(), access);
     this.background =
@@ -130,7 +149,7 @@ public final class JRaftLog implements ReplicatedLog {
             options.snapshots(),
             () -> snapshot(failure -> {}));
     this.node =
-        new Member(
+        new RaftNode(
             options.qualifiedGroup(), peers.self(), storage::term, options.acknowledgedIndex());
     MemberOptions engine = engineOptions();
     this.stalled = new StalledMembers(node, engine);
@@ -150,14 +169,14 @@ public final class JRaftLog implements ReplicatedLog {
     engine.started();
     this.connections = engine.client();
     this.alarms = connections.eventLoop();
-    this.readRounds = new ReadRounds(node, alarms);
+    this.readRounds = new ReadIndexBatcher(node, alarms);
     callbacks.whenApplied(readRounds::applied);
     if (options.beginning() == LogOptions.Beginning.ALONE) {
       Status alone = node.resetPeers(new Configuration(List.of(peers.self())));
       LOG.warn("{} counts with itself alone: {}", options.member(), alone);
     }
-    LeaderWatch watch =
-        new LeaderWatch(
+    LeaderFailureDetector watch =
+        new LeaderFailureDetector(
             this::status,
             this::stand,
             peers,
@@ -286,7 +305,7 @@ public final class JRaftLog implements ReplicatedLog {
   }
 
   /** For tests. */
-  Member member() {
+  RaftNode member() {
     return node;
   }
 
@@ -344,7 +363,7 @@ public final class JRaftLog implements ReplicatedLog {
   public void propose(long term, Proposal proposal) {
     LogStatus status = board.get();
     if (refusing || status.role() == LogStatus.Role.STOPPED) {
-      proposal.failed(Failures.stopped("the log of " + options.group() + " is closed"));
+      proposal.failed(EngineFailures.stopped("the log of " + options.group() + " is closed"));
       return;
     }
     if (!status.leads() || status.term() != term) {
@@ -355,8 +374,8 @@ public final class JRaftLog implements ReplicatedLog {
   }
 
   /** Leaves it to the engine to find out whether this member leads. */
-  void append(long term, Proposal proposal) {
-    OpenProposal open = proposals.add(term, proposal);
+  public void append(long term, Proposal proposal) {
+    PendingProposal open = proposals.add(term, proposal);
     if (open == null) {
       proposal.failed(
           new LogFailure(Kind.BUSY, options.proposalsMax() + " commands wait for consensus"));
@@ -364,7 +383,7 @@ public final class JRaftLog implements ReplicatedLog {
     }
     if (refusing) {
       // Closed since the look above: what was open then may have been failed already, without it.
-      open.fail(Failures.stopped("the log of " + options.group() + " is closed"));
+      open.fail(EngineFailures.stopped("the log of " + options.group() + " is closed"));
       return;
     }
     proposals.pass(open);
@@ -379,15 +398,15 @@ public final class JRaftLog implements ReplicatedLog {
     }
   }
 
-  private void give(List<OpenProposal> group) {
+  private void give(List<PendingProposal> group) {
     TaskQueue.give(node, group, open -> connections.announce(open.command.length));
   }
 
   @Override
   public void readIndex(ReadIndexCompletion completion) {
-    OpenReads.OpenRead read = reads.add(completion);
+    PendingReads.OpenRead read = reads.add(completion);
     if (refusing || board.get().role() == LogStatus.Role.STOPPED) {
-      read.end(-1, Failures.stopped("the log of " + options.group() + " is closed"));
+      read.end(-1, EngineFailures.stopped("the log of " + options.group() + " is closed"));
       return;
     }
     readRounds.add(read);
@@ -456,12 +475,12 @@ public final class JRaftLog implements ReplicatedLog {
     try {
       background.schedule(task, waitMillis, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
-      completion.completed(Failures.stopped("the log of " + options.group() + " is closed"));
+      completion.completed(EngineFailures.stopped("the log of " + options.group() + " is closed"));
     }
   }
 
   private static void end(Completion completion, Status status) {
-    completion.completed(status.isOk() ? null : Failures.ofTask(status));
+    completion.completed(status.isOk() ? null : EngineFailures.ofTask(status));
   }
 
   /**
@@ -485,7 +504,7 @@ public final class JRaftLog implements ReplicatedLog {
       return new LogFailure(Kind.FAILED, "the successor cannot be reached, or has no vote yet");
     }
     if (!asked.isOk()) {
-      return Failures.ofTask(asked);
+      return EngineFailures.ofTask(asked);
     }
     // The engine gives up after the election timeout and leads again.
     long patience = 2L * options.electionTimeoutMillis();
@@ -607,7 +626,7 @@ public final class JRaftLog implements ReplicatedLog {
     } finally {
       LogFailure end = new LogFailure(Kind.UNKNOWN, "the log was closed");
       proposals.failAll(end);
-      reads.failAll(Failures.stopped("the log was closed"));
+      reads.failAll(EngineFailures.stopped("the log was closed"));
       board.set(new LogStatus(LogStatus.Role.STOPPED, board.get().term(), ""));
       closed.countDown();
     }

@@ -3,10 +3,14 @@ package dev.lockstep.server.log.jraft;
 import com.alipay.sofa.jraft.core.Replicator;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.ThreadId;
+import dev.lockstep.server.log.jraft.internals.RaftNode;
+import dev.lockstep.server.log.jraft.transport.MemberOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sees to it that a leader goes on sending entries to each member. If anything is thrown while the
@@ -14,16 +18,18 @@ import java.util.Map;
  * hang, or the member lags for ever, while heartbeats go on as if all were well. For one thread.
  */
 final class StalledMembers {
+  private static final Logger LOG = LoggerFactory.getLogger(StalledMembers.class);
+
   /** So often in a row a member must be seen waiting for entries that nobody sends. */
   private static final int LOOKS = 10;
 
-  private final Member node;
+  private final RaftNode node;
   private final MemberOptions options;
 
   /** How often, by member. */
   private final Map<PeerId, Integer> seen = new HashMap<>();
 
-  StalledMembers(Member node, MemberOptions options) {
+  StalledMembers(RaftNode node, MemberOptions options) {
     this.node = node;
     this.options = options;
   }
@@ -42,7 +48,7 @@ final class StalledMembers {
       for (PeerId other : others) {
         int looks = isStalled(other, last) ? seen.merge(other, 1, Integer::sum) : 0;
         if (looks >= LOOKS) {
-          JRaftLog.LOG.warn("the replication to {} had stopped and is started again", other);
+          LOG.warn("the replication to {} had stopped and is started again", other);
           node.replicateAnew(options.client().replicators(), other);
         }
         if (looks == 0 || looks >= LOOKS) {

@@ -15,6 +15,7 @@ import dev.lockstep.server.log.LogMembers;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.LogStatus.Role;
 import dev.lockstep.server.log.jraft.LogCluster.Running;
+import dev.lockstep.server.log.jraft.snapshot.ServedSnapshot;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -324,8 +325,8 @@ final class JRaftLogIT {
     leader.machine().trust(false);
 
     Running back = cluster.start(away.id());
-    await().atMost(LogCluster.PATIENCE).until(() -> GivenSnapshot.open() > 0);
-    await().atMost(LogCluster.PATIENCE).until(() -> GivenSnapshot.open() == 0);
+    await().atMost(LogCluster.PATIENCE).until(() -> ServedSnapshot.open() > 0);
+    await().atMost(LogCluster.PATIENCE).until(() -> ServedSnapshot.open() == 0);
 
     assertThat(back.machine().loadedSnapshots()).isZero();
     assertThat(back.machine().stopReason()).isNull();
@@ -333,7 +334,7 @@ final class JRaftLogIT {
     cluster.awaitSameState();
     assertThat(back.machine().loadedSnapshots()).isEqualTo(1);
     assertThat(back.machine().commands()).hasSize(written);
-    await().atMost(LogCluster.PATIENCE).until(() -> GivenSnapshot.open() == 0);
+    await().atMost(LogCluster.PATIENCE).until(() -> ServedSnapshot.open() == 0);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import dev.lockstep.server.log.jraft.LogCluster.Running;
+import dev.lockstep.server.log.jraft.internals.RaftNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -61,7 +62,7 @@ final class LargeEntriesIT {
     cluster.write("a", 1);
     cluster.awaitSameState();
     Running follower = cluster.follower();
-    Member member = follower.log().member();
+    RaftNode member = follower.log().member();
     long term = follower.log().status().term();
     AppendEntriesRequest request = AppendEntriesRequest.newBuilder().setTerm(term).buildPartial();
 
@@ -77,7 +78,7 @@ final class LargeEntriesIT {
     }
   }
 
-  private static boolean getsTheLock(Member member, AppendEntriesRequest request) {
+  private static boolean getsTheLock(RaftNode member, AppendEntriesRequest request) {
     boolean got = member.beginAppend(request);
     if (got) {
       member.endAppend();

@@ -16,7 +16,7 @@ import java.util.concurrent.Semaphore;
  * A state that is the list of all commands as texts, held in memory; so a restarted member begins
  * with an empty one. Read by the test's thread while the engine's thread writes it.
  */
-class ListMachine implements StateMachine {
+public class ListMachine implements StateMachine {
   private static final String FILE = "commands";
 
   private final List<String> commands = new ArrayList<>();
@@ -129,7 +129,7 @@ class ListMachine implements StateMachine {
     stopReason = reason;
   }
 
-  synchronized List<String> commands() {
+  public synchronized List<String> commands() {
     return List.copyOf(commands);
   }
 

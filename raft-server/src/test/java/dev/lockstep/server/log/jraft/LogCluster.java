@@ -6,9 +6,10 @@ import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.util.Describer;
 import dev.lockstep.server.FreePorts;
+import dev.lockstep.server.disk.TransferThrottle;
 import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.log.SnapshotRules;
-import dev.lockstep.server.log.TransferPace;
+import dev.lockstep.server.log.jraft.transport.PeerAccess;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -22,8 +23,8 @@ import java.util.Optional;
 import org.awaitility.core.ConditionTimeoutException;
 
 /** Members of one log in this JVM, on loopback ports. */
-final class LogCluster implements AutoCloseable {
-  static final Duration PATIENCE = Duration.ofMinutes(5);
+public final class LogCluster implements AutoCloseable {
+  public static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private final Path root;
   private final List<LogOptions.Member> members = new ArrayList<>();
@@ -34,7 +35,7 @@ final class LogCluster implements AutoCloseable {
   private int proposalsMax = LogOptions.DEFAULT_PROPOSALS_MAX;
   private SnapshotRules snapshots = SnapshotRules.DEFAULT.withLogBytes(0);
 
-  LogCluster(Path root, int size) throws IOException {
+  public LogCluster(Path root, int size) throws IOException {
     this.root = root;
     for (int port : FreePorts.find(size)) {
       members.add(new LogOptions.Member("n" + members.size(), "127.0.0.1", port));
@@ -42,7 +43,7 @@ final class LogCluster implements AutoCloseable {
   }
 
   /** A member that runs. */
-  record Running(String id, JRaftLog log, ListMachine machine) {
+  public record Running(String id, JRaftLog log, ListMachine machine) {
     boolean leads() {
       return log.status().leads();
     }
@@ -72,7 +73,7 @@ final class LogCluster implements AutoCloseable {
 
   /** Has all that members send each other go over one network of this speed. */
   LogCluster networkBytesPerSecond(long bytes) throws IOException {
-    TransferPace network = new TransferPace(bytes);
+    TransferThrottle network = new TransferThrottle(bytes);
     for (LogOptions.Member member : members) {
       links.put(member.id(), new SlowLink(member.port(), FreePorts.find(1).get(0), network));
     }
@@ -94,14 +95,14 @@ final class LogCluster implements AutoCloseable {
     return this;
   }
 
-  LogCluster startAll() throws IOException {
+  public LogCluster startAll() throws IOException {
     for (LogOptions.Member member : members) {
       start(member.id());
     }
     return this;
   }
 
-  LogOptions options(String id) {
+  public LogOptions options(String id) {
     return new LogOptions(
             "shop",
             id,
@@ -150,7 +151,7 @@ final class LogCluster implements AutoCloseable {
   }
 
   /** Waits for a member that leads. */
-  Running leader() {
+  public Running leader() {
     await().atMost(PATIENCE).until(() -> leading().isPresent());
     return leading().orElseThrow();
   }

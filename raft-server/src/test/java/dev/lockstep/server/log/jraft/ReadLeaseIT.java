@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import dev.lockstep.server.log.jraft.LogCluster.Running;
+import dev.lockstep.server.log.jraft.internals.RaftNode;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -33,8 +34,8 @@ final class ReadLeaseIT {
         Running follower = cluster.follower();
         Running leader = cluster.leader();
         long term = leader.log().status().term();
-        Member former = engineOf(cluster, leader);
-        Member usurper = engineOf(cluster, follower);
+        RaftNode former = engineOf(cluster, leader);
+        RaftNode usurper = engineOf(cluster, follower);
         readAlone(leader);
 
         standForElection(usurper, term);
@@ -70,16 +71,16 @@ final class ReadLeaseIT {
     return -1;
   }
 
-  private static Member engineOf(LogCluster cluster, Running member) {
+  private static RaftNode engineOf(LogCluster cluster, Running member) {
     int port = cluster.member(member.id()).port();
-    return (Member)
+    return (RaftNode)
         NodeManager.getInstance().getAllNodes().stream()
             .filter(node -> node.getNodeId().getPeerId().getPort() == port)
             .findFirst()
             .orElseThrow();
   }
 
-  private static void standForElection(Member member, long term) {
+  private static void standForElection(RaftNode member, long term) {
     String self = member.getServerId().toString();
     member.handleTimeoutNowRequest(
         TimeoutNowRequest.newBuilder()

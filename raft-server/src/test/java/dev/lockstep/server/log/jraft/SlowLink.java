@@ -1,6 +1,6 @@
 package dev.lockstep.server.log.jraft;
 
-import dev.lockstep.server.log.TransferPace;
+import dev.lockstep.server.disk.TransferThrottle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -17,12 +17,12 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SlowLink implements AutoCloseable {
   private static final int PIECE_BYTES = 16 << 10;
 
-  private final TransferPace network;
+  private final TransferThrottle network;
   private final InetSocketAddress destination;
   private final ServerSocket entrance;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
-  SlowLink(int entrancePort, int destinationPort, TransferPace network) throws IOException {
+  SlowLink(int entrancePort, int destinationPort, TransferThrottle network) throws IOException {
     this.network = network;
     this.destination = new InetSocketAddress(InetAddress.getLoopbackAddress(), destinationPort);
     this.entrance = new ServerSocket(entrancePort, 50, InetAddress.getLoopbackAddress());

@@ -9,18 +9,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A proposal that counts how often it was ended. */
-final class WaitingProposal implements Proposal {
+public final class WaitingProposal implements Proposal {
   private final String command;
   private final CommitDelay delay;
   private final AtomicInteger ends = new AtomicInteger();
   private final CompletableFuture<Long> index = new CompletableFuture<>();
   private volatile LogFailure failure;
 
-  WaitingProposal(String command) {
+  public WaitingProposal(String command) {
     this(command, CommitDelay.NONE);
   }
 
-  WaitingProposal(String command, CommitDelay delay) {
+  public WaitingProposal(String command, CommitDelay delay) {
     this.command = command;
     this.delay = delay;
   }
@@ -30,7 +30,7 @@ final class WaitingProposal implements Proposal {
     return delay;
   }
 
-  static String text(byte[] command) {
+  public static String text(byte[] command) {
     return new String(command, UTF_8);
   }
 
@@ -61,7 +61,7 @@ final class WaitingProposal implements Proposal {
     return command;
   }
 
-  int ends() {
+  public int ends() {
     return ends.get();
   }
 
@@ -75,7 +75,7 @@ final class WaitingProposal implements Proposal {
   }
 
   /** Null unless the log refused it. */
-  LogFailure failure() {
+  public LogFailure failure() {
     return failure;
   }
 }

@@ -24,8 +24,8 @@ public record ArchivedLog(BackupFile base, NavigableMap<Long, CommittedEntry> en
     for (Path node : ArchiveDirectory.nodes(archive)) {
       bases.addAll(ArchiveDirectory.bases(node));
       for (Path segment : ArchiveDirectory.segments(node)) {
-        try (SegmentReader reader = SegmentReader.open(segment)) {
-          for (Segment.Entry next = reader.next(); next != null; next = reader.next()) {
+        try (ArchiveSegmentReader reader = ArchiveSegmentReader.open(segment)) {
+          for (ArchiveSegment.Entry next = reader.next(); next != null; next = reader.next()) {
             entries.put(next.index(), next.entry());
           }
         }

@@ -1,6 +1,7 @@
 package dev.lockstep.server.node;
 
 import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.server.node.membership.FormatPlan;
 import java.util.Collection;
 import java.util.Map;
 

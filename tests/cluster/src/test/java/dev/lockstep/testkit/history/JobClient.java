@@ -2,7 +2,7 @@ package dev.lockstep.testkit.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.sql.QueryRoom;
+import dev.lockstep.sql.connection.QueryMemory;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -90,7 +90,7 @@ final class JobClient implements Clients.Client {
 
   private void takeJob() throws SQLException {
     if (random.nextBoolean()) {
-      run(connection, "SELECT typeof(zeroblob(?))", QueryRoom.MEDIUM_BYTES + 1);
+      run(connection, "SELECT typeof(zeroblob(?))", QueryMemory.MEDIUM_BYTES + 1);
     }
     if (random.nextBoolean()) {
       run(connection, random.nextBoolean() ? "PRAGMA foreign_keys" : "SELECT * FROM sqlite_master");

@@ -4,14 +4,14 @@ import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
-import dev.lockstep.sql.QueryRoom;
+import dev.lockstep.sql.connection.QueryMemory;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Queries that are no part of a history, and lead a transaction on its less usual paths. */
 enum SideRequest {
   /** Has a large value, for which it asks the {@link #COUNTED_ROOM}. */
-  LARGE_READ("SELECT typeof(zeroblob(" + (QueryRoom.MEDIUM_BYTES + 1) + "))", null),
+  LARGE_READ("SELECT typeof(zeroblob(" + (QueryMemory.MEDIUM_BYTES + 1) + "))", null),
   /** The bound value chooses a partial index, and so the first row. */
   FIRST_OPEN_JOB("SELECT id FROM job WHERE state = ? LIMIT 1", "open"),
   FIRST_DONE_JOB("SELECT id FROM job WHERE state = ? LIMIT 1", "done"),
@@ -19,8 +19,8 @@ enum SideRequest {
   SCHEMA("SELECT * FROM sqlite_master", null);
 
   /** Counts a transaction's memory without limiting it. */
-  static final QueryRoom COUNTED_ROOM =
-      new QueryRoom() {
+  static final QueryMemory COUNTED_ROOM =
+      new QueryMemory() {
         @Override
         public int valueBytesMax() {
           return VALUE_BYTES_MAX;

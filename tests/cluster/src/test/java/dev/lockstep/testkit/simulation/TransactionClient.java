@@ -20,9 +20,9 @@ import dev.lockstep.server.lock.LockRequest;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.state.SessionState;
+import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.LockWaitException;
-import dev.lockstep.server.transaction.ProvisionalTransaction;
-import dev.lockstep.server.transaction.RowTakenException;
+import dev.lockstep.server.transaction.RowLockedException;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
@@ -149,7 +149,7 @@ final class TransactionClient {
 
     private String member;
     private SimulatedReplica node;
-    private ProvisionalTransaction provisional;
+    private ActiveTransaction provisional;
 
     /**
      * @param giveUpAfter how many steps are followed by a rollback, or -1 for a commit
@@ -214,11 +214,11 @@ final class TransactionClient {
     }
 
     private void request(Request request) {
-      ProvisionalTransaction transaction = provisional;
+      ActiveTransaction transaction = provisional;
       attempt(transaction, transaction::beginRequest, request);
     }
 
-    private void attempt(ProvisionalTransaction transaction, Request entry, Request request) {
+    private void attempt(ActiveTransaction transaction, Request entry, Request request) {
       boolean mine = current == this && provisional == transaction;
       if (!mine || !isAlive()) {
         transaction.endRequest();
@@ -249,11 +249,11 @@ final class TransactionClient {
       }
     }
 
-    private static void waited(ProvisionalTransaction transaction, LockRequest.Outcome outcome)
+    private static void waited(ActiveTransaction transaction, LockRequest.Outcome outcome)
         throws TransactionLostException {
       try {
         transaction.waited(outcome);
-      } catch (RowTakenException e) {
+      } catch (RowLockedException e) {
         throw new AssertionError("no query here has FOR UPDATE", e);
       }
     }
@@ -395,7 +395,7 @@ final class TransactionClient {
 
     /** Goes on when the node has applied a read index, or at another node if it gets none. */
     private void afterReadIndex(Runnable action) {
-      ProvisionalTransaction asking = provisional;
+      ActiveTransaction asking = provisional;
       boolean[] over = {false};
       Runnable elsewhere =
           () -> {
@@ -439,7 +439,7 @@ final class TransactionClient {
       if (provisional.hasWritten() && writeSequence == 0) {
         writeSequence = ++sequence;
       }
-      ProvisionalTransaction committing = provisional;
+      ActiveTransaction committing = provisional;
       ReplicatedLog log = group.logs.get(member);
       request(
           () -> {
@@ -472,7 +472,7 @@ final class TransactionClient {
     }
 
     /** As the node does when a commit's proposal has ended; the result is null if it has failed. */
-    private static void ended(ProvisionalTransaction transaction, CommandResult result) {
+    private static void ended(ActiveTransaction transaction, CommandResult result) {
       if (result instanceof CommandResult.Failed failed && failed.sqlState().equals("40001")) {
         transaction.refused();
       }

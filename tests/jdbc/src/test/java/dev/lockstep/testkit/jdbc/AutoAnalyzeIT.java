@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.lockstep.server.command.Command;
-import dev.lockstep.server.state.NewState;
-import dev.lockstep.server.state.StateCopy;
 import dev.lockstep.server.state.StateOptions;
-import dev.lockstep.sql.DatabaseSettings;
+import dev.lockstep.server.state.snapshot.NewState;
+import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.sql.analysis.DatabaseSettings;
 import dev.lockstep.testkit.LocalCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,0 +1,266 @@
+package dev.lockstep.cli.importer;
+
+import dev.lockstep.cli.login.DatabaseUrl;
+import dev.lockstep.cli.login.LoginFlags;
+import dev.lockstep.server.backup.BackupException;
+import dev.lockstep.server.backup.BackupFile;
+import dev.lockstep.server.cli.admin.NewNodeFlags;
+import dev.lockstep.server.cli.common.ProgressLine;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.runtime.NewCluster;
+import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.sql.file.ForeignFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Properties;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Takes in data that exists. */
+@Command(
+    name = "import",
+    description = {
+      "Imports a SQLite file, an SQL file such as the output of sqlite3's .dump, or a CSV file.",
+      "",
+      "With --data, --cluster, --node and --address, a SQLite file becomes the database of a new"
+          + " cluster. That is the fastest way. Without them, everything goes through the log of a"
+          + " running cluster."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  lockstep import my.db --data data/n1 --cluster shop --node n1 --address db1:7410:7400",
+      "  lockstep import my.db db1:7400/shop",
+      "  lockstep import artists.csv db1:7400/shop --table artist"
+    },
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:everything was imported",
+      "1:the import stopped; the message says where, and what was imported",
+      "2:wrong options",
+      "4:the data directory is not empty, or in use"
+    })
+public final class ImportCommand implements Callable<Integer> {
+  private static final int FAILED = 1;
+  private static final int DATA_DIRECTORY = 4;
+  private static final long QUIET_NANOS = 2_000_000_000L;
+  private static final String SQLITE_HEAD = "SQLite format 3\0";
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(index = "0", paramLabel = "FILE", description = "What to import.")
+  private Path file;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "URL",
+      description =
+          "The running cluster: HOST:PORT,…/DATABASE, or the URL that applications use"
+              + " (jdbc:lockstep:…).")
+  private String url;
+
+  @Mixin private LoginFlags login;
+
+  @Option(
+      names = "--table",
+      paramLabel = "NAME",
+      description = "The table for the rows of a CSV file, which names its columns.")
+  private String table;
+
+  @Option(
+      names = "--encoding",
+      defaultValue = "UTF-8",
+      paramLabel = "NAME",
+      description =
+          "Encoding of a CSV or SQL file, unless it is recognised as UTF-16, and of texts in a"
+              + " SQLite file that are not UTF-8. Default: ${DEFAULT-VALUE}.")
+  private Charset encoding;
+
+  @Mixin private CsvFlags csv;
+
+  @Option(
+      names = "--accept-dangling-rows",
+      description = "Accept rows that violate foreign keys. The keys are enforced from then on.")
+  private boolean acceptDanglingRows;
+
+  @Mixin private NewNodeFlags node;
+
+  @Override
+  public Integer call() {
+    if ((url == null) != node.isGiven()) {
+      throw wrong(
+          "give the URL of a running cluster, or a new node by --data, --cluster, --node and"
+              + " --address");
+    }
+    if (!Files.exists(file) && file.toString().matches("(?is)jdbc:.*|.*[?&;]password=.*")) {
+      // Not repeated: there may be a password in it.
+      throw wrong("the file comes first, then the URL");
+    }
+    if (url == null) {
+      return run();
+    }
+    try (ImportStop stop = new ImportStop()) {
+      return run();
+    }
+  }
+
+  private int run() {
+    ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), System.console() != null);
+    try {
+      String done = url == null ? found(progress) : send(progress);
+      progress.end();
+      spec.commandLine().getOut().println(done);
+      return 0;
+    } catch (ParameterException e) {
+      throw e;
+    } catch (NodeStartException e) {
+      return failed(
+          progress, e, e.reason() == NodeStartException.Reason.FAILED ? FAILED : DATA_DIRECTORY);
+    } catch (IOException | SQLException | ImportException | RuntimeException e) {
+      return failed(progress, e, FAILED);
+    }
+  }
+
+  private int failed(ProgressLine progress, Exception e, int exitCode) {
+    progress.end();
+    spec.commandLine()
+        .getErr()
+        .println("lockstep: " + (e.getMessage() == null ? e.toString() : e.getMessage()));
+    return exitCode;
+  }
+
+  private String found(ProgressLine progress) throws IOException, SQLException, NodeStartException {
+    requireFile();
+    if (!isDatabase()) {
+      throw new BackupException(file + " is not a SQLite file; only one can become a new cluster");
+    }
+    NodeConfig config;
+    try {
+      config = node.config(NodeConfig.DEFAULT_DATABASE);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+    }
+    NewCluster.create(
+        config,
+        target -> {
+          progress.at("copying " + file, "");
+          ForeignFile.copy(file, target);
+          progress.at("checking the copy", "");
+          BackupFile.checkIntegrity(target);
+          check(target);
+          ForeignFile.computeAsNodesDo(target);
+        });
+    return config.dataDirectory()
+        + " is node "
+        + config.node()
+        + " of cluster "
+        + config.cluster()
+        + " now, with the content of "
+        + file;
+  }
+
+  private void check(Path copy) throws IOException, SQLException {
+    Path scratch = Files.createTempDirectory(copy.getParent(), "scratch");
+    try {
+      List<String> problems = ForeignFile.problems(copy, scratch.resolve("schema.db"));
+      if (!problems.isEmpty()) {
+        throw new BackupException(
+            file + " cannot be replicated as it is:\n  " + String.join("\n  ", problems));
+      }
+    } finally {
+      StateCopy.remove(scratch);
+    }
+    List<String> dangling = ForeignFile.danglingRows(copy);
+    if (!dangling.isEmpty() && !acceptDanglingRows) {
+      throw new BackupException(
+          file
+              + " has rows that violate its foreign keys (--accept-dangling-rows accepts them):\n"
+              + "  "
+              + String.join("\n  ", dangling));
+    }
+  }
+
+  private String send(ProgressLine progress) throws IOException, SQLException, ImportException {
+    Import source = source();
+    Properties properties = login.properties();
+    if (csv.rawValues) {
+      // Otherwise the driver refuses numbers of which SQLite keeps a part.
+      properties.setProperty("decimals", "rounded");
+    }
+    try (Connection connection = DriverManager.getConnection(DatabaseUrl.of(url), properties)) {
+      // What is done at once needs no line that tells how far it is.
+      long begin = System.nanoTime();
+      return source.run(
+          connection,
+          (doing, how) -> {
+            if (System.nanoTime() - begin > QUIET_NANOS) {
+              progress.at(doing, how);
+            }
+          });
+    }
+  }
+
+  private Import source() throws IOException {
+    requireFile();
+    String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
+    if (isDatabase()) {
+      if (table != null) {
+        throw wrong(
+            "--table is for CSV files, and "
+                + file
+                + " is a SQLite file: all its tables would be"
+                + " imported");
+      }
+      return new TableImport(file, encoding, acceptDanglingRows);
+    }
+    if (table != null || name.endsWith(".csv") || name.endsWith(".tsv")) {
+      try {
+        csv.check();
+      } catch (IllegalArgumentException e) {
+        throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+      }
+      return new RowImport(
+          file, encoding, csv, table == null ? name.substring(0, name.length() - 4) : table);
+    }
+    return new StatementImport(file, encoding, csv.fromLine, acceptDanglingRows);
+  }
+
+  private void requireFile() throws BackupException {
+    if (Files.isDirectory(file)) {
+      throw new BackupException(file + " is a directory; name a file in it");
+    }
+    if (!Files.isRegularFile(file)) {
+      throw new BackupException("there is no file " + file);
+    }
+  }
+
+  private boolean isDatabase() throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(SQLITE_HEAD.length()), StandardCharsets.ISO_8859_1)
+          .equals(SQLITE_HEAD);
+    }
+  }
+
+  private ParameterException wrong(String why) {
+    return new ParameterException(spec.commandLine(), why);
+  }
+}

@@ -1,2 +1,0 @@
-/** Takes in data that exists: {@code lockstep import}. */
-package dev.lockstep.cli.load;

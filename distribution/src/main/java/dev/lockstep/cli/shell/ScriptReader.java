@@ -1,0 +1,111 @@
+package dev.lockstep.cli.shell;
+
+import dev.lockstep.sql.text.StatementSplitter;
+import java.io.BufferedReader;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The statements and commands of a text, read as they are needed, so that a long file takes no more
+ * memory than its longest statement. A command is a line that begins with a backslash where a
+ * statement could begin.
+ */
+final class ScriptReader implements Closeable {
+  /**
+   * What is to be run.
+   *
+   * @param text a statement without its semicolon, or a command
+   * @param line where it begins, from 1
+   */
+  record Item(String text, int line) {
+    boolean isCommand() {
+      return text.startsWith("\\");
+    }
+  }
+
+  private final BufferedReader reader;
+  private final Deque<Item> ready = new ArrayDeque<>();
+
+  /** What was read and belongs to no whole statement yet. */
+  private final StringBuilder open = new StringBuilder();
+
+  private OpenText state = new OpenText();
+  private int openLine = 1;
+  private int line;
+
+  ScriptReader(Reader reader) {
+    this.reader = new BufferedReader(reader);
+  }
+
+  /** The next one, or null at the end. The last statement needs no semicolon. */
+  Item next() throws IOException {
+    while (ready.isEmpty()) {
+      String read = readLine();
+      if (read == null) {
+        take(open.length());
+        return ready.poll();
+      }
+      line++;
+      if (read.stripLeading().startsWith("\\") && state.isBetweenStatements()) {
+        open.setLength(0);
+        openLine = line + 1;
+        return new Item(read.strip(), line);
+      }
+      open.append(read).append('\n');
+      if (state.read(read + "\n")) {
+        takeEnded();
+      }
+    }
+    return ready.poll();
+  }
+
+  private void takeEnded() {
+    int length = StatementSplitter.endedLength(open.toString());
+    if (length == 0) {
+      state.goesOn();
+      return;
+    }
+    take(length);
+    state = new OpenText();
+    state.read(open);
+  }
+
+  private String readLine() throws IOException {
+    try {
+      return reader.readLine();
+    } catch (CharacterCodingException e) {
+      throw new IOException("it is not in UTF-8", e);
+    }
+  }
+
+  /** Makes the statements ready that stand in the first characters. */
+  private void take(int length) {
+    String text = open.substring(0, length);
+    List<String> statements = StatementSplitter.split(text);
+    List<Integer> starts = StatementSplitter.startsOf(text);
+    int counted = 0;
+    int at = openLine;
+    for (int i = 0; i < statements.size(); i++) {
+      int start = starts.get(i);
+      at += lines(text, counted, start);
+      counted = start;
+      ready.add(new Item(statements.get(i), at));
+    }
+    openLine = at + lines(text, counted, length);
+    open.delete(0, length);
+  }
+
+  private static int lines(String text, int from, int to) {
+    return (int) text.substring(from, to).chars().filter(character -> character == '\n').count();
+  }
+
+  @Override
+  public void close() throws IOException {
+    reader.close();
+  }
+}

@@ -1,0 +1,20 @@
+package dev.lockstep.jdbc.client;
+
+import dev.lockstep.protocol.ServerMessage.Failure;
+import java.io.IOException;
+
+/** A node sent an unexpected answer to the greeting: a failure. */
+final class HandshakeRefusedException extends IOException {
+  private static final long serialVersionUID = 1L;
+
+  private final transient Failure failure;
+
+  HandshakeRefusedException(NodeAddress address, Failure failure) {
+    super(address + ": " + failure.message());
+    this.failure = failure;
+  }
+
+  Failure failure() {
+    return failure;
+  }
+}

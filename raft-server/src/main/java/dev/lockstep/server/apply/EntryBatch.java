@@ -1,0 +1,155 @@
+package dev.lockstep.server.apply;
+
+import dev.lockstep.server.command.CommandProposal;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.log.CommittedEntry;
+import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.log.Proposal;
+import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.server.state.StateOptions;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Entries taken from the log, to be applied in one go. Their proposals are the replica's to end:
+ * each is ended once, in the order of the log.
+ */
+final class EntryBatch {
+  private static final Logger LOG = LoggerFactory.getLogger(EntryBatch.class);
+
+  static final int ENTRIES_MAX = 1_000;
+  static final int BYTES_MAX = 4 << 20;
+
+  private final List<CommittedEntry> entries = new ArrayList<>();
+  private List<PendingCommand> commands = List.of();
+  private int ended;
+
+  private EntryBatch() {}
+
+  static EntryBatch take(Iterator<CommittedEntry> batch) {
+    EntryBatch taken = new EntryBatch();
+    long bytes = 0;
+    while (taken.entries.size() < ENTRIES_MAX && bytes < BYTES_MAX && batch.hasNext()) {
+      CommittedEntry entry = batch.next();
+      taken.entries.add(entry);
+      bytes += entry.command().length;
+    }
+    return taken;
+  }
+
+  /** Tells whoever proposed them that consensus is behind them. */
+  void committed(long nanoTime) {
+    for (CommittedEntry entry : entries) {
+      if (entry.proposal() instanceof CommandProposal proposal) {
+        proposal.committed(nanoTime);
+      }
+    }
+  }
+
+  int count() {
+    return entries.size();
+  }
+
+  /** Index of the last of them; there is at least one. */
+  long lastIndex() {
+    return entries.get(entries.size() - 1).index();
+  }
+
+  /**
+   * Checks the order of the entries and decodes those that are not applied yet.
+   *
+   * @throws ReplicaFault if the order is broken or an entry cannot be read
+   */
+  List<PendingCommand> decode(AppliedState applied, StateOptions options) {
+    List<PendingCommand> decoded = new ArrayList<>(entries.size());
+    long index = 0;
+    long term = 0;
+    for (CommittedEntry entry : entries) {
+      if (entry.index() <= index || entry.term() < term) {
+        throw new ReplicaFault(
+            "the log gave index "
+                + entry.index()
+                + " of term "
+                + entry.term()
+                + " after index "
+                + index
+                + " of term "
+                + term);
+      }
+      index = entry.index();
+      term = entry.term();
+      if (index <= applied.index()) {
+        continue;
+      }
+      if (term < applied.term()) {
+        throw new ReplicaFault(
+            "the log gave index "
+                + index
+                + " of term "
+                + term
+                + ", but index "
+                + applied.index()
+                + " of term "
+                + applied.term()
+                + " is applied");
+      }
+      decoded.add(PendingCommand.decode(entry, options));
+    }
+    commands = decoded;
+    return decoded;
+  }
+
+  /** Those of the decoded commands that are not applied yet, because there was no room. */
+  List<PendingCommand> after(AppliedState applied) {
+    return commands.stream().filter(command -> command.index() > applied.index()).toList();
+  }
+
+  /**
+   * Ends the proposals of the entries up to this one with the results of their commands, which are
+   * their clients' from then on.
+   */
+  void end(long index) {
+    // Entries that were applied before come first, and can only have a proposal by mistake.
+    int skipped = entries.size() - commands.size();
+    while (ended < entries.size() && entries.get(ended).index() <= index) {
+      int position = ended++;
+      Proposal proposal = entries.get(position).proposal();
+      PendingCommand command = position < skipped ? null : commands.get(position - skipped);
+      CommandResult result = command == null ? null : command.takeResult();
+      if (proposal == null) {
+        continue;
+      }
+      try {
+        if (command != null && proposal instanceof CommandProposal waiting) {
+          waiting.applied(command.index(), result);
+        } else {
+          proposal.failed(
+              new LogFailure(
+                  LogFailure.Kind.UNKNOWN, "the entry was applied before, or is not a command"));
+        }
+      } catch (RuntimeException | OutOfMemoryError e) {
+        // It is applied all the same, and others wait for their results.
+        LOG.error("reporting the result of a command threw an exception", e);
+      }
+    }
+  }
+
+  /** Ends the proposals that are not ended yet: what became of their commands is not known. */
+  void fail(LogFailure failure) {
+    while (ended < entries.size()) {
+      Proposal proposal = entries.get(ended++).proposal();
+      if (proposal == null) {
+        continue;
+      }
+      try {
+        proposal.failed(failure);
+      } catch (RuntimeException e) {
+        LOG.error("reporting the failure of a command threw an exception", e);
+      }
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package dev.lockstep.server.apply;
+
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps others off the writer between the requests of a long transaction, for as long as its steps
+ * have just taken to run again. So at most half of its time goes into that, however often others
+ * write. Safe for use by several threads.
+ */
+public final class WriterLease {
+  private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
+
+  private final long untilNanos;
+  private final CountDownLatch ended = new CountDownLatch(1);
+
+  public WriterLease(long nanos) {
+    this.untilNanos = System.nanoTime() + Math.min(nanos, NANOS_MAX);
+  }
+
+  boolean isInForce() {
+    return ended.getCount() > 0 && untilNanos - System.nanoTime() > 0;
+  }
+
+  /** Waits until it is over; an interrupt ends the wait, and is kept. */
+  void await() {
+    try {
+      var unused = ended.await(untilNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Ends it early. Idempotent; never blocks. */
+  public void end() {
+    ended.countDown();
+  }
+}

@@ -1,0 +1,179 @@
+package dev.lockstep.server.backup;
+
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.Digest;
+import dev.lockstep.server.log.CommittedEntry;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.zip.CRC32C;
+
+/**
+ * The form of a file with archived log entries. All numbers are big-endian.
+ *
+ * <pre>
+ * head    8 bytes "LOCKSTEP", int version, two texts: cluster, database (int length, UTF-8)
+ * entry   int length of the rest, int CRC-32C of the rest, long previous, long index, long term,
+ *         16 bytes digest of results (from version 2 on; zeros if it is not known), the command
+ * end     int -1, int number of entries: the file is complete
+ * </pre>
+ *
+ * <p>The log's indexes have gaps, where the engine has entries of its own; so each entry names the
+ * one before it, and a missing one shows.
+ */
+final class ArchiveSegment {
+  static final int VERSION = 2;
+  static final int VERSION_WITHOUT_DIGESTS = 1;
+  static final String SUFFIX = ".entries";
+  static final int END = -1;
+  static final int RECORD_HEAD_BYTES = 8;
+
+  /** Previous, index, term, digest. */
+  static final int NUMBERS_BYTES = 3 * Long.BYTES + Digest.BYTES;
+
+  static final int RECORD_BYTES_MAX = NUMBERS_BYTES + Command.BYTES_MAX;
+  static final int TEXT_BYTES_MAX = 1 << 10;
+  private static final byte[] MAGIC = "LOCKSTEP".getBytes(StandardCharsets.US_ASCII);
+
+  private ArchiveSegment() {}
+
+  /**
+   * An entry with its place.
+   *
+   * @param previous index of the last command before it; 0 if it is the first
+   * @param digest the node's running digest of results after it; {@link Digest#ZERO} if that is not
+   *     known
+   */
+  record Entry(long previous, CommittedEntry entry, Digest digest) {
+    Entry(long previous, CommittedEntry entry) {
+      this(previous, entry, Digest.ZERO);
+    }
+
+    boolean hasDigest() {
+      return !digest.equals(Digest.ZERO);
+    }
+
+    long index() {
+      return entry.index();
+    }
+
+    int bytes() {
+      return RECORD_HEAD_BYTES + NUMBERS_BYTES + entry.command().length;
+    }
+  }
+
+  /** The file that begins after the entry with this index. */
+  static Path fileAfter(Path directory, long previous) {
+    return directory.resolve(String.format(Locale.ROOT, "%019d%s", previous, SUFFIX));
+  }
+
+  /** As in {@link #previousOf(String)}. */
+  static long previousOf(Path file) {
+    return previousOf(file.getFileName().toString());
+  }
+
+  /** The index in a file's name, after which it begins; -1 if it is no segment. */
+  static long previousOf(String name) {
+    return name.matches("[0-9]{19}(-[0-9]{19})?\\.entries")
+        ? Long.parseLong(name.substring(0, 19))
+        : -1;
+  }
+
+  /** The name in a store, where nothing can be appended: says also how far the file goes. */
+  static String storedName(long previous, long last) {
+    return String.format(Locale.ROOT, "%019d-%019d%s", previous, last, SUFFIX);
+  }
+
+  /** The last index in a file's name; -1 if it does not say how far the file goes. */
+  static long lastOf(String name) {
+    return name.matches("[0-9]{19}-[0-9]{19}\\.entries")
+        ? Long.parseLong(name.substring(20, 39))
+        : -1;
+  }
+
+  /** Whether a file in a store has all the entries of another one. */
+  static boolean covers(String name, String other) {
+    return lastOf(name) >= 0
+        && lastOf(other) >= 0
+        && previousOf(name) <= previousOf(other)
+        && lastOf(name) >= lastOf(other);
+  }
+
+  /**
+   * The names of files with entries, in their order, without those that another one covers: files
+   * in a store are joined, and the parts removed afterwards.
+   */
+  static List<String> uncovered(Collection<String> names) {
+    List<String> sorted = new ArrayList<>(names);
+    sorted.removeIf(name -> previousOf(name) < 0);
+    sorted.sort(
+        Comparator.comparing((String name) -> previousOf(name))
+            .thenComparing(name -> -lastOf(name)));
+    List<String> left = new ArrayList<>();
+    long covered = -1;
+    for (String name : sorted) {
+      long last = lastOf(name);
+      if (last < 0 || last > covered) {
+        left.add(name);
+        covered = Math.max(covered, last);
+      }
+    }
+    return left;
+  }
+
+  static byte[] head(String cluster, String database) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (DataOutputStream out = new DataOutputStream(bytes)) {
+      out.write(MAGIC);
+      out.writeInt(VERSION);
+      for (String text : new String[] {cluster, database}) {
+        byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
+        out.writeInt(encoded.length);
+        out.write(encoded);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  static boolean isMagic(byte[] bytes) {
+    return Arrays.equals(bytes, MAGIC);
+  }
+
+  static int magicBytes() {
+    return MAGIC.length;
+  }
+
+  static void encode(Entry entry, ByteBuffer out) {
+    int start = out.position();
+    byte[] command = entry.entry().command();
+    out.putInt(NUMBERS_BYTES + command.length)
+        .putInt(0)
+        .putLong(entry.previous())
+        .putLong(entry.index())
+        .putLong(entry.entry().term())
+        .putLong(entry.digest().high())
+        .putLong(entry.digest().low())
+        .put(command);
+    out.putInt(
+        start + Integer.BYTES,
+        crc(out.array(), start + RECORD_HEAD_BYTES, NUMBERS_BYTES + command.length));
+  }
+
+  static int crc(byte[] bytes, int offset, int length) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes, offset, length);
+    return (int) crc.getValue();
+  }
+}

@@ -1,0 +1,181 @@
+package dev.lockstep.server.backup;
+
+import dev.lockstep.server.disk.Fsync;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes entries into one file. What failed is cut off again, so that the file is whole up to the
+ * last {@link #append} that succeeded. For one thread.
+ */
+final class ArchiveSegmentWriter implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ArchiveSegmentWriter.class);
+
+  private final Path file;
+  private final FileChannel channel;
+
+  /** Length of what is whole. */
+  private long bytes;
+
+  private int count;
+
+  private ArchiveSegmentWriter(Path file, FileChannel channel, long bytes, int count) {
+    this.file = file;
+    this.channel = channel;
+    this.bytes = bytes;
+    this.count = count;
+  }
+
+  /**
+   * Begins a file.
+   *
+   * @param previous index of the last command before the first that it will hold
+   */
+  static ArchiveSegmentWriter create(Path directory, long previous, String cluster, String database)
+      throws IOException {
+    return create(ArchiveSegment.fileAfter(directory, previous), cluster, database);
+  }
+
+  private static ArchiveSegmentWriter create(Path file, String cluster, String database)
+      throws IOException {
+    // One may be there without any entry: begun when the disk had no room.
+    FileChannel channel =
+        FileChannel.open(
+            file,
+            StandardOpenOption.CREATE,
+            StandardOpenOption.TRUNCATE_EXISTING,
+            StandardOpenOption.WRITE);
+    try {
+      ArchiveSegmentWriter writer = new ArchiveSegmentWriter(file, channel, 0, 0);
+      writer.write(ByteBuffer.wrap(ArchiveSegment.head(cluster, database)));
+      Fsync.force(file.toAbsolutePath().getParent());
+      return writer;
+    } catch (IOException | RuntimeException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  /** Writes the entries after an index of one file into another one, which is complete then. */
+  static void copyAfter(long index, Path whole, Path part) throws IOException {
+    try (ArchiveSegmentReader reader = ArchiveSegmentReader.open(whole);
+        ArchiveSegmentWriter writer = create(part, reader.cluster(), reader.database())) {
+      List<ArchiveSegment.Entry> entries = new ArrayList<>();
+      for (ArchiveSegment.Entry entry = reader.next(); entry != null; entry = reader.next()) {
+        if (entry.index() > index) {
+          entries.add(entry);
+        }
+      }
+      writer.append(entries);
+      writer.finish();
+    }
+  }
+
+  /**
+   * Completes the last file, whose writer may not have done so: what is behind the last whole entry
+   * is cut off, be it missing or, after a power failure, of the right length but without its bytes.
+   * Removes a file without any entry, and leaves one as it is whose head says something else.
+   *
+   * @return index of the last entry that can be read
+   */
+  static long complete(Path file) throws IOException {
+    long position;
+    int count;
+    long lastIndex;
+    try (ArchiveSegmentReader reader = ArchiveSegmentReader.open(file)) {
+      readAll(file, reader);
+      if (reader.isComplete()) {
+        return reader.lastIndex();
+      }
+      position = reader.position();
+      count = reader.count();
+      lastIndex = reader.lastIndex();
+    } catch (BackupException e) {
+      if (!(e.getCause() instanceof EOFException)) {
+        LOG.error("what follows in the archive cannot be used without a newer base backup", e);
+        return ArchiveSegment.previousOf(file);
+      }
+      // Its writer was killed while it began the file.
+      position = 0;
+      count = 0;
+      lastIndex = ArchiveSegment.previousOf(file);
+    }
+    if (count == 0) {
+      Files.delete(file);
+      return lastIndex;
+    }
+    try (ArchiveSegmentWriter writer =
+        new ArchiveSegmentWriter(
+            file, FileChannel.open(file, StandardOpenOption.WRITE), position, count)) {
+      writer.finish();
+    }
+    return lastIndex;
+  }
+
+  private static void readAll(Path file, ArchiveSegmentReader reader) throws IOException {
+    try {
+      while (reader.next() != null) {
+        // Read to the end.
+      }
+    } catch (BackupException e) {
+      LOG.warn("{} ends early, after index {}", file, reader.lastIndex(), e);
+    }
+  }
+
+  /** Writes entries and forces them to the disk: all of them, or none. */
+  void append(List<ArchiveSegment.Entry> entries) throws IOException {
+    if (!Files.exists(file)) {
+      // It could be written without an error, and nobody would find it.
+      throw new IOException(file + " was removed while it was written");
+    }
+    ByteBuffer buffer =
+        ByteBuffer.allocate(entries.stream().mapToInt(ArchiveSegment.Entry::bytes).sum());
+    entries.forEach(entry -> ArchiveSegment.encode(entry, buffer));
+    write(buffer.flip());
+    count += entries.size();
+  }
+
+  /** Says that the file is complete. */
+  void finish() throws IOException {
+    write(ByteBuffer.allocate(2 * Integer.BYTES).putInt(ArchiveSegment.END).putInt(count).flip());
+  }
+
+  private void write(ByteBuffer buffer) throws IOException {
+    // Behind it may be what a killed process has left.
+    channel.truncate(bytes);
+    long position = bytes;
+    try {
+      while (buffer.hasRemaining()) {
+        position += channel.write(buffer, position);
+      }
+      channel.force(false);
+    } catch (IOException e) {
+      // It could be read as if it were on the disk.
+      try {
+        channel.truncate(bytes);
+      } catch (IOException again) {
+        e.addSuppressed(again);
+      }
+      throw e;
+    }
+    bytes = position;
+  }
+
+  long bytes() {
+    return bytes;
+  }
+
+  @Override
+  public void close() throws IOException {
+    channel.close();
+  }
+}

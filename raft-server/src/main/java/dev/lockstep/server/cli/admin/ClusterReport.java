@@ -1,0 +1,292 @@
+package dev.lockstep.server.cli.admin;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * How a cluster is, and what its operator should do, from what each member says of itself.
+ *
+ * @param members all members, in the order of the cluster
+ */
+record ClusterReport(List<Member> members) {
+  /** A value of members that refuse to say how they are. */
+  static final String RUNS = "runs";
+
+  /** Fewer entries are what a busy cluster applies between two answers. */
+  private static final long BEHIND_MAX = 10_000;
+
+  private static final long MB = 1_000_000;
+  private static final long ARCHIVE_LAG_MILLIS_MAX = 60_000;
+
+  /**
+   * A member and its answer.
+   *
+   * @param values its status by name; empty if it did not answer
+   * @param failure why there is none, else the empty text
+   */
+  record Member(String id, String address, Map<String, String> values, String failure) {
+    boolean answers() {
+      return failure.isEmpty();
+    }
+
+    String text(String name) {
+      return values.getOrDefault(name, "");
+    }
+
+    long number(String name) {
+      String value = text(name);
+      return value.isEmpty() ? 0 : Long.parseLong(value);
+    }
+
+    boolean serves() {
+      return answers() && text("fault").isEmpty();
+    }
+  }
+
+  ClusterReport {
+    members = List.copyOf(members);
+  }
+
+  /** The member that leads in the latest term. */
+  Optional<Member> leader() {
+    return members.stream()
+        .filter(member -> "LEADER".equals(member.text("role")))
+        .max(Comparator.comparingLong(member -> member.number("term")));
+  }
+
+  /**
+   * Those that vote, as the leader knows them; without one, as the member knows them that has
+   * applied most. Learners only follow, and those that join have no vote yet.
+   */
+  private List<Member> voters() {
+    Optional<List<String>> counted =
+        leader()
+            .map(member -> member.text("members.voters"))
+            .filter(ids -> !ids.isEmpty())
+            .map(ids -> List.of(ids.split(",")));
+    if (counted.isPresent()) {
+      return members.stream().filter(member -> counted.get().contains(member.id())).toList();
+    }
+    List<String> learners =
+        members.stream()
+            .max(Comparator.comparingLong(member -> member.number("applied.index")))
+            .map(member -> List.of(member.text("members.learners").split(",")))
+            .orElse(List.of());
+    return members.stream().filter(member -> !learners.contains(member.id())).toList();
+  }
+
+  /** Those that the cluster takes in, each with what it has: {@code received/expected} bytes. */
+  private Map<String, String> joining() {
+    Map<String, String> joining = new LinkedHashMap<>();
+    String told = leader().map(member -> member.text("members.joining")).orElse("");
+    for (String member : told.isEmpty() ? new String[0] : told.split(",")) {
+      joining.put(
+          member.substring(0, member.indexOf('=')), member.substring(member.indexOf('=') + 1));
+    }
+    // The leader names only those that have answered its last question in time.
+    List<Member> voters = voters();
+    for (Member member : members) {
+      long expected = member.number("snapshot.expectedBytes");
+      if (expected > 0 && !voters.contains(member)) {
+        joining.putIfAbsent(member.id(), member.number("snapshot.receivedBytes") + "/" + expected);
+      }
+    }
+    return joining;
+  }
+
+  boolean joins(Member member) {
+    return joining().containsKey(member.id());
+  }
+
+  /** {@code n2 joins: 12 of 226 MB}. */
+  private static String joins(String id, String bytes) {
+    long received = Long.parseLong(bytes.substring(0, bytes.indexOf('/')));
+    long expected = Long.parseLong(bytes.substring(bytes.indexOf('/') + 1));
+    return id
+        + " joins"
+        + (expected == 0 ? "" : ": %d of %d MB".formatted(received / MB, expected / MB));
+  }
+
+  private int majority() {
+    return voters().size() / 2 + 1;
+  }
+
+  /** How many more may be lost before writes stop; negative if they have stopped. */
+  long spare() {
+    return voters().stream().filter(Member::serves).count() - majority();
+  }
+
+  boolean takesWrites() {
+    return spare() >= 0
+        && leader()
+            .filter(member -> member.serves() && member.text("disk.full").isEmpty())
+            .isPresent();
+  }
+
+  long behind(Member member) {
+    // One that is out of service may have the entries of another cluster.
+    long most =
+        members.stream()
+            .filter(Member::serves)
+            .mapToLong(other -> other.number("applied.index"))
+            .max()
+            .orElse(0);
+    return Math.max(0, most - member.number("applied.index"));
+  }
+
+  /** The name of the cluster and its database, as a member tells them. */
+  String name() {
+    return members.stream()
+        .filter(Member::answers)
+        .findFirst()
+        .map(
+            member -> "Cluster " + member.text("cluster") + ", database " + member.text("database"))
+        .orElse("Cluster");
+  }
+
+  /** The state of all in a sentence. */
+  String summary() {
+    if (!takesWrites()) {
+      return name() + ": takes no writes";
+    }
+    String leads = name() + ": takes writes, " + leader().orElseThrow().id() + " leads; ";
+    long spare = spare();
+    StringBuilder summary =
+        new StringBuilder(leads)
+            .append(
+                switch ((int) spare) {
+                  case 0 -> "no node may fail";
+                  case 1 -> "one node may fail";
+                  default -> spare + " nodes may fail";
+                });
+    joining().forEach((id, bytes) -> summary.append("; ").append(joins(id, bytes)));
+    return summary.toString();
+  }
+
+  /** What is wrong, each with what to do; empty if all is well. */
+  List<String> problems() {
+    List<String> problems = new ArrayList<>();
+    if (spare() < 0) {
+      problems.add(
+          "Only %d of %d nodes serve, and writes need %d. Start the others; nothing that was acknowledged is lost."
+              .formatted(majority() + spare(), voters().size(), majority()));
+    } else if (leader().isEmpty()) {
+      problems.add(
+          "There is no leader. An election takes a second or two: ask again. If there is still"
+              + " none, check the connections between the nodes' ports for nodes.");
+    }
+    members.forEach(member -> problemsOf(member, problems));
+    TreeSet<String> versions = new TreeSet<>();
+    members.stream()
+        .filter(Member::answers)
+        .forEach(
+            member ->
+                versions.add(
+                    member.text("version.lockstep")
+                        + " with SQLite "
+                        + member.text("version.sqlite")));
+    if (versions.size() > 1) {
+      problems.add("The nodes run different versions: " + String.join(", ", versions) + ".");
+    }
+    problems.addAll(
+        ClockReport.problems(
+            members.stream().filter(member -> member.answers() && !joins(member)).toList()));
+    formatProblem().ifPresent(problems::add);
+    return problems;
+  }
+
+  /** Who keeps the cluster from the newest format that a member reads; see FormatPlan. */
+  private Optional<String> formatProblem() {
+    long agreed = members.stream().mapToLong(m -> m.number("format.agreed")).max().orElse(0);
+    long newest = members.stream().mapToLong(m -> m.number("format")).max().orElse(0);
+    List<String> holding = new ArrayList<>();
+    for (Member member : members) {
+      if (!member.answers()) {
+        holding.add(member.id() + " does not answer");
+      } else if (member.number("format") < newest) {
+        holding.add(member.id() + " runs " + member.text("version.lockstep"));
+      }
+    }
+    return newest <= agreed || holding.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "Features of format %d are not available, and the cluster stays at format %d, until all nodes can read it: %s. Upgrade and start them, or remove them."
+                .formatted(newest, agreed, String.join(", ", holding)));
+  }
+
+  private void problemsOf(Member member, List<String> problems) {
+    String id = member.id();
+    if (!member.answers() && joins(member)) {
+      // It knows no users yet, and so not who asks.
+      return;
+    }
+    if (!member.text(RUNS).isEmpty()) {
+      problems.add(
+          "%s runs, but its status is not available: %s. If it was just started, ask again."
+              .formatted(id, member.failure()));
+      return;
+    }
+    if (!member.answers()) {
+      problems.add(
+          "%s does not answer at %s: %s. Check whether its machine and its process run. It catches up automatically."
+              .formatted(id, member.address(), member.failure()));
+      return;
+    }
+    if (!member.text("rebuild").isEmpty()) {
+      problems.add(
+          "%s is copying the state of another node: %s. It serves again afterwards."
+              .formatted(id, member.text("rebuild")));
+    } else if (!member.serves() && !member.text("fault").equals(member.text("members.trouble"))) {
+      problems.add(
+          "%s is out of service: %s. Its log has more details. If it does not recover, stop it, run 'lockstep rebuild', and start it again."
+              .formatted(id, member.text("fault")));
+    }
+    if (!member.text("divergence").isEmpty()) {
+      String kept = member.text("condemned.directory");
+      problems.add(
+          "%s has diverged: %s. See 'Examine a diverged node' in OPERATIONS.md.%s"
+              .formatted(
+                  id,
+                  member.text("divergence"),
+                  kept.isEmpty() ? "" : " Then delete " + kept + "."));
+    }
+    if (!member.text("disk.full").isEmpty()) {
+      problems.add(
+          "The disk of %s is full: %s. Free some space; it continues automatically."
+              .formatted(id, member.text("disk.full")));
+    }
+    if (member.serves() && !joins(member) && behind(member) > BEHIND_MAX) {
+      problems.add(
+          String.format(
+              Locale.ROOT,
+              "%s is %,d log entries behind. It catches up automatically. If the number grows, its"
+                  + " disk or network is too slow.",
+              id,
+              behind(member)));
+    }
+    if (!member.text("snapshot.failure").isEmpty()) {
+      problems.add(
+          "%s cannot take snapshots, so its log grows: %s."
+              .formatted(id, member.text("snapshot.failure")));
+    }
+    String archiveFails = member.text("archive.failure");
+    if (!archiveFails.isEmpty() || member.number("archive.lagMillis") > ARCHIVE_LAG_MILLIS_MAX) {
+      problems.add(
+          "%s does not archive: %s. Until it does, later moments cannot be restored from its archive."
+              .formatted(
+                  id,
+                  archiveFails.isEmpty()
+                      ? "it is %d s behind".formatted(member.number("archive.lagMillis") / 1_000)
+                      : archiveFails));
+    }
+    if (!member.text("members.trouble").isEmpty()) {
+      problems.add("%s: %s.".formatted(id, member.text("members.trouble")));
+    }
+  }
+}

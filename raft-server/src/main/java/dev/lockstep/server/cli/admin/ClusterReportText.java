@@ -1,0 +1,126 @@
+package dev.lockstep.server.cli.admin;
+
+import dev.lockstep.server.cli.admin.ClusterReport.Member;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Writes a report for people, and for programs. */
+final class ClusterReportText {
+  private static final List<String> HEADER =
+      List.of("NODE", "ADDRESS", "IS", "APPLIED", "BEHIND", "CLIENTS", "UP");
+
+  private ClusterReportText() {}
+
+  static List<String> forPeople(ClusterReport report) {
+    List<List<String>> rows = new ArrayList<>(List.of(HEADER));
+    report.members().forEach(member -> rows.add(row(report, member)));
+    int[] widths = new int[HEADER.size()];
+    for (List<String> row : rows) {
+      Arrays.setAll(widths, i -> Math.max(widths[i], row.get(i).length()));
+    }
+    List<String> lines = new ArrayList<>(List.of(report.summary(), ""));
+    for (List<String> row : rows) {
+      StringBuilder line = new StringBuilder();
+      for (int i = 0; i < widths.length; i++) {
+        String blanks = " ".repeat(widths[i] - row.get(i).length());
+        // Texts stand at the left, numbers at the right.
+        line.append("  ").append(i < 3 ? row.get(i) + blanks : blanks + row.get(i));
+      }
+      lines.add(line.toString().stripTrailing());
+    }
+    List<String> problems = report.problems();
+    if (!problems.isEmpty()) {
+      lines.add("");
+      problems.forEach(problem -> lines.add("! " + problem));
+    }
+    return lines;
+  }
+
+  private static List<String> row(ClusterReport report, Member member) {
+    if (!member.answers()) {
+      String is = report.joins(member) ? "joins" : "NO ANSWER";
+      return List.of(member.id(), member.address(), is, "", "", "", "");
+    }
+    return List.of(
+        member.id(),
+        member.address(),
+        report.joins(member)
+            ? "joins"
+            : member.serves() ? member.text("role").toLowerCase(Locale.ROOT) : "OUT OF SERVICE",
+        grouped(member.number("applied.index")),
+        grouped(report.behind(member)),
+        grouped(member.number("connections")),
+        duration(member.number("uptime.seconds")));
+  }
+
+  private static String grouped(long number) {
+    return String.format(Locale.ROOT, "%,d", number);
+  }
+
+  /** In the greatest unit of which there are two. */
+  static String duration(long seconds) {
+    if (seconds < 120) {
+      return seconds + " s";
+    }
+    if (seconds < 7_200) {
+      return seconds / 60 + " min";
+    }
+    return seconds < 172_800 ? seconds / 3_600 + " h" : seconds / 86_400 + " days";
+  }
+
+  static String json(ClusterReport report) {
+    return "{\"takesWrites\":"
+        + report.takesWrites()
+        + ",\"leader\":"
+        + report.leader().map(leader -> quoted(leader.id())).orElse("null")
+        + ",\"nodesThatMayFail\":"
+        + Math.max(0, report.spare())
+        + ",\"problems\":"
+        + report.problems().stream()
+            .map(ClusterReportText::quoted)
+            .collect(Collectors.joining(",", "[", "]"))
+        + ",\"nodes\":"
+        + report.members().stream()
+            .map(member -> json(report, member))
+            .collect(Collectors.joining(",\n", "[\n", "\n]"))
+        + "}";
+  }
+
+  private static String json(ClusterReport report, Member member) {
+    return "{\"node\":"
+        + quoted(member.id())
+        + ",\"address\":"
+        + quoted(member.address())
+        + ",\"answers\":"
+        + member.answers()
+        + (member.answers()
+            ? ",\"behind\":" + report.behind(member) + ",\"status\":" + json(member.values())
+            : ",\"failure\":" + quoted(member.failure()))
+        + "}";
+  }
+
+  private static String json(Map<String, String> values) {
+    return values.entrySet().stream()
+        .map(value -> quoted(value.getKey()) + ":" + quoted(value.getValue()))
+        .collect(Collectors.joining(",", "{", "}"));
+  }
+
+  private static String quoted(String text) {
+    StringBuilder json = new StringBuilder("\"");
+    text.chars()
+        .forEach(
+            character -> {
+              if (character < ' ') {
+                json.append("\\u%04x".formatted(character));
+              } else {
+                json.append(character == '"' || character == '\\' ? "\\" : "");
+                json.append((char) character);
+              }
+            });
+    return json.append('"').toString();
+  }
+}

@@ -1,0 +1,70 @@
+package dev.lockstep.server.cli.admin;
+
+import dev.lockstep.server.node.NodeConfig;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The options that say which node a new cluster begins with. */
+public final class NewNodeFlags {
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description = "The node's data directory: empty, or not there yet.")
+  private Path data;
+
+  @Option(
+      names = "--cluster",
+      paramLabel = "NAME",
+      description =
+          "Name of the new cluster. Nodes of an old cluster with the same name do not take part in"
+              + " it.")
+  private String cluster;
+
+  @Option(names = "--node", paramLabel = "ID", description = "Id of the new cluster's first node.")
+  private String id;
+
+  @Option(
+      names = "--address",
+      paramLabel = "HOST:RAFTPORT:CLIENTPORT",
+      description = "Where other nodes and clients will reach it.")
+  private String address;
+
+  @Option(
+      names = "--database",
+      paramLabel = "NAME",
+      description = "Name of the database. Default: the one it had.")
+  private String database;
+
+  /** Whether a node is wanted. */
+  public boolean isGiven() {
+    return data != null || cluster != null || id != null || address != null;
+  }
+
+  /** The directory in which the data directory is or will be; null if there is none. */
+  public Path besideData() {
+    return data == null ? null : data.toAbsolutePath().getParent();
+  }
+
+  /**
+   * The node's configuration.
+   *
+   * @param formerDatabase the name that the database has if the options give none
+   * @throws IllegalArgumentException if an option is missing or wrong; the message names it
+   */
+  public NodeConfig config(String formerDatabase) {
+    require("--data", data);
+    require("--cluster", cluster);
+    require("--node", id);
+    require("--address", address);
+    NodeConfig.Member self = NodeConfig.Member.parse(id + "=" + address);
+    return new NodeConfig(cluster, self.id(), List.of(self), data)
+        .withDatabase(database == null ? formerDatabase : database);
+  }
+
+  private static void require(String name, Object value) {
+    if (value == null) {
+      throw new IllegalArgumentException("Missing required option: '" + name + "'");
+    }
+  }
+}

@@ -1,0 +1,291 @@
+package dev.lockstep.server.cli.admin;
+
+import dev.lockstep.server.backup.ArchiveSurvey;
+import dev.lockstep.server.backup.BackupException;
+import dev.lockstep.server.backup.BackupFile;
+import dev.lockstep.server.backup.BackupManifest;
+import dev.lockstep.server.backup.BackupSource;
+import dev.lockstep.server.backup.PointInTime;
+import dev.lockstep.server.backup.Verification;
+import dev.lockstep.server.cli.common.ExitCodes;
+import dev.lockstep.server.cli.common.ProgressLine;
+import dev.lockstep.server.cli.common.SqliteLibrary;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.runtime.NewCluster;
+import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.NewerFormatException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Makes the first node of a new cluster from a backup. */
+@Command(
+    name = "restore",
+    description = {
+      "Creates the data directory of the first node of a new cluster from a backup. Start this"
+          + " node, and let others join it.",
+      "",
+      "Until others join, this node is the whole cluster. Nodes of the old cluster do not take part"
+          + " in it."
+    },
+    footer = {
+      "",
+      "Example:",
+      "  lockstep restore shop-monday.db --verify",
+      "  lockstep restore shop-monday.db --data data/n1 --cluster shop \\",
+      "    --node n1 --address db1:7410:7400",
+      "  lockstep restore --archive /backup --to-time 2026-11-28T14:05:00Z --data data/n1 \\",
+      "    --cluster shop --node n1 --address db1:7410:7400",
+      "  lockstep restore s3://backups/shop-monday.db --verify"
+    },
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:done",
+      "1:the backup is damaged or cannot be restored; the directory is unchanged",
+      "2:wrong options",
+      "4:the data directory is not empty, or in use"
+    })
+public final class RestoreCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      paramLabel = "FILE",
+      arity = "0..1",
+      description = "The backup, also s3://BUCKET/PATH; its manifest is beside it.")
+  private String file;
+
+  @Option(
+      names = "--archive",
+      paramLabel = "DIR",
+      description =
+          "Restore from an archive that nodes have written ('lockstep start --archive'): up to its"
+              + " end, or to one of the following.")
+  private String archive;
+
+  @Option(
+      names = "--to-time",
+      paramLabel = "TIME",
+      description =
+          "Leave out everything after this moment, such as 2026-11-28T14:05:00Z or"
+              + " 2026-11-28T15:05:00+01:00.")
+  private String toTime;
+
+  @Option(
+      names = "--to-index",
+      paramLabel = "N",
+      description = "Leave out everything after this entry of the log.")
+  private Long toIndex;
+
+  @Option(
+      names = "--verify",
+      description =
+          "Only check the backup: its checksum, SQLite's integrity check, and for an archive"
+              + " whether entries are missing.")
+  private boolean verify;
+
+  @Option(
+      names = "--allow-other-sqlite",
+      description =
+          "Replay entries that have no digest of their result although they were archived with"
+              + " another version of SQLite. The data may differ from the cluster's.")
+  private boolean allowOtherSqlite;
+
+  @Option(
+      names = "--ignore-digests",
+      description =
+          "Go on where the replay has other results than the archive. The data then differs from"
+              + " what the archiving node had.")
+  private boolean ignoreDigests;
+
+  @Mixin private NewNodeFlags node;
+
+  @Override
+  public Integer call() {
+    if (verify == node.isGiven()) {
+      throw wrong("give --verify, or the new node by --data, --cluster, --node and --address");
+    }
+    if ((file == null) == (archive == null)) {
+      throw wrong("give a FILE, or --archive");
+    }
+    if ((toTime != null || toIndex != null) && (archive == null || verify)) {
+      throw wrong("--to-time and --to-index are for a restore from an --archive");
+    }
+    if (verification() != Verification.STRICT && (archive == null || verify)) {
+      throw wrong("--allow-other-sqlite and --ignore-digests are for a restore from an --archive");
+    }
+    PointInTime.Target target = target();
+    try (BackupSource source = source()) {
+      Path besideData = node.besideData();
+      SqliteLibrary.require(besideData == null ? source.path() : besideData);
+      return restore(source, target);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+    } catch (IOException e) {
+      return failed(e.getMessage(), ExitCodes.FAILED);
+    }
+  }
+
+  private BackupSource source() throws IOException {
+    return archive == null
+        ? BackupSource.ofFile(file, room())
+        : BackupSource.ofArchive(archive, room());
+  }
+
+  /** For what comes from a store: on the data directory's disk, if this account may write there. */
+  private Path room() {
+    Path parent = node.isGiven() ? node.besideData() : null;
+    return parent != null && Files.isWritable(parent)
+        ? parent
+        : Path.of(System.getProperty("java.io.tmpdir"));
+  }
+
+  private int restore(BackupSource source, PointInTime.Target target) {
+    ProgressLine progress = new ProgressLine(spec.commandLine().getErr(), System.console() != null);
+    try {
+      String done;
+      if (archive == null) {
+        done = ofFile(source, progress);
+      } else if (verify) {
+        done =
+            ArchiveSurvey.of(source.path(), source, what -> progress.at(source.inWords(what), ""));
+      } else {
+        done = ofArchive(source, target, progress);
+      }
+      progress.end();
+      spec.commandLine().getOut().println(source.inWords(done));
+      return ExitCodes.OK;
+    } catch (ParameterException e) {
+      throw e;
+    } catch (NodeStartException e) {
+      progress.end();
+      return failed(source.inWords(e.getMessage()), ExitCodes.of(e));
+    } catch (IOException | SQLException | RuntimeException e) {
+      progress.end();
+      return failed(source.inWords(e.getMessage()), ExitCodes.FAILED);
+    }
+  }
+
+  private String ofFile(BackupSource source, ProgressLine progress)
+      throws IOException, SQLException, NodeStartException {
+    BackupFile backup = BackupFile.open(source.path());
+    NodeConfig config = verify ? null : config(backup.manifest());
+    progress.at("checking the backup", "");
+    source.fetch(backup.file());
+    backup.verify();
+    if (verify) {
+      return backup.file() + " is whole" + upTo(backup.manifest().state());
+    }
+    progress.at("writing the node's data directory", "");
+    try {
+      NewCluster.create(config, target -> Files.copy(backup.file(), target));
+      // The new log of a plain file begins at 1, which would read like a loss.
+      return made(config, backup.manifest().state());
+    } catch (NewerFormatException e) {
+      throw new BackupException(
+          file
+              + " was made by Lockstep "
+              + backup.manifest().lockstepVersion()
+              + ": "
+              + e.getMessage(),
+          e);
+    }
+  }
+
+  private String ofArchive(BackupSource source, PointInTime.Target target, ProgressLine progress)
+      throws IOException, SQLException, NodeStartException {
+    PointInTime moment =
+        new PointInTime(
+            source.path(),
+            source,
+            target,
+            verification(),
+            state ->
+                progress.at(
+                    "applying log entries", ": at index " + state.index() + ", " + timeOf(state)));
+    List<BackupFile> bases = moment.bases();
+    NodeConfig config = config(bases.get(0).manifest());
+    progress.at("checking the base backup", "");
+    return made(config, NewCluster.create(config, made -> moment.run(bases, made)));
+  }
+
+  private Verification verification() {
+    if (ignoreDigests) {
+      return Verification.IGNORE_DIGESTS;
+    }
+    return allowOtherSqlite ? Verification.ALLOW_OTHER_SQLITE : Verification.STRICT;
+  }
+
+  private PointInTime.Target target() {
+    if (toTime != null && toIndex != null) {
+      throw wrong("give --to-time or --to-index, not both");
+    }
+    if (toIndex != null) {
+      return PointInTime.Target.index(toIndex);
+    }
+    if (toTime == null) {
+      return PointInTime.Target.LATEST;
+    }
+    try {
+      return PointInTime.Target.time(OffsetDateTime.parse(toTime).toInstant());
+    } catch (DateTimeParseException e) {
+      throw wrong(
+          "--to-time '"
+              + toTime
+              + "' is not a time with its zone, such as 2026-11-28T14:05:00Z or"
+              + " 2026-11-28T15:05:00+01:00");
+    }
+  }
+
+  private static String made(NodeConfig config, AppliedState state) {
+    return config.dataDirectory()
+        + " is node "
+        + config.node()
+        + " of cluster "
+        + config.cluster()
+        + " now"
+        + upTo(state);
+  }
+
+  private static String upTo(AppliedState state) {
+    return ", with everything up to index "
+        + state.index()
+        + (state.clockMillis() == 0 ? "" : ", " + timeOf(state));
+  }
+
+  private static Instant timeOf(AppliedState state) {
+    return Instant.ofEpochMilli(state.clockMillis());
+  }
+
+  private ParameterException wrong(String why) {
+    return new ParameterException(spec.commandLine(), why);
+  }
+
+  private NodeConfig config(BackupManifest manifest) {
+    try {
+      return node.config(manifest.database());
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+    }
+  }
+
+  private int failed(String why, int exitCode) {
+    spec.commandLine().getErr().println("lockstep: " + why);
+    return exitCode;
+  }
+}

@@ -1,0 +1,193 @@
+package dev.lockstep.server.cli.admin;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.cli.common.Addresses;
+import dev.lockstep.server.cli.common.AdminLoginFlags;
+import dev.lockstep.server.cli.common.ExitCodes;
+import dev.lockstep.server.cli.common.NodeAnswer;
+import dev.lockstep.server.cli.common.Range;
+import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.admin.AdminClient;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Asks all nodes how they are. */
+@Command(
+    name = "status",
+    description =
+        "Shows the state of a cluster: the leader, nodes that are behind, problems, and what to do"
+            + " about them.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:all is well",
+      "1:there is a problem, or no node answers; with --raw: the node is out of service"
+    },
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  lockstep status db1:7400",
+      "  lockstep status db1:7400,db2:7400 --json",
+      "  lockstep status db1:7400 --raw | grep applied.index"
+    })
+public final class StatusCommand implements Callable<Integer> {
+  /** A node's status, and who it says that the members are. */
+  private record Answer(Topology topology, Map<String, String> values) {}
+
+  /** Whoever answers later says nothing exact about its clock. */
+  private static final long TRIP_MILLIS_MAX = 1_000;
+
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      paramLabel = "HOST:PORT",
+      split = ",",
+      arity = "1",
+      description = "Address for clients of any node, or of several. The others are found from it.")
+  private List<String> addresses;
+
+  @Option(names = "--json", description = "Prints everything as JSON, for programs.")
+  private boolean json;
+
+  @Option(
+      names = "--raw",
+      description = "Prints the status of this one node, as lines of the form name: value.")
+  private boolean raw;
+
+  @Option(
+      names = "--timeout-millis",
+      defaultValue = "5000",
+      paramLabel = "MS",
+      description = "Time for the answer of a node. Default: ${DEFAULT-VALUE}.")
+  private int timeoutMillis;
+
+  @Mixin private AdminLoginFlags flags;
+
+  /** Read once, for all nodes. */
+  private PeerLogin login;
+
+  @Override
+  public Integer call() {
+    Range.checkTimeout(spec.commandLine(), timeoutMillis);
+    List<InetSocketAddress> nodes =
+        addresses.stream().map(address -> Addresses.parse(spec.commandLine(), address)).toList();
+    try {
+      login = flags.open();
+    } catch (IOException e) {
+      return failed(e.getMessage());
+    }
+    List<String> failures = new ArrayList<>();
+    for (int i = 0; i < nodes.size(); i++) {
+      try {
+        return print(ask(nodes.get(i).getHostString(), nodes.get(i).getPort()));
+      } catch (IOException e) {
+        failures.add(addresses.get(i) + ": " + reason(e, addresses.get(i)));
+      }
+    }
+    return failed(String.join("; ", failures));
+  }
+
+  private int failed(String why) {
+    spec.commandLine().getErr().println("lockstep: " + why);
+    return ExitCodes.FAILED;
+  }
+
+  private int print(Answer first) {
+    PrintWriter out = spec.commandLine().getOut();
+    if (raw) {
+      first.values().forEach((name, value) -> out.println(name + ": " + value));
+      out.flush();
+      return first.values().getOrDefault("fault", "").isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
+    }
+    ClusterReport report = report(first.topology().members());
+    if (json) {
+      out.println(ClusterReportText.json(report));
+    } else {
+      ClusterReportText.forPeople(report).forEach(out::println);
+    }
+    out.flush();
+    return report.problems().isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
+  }
+
+  /** Asks all at once: one that is gone must not delay the others. */
+  private ClusterReport report(List<Topology.Member> members) {
+    ExecutorService threads = Executors.newFixedThreadPool(Math.max(1, members.size()));
+    try {
+      return new ClusterReport(
+          members.stream()
+              .map(member -> CompletableFuture.supplyAsync(() -> ask(member), threads))
+              .toList()
+              .stream()
+              .map(CompletableFuture::join)
+              .toList());
+    } finally {
+      threads.shutdown();
+    }
+  }
+
+  private ClusterReport.Member ask(Topology.Member member) {
+    String address = Addresses.text(member.host(), member.port());
+    try {
+      long askedNanos = System.nanoTime();
+      Map<String, String> values = new LinkedHashMap<>(ask(member.host(), member.port()).values());
+      long tripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
+      NodeAnswer answer =
+          new NodeAnswer(values, System.currentTimeMillis() - tripMillis / 2, tripMillis);
+      if (tripMillis < TRIP_MILLIS_MAX) {
+        values.put(ClockReport.OFFSET, String.valueOf(answer.clockAheadMillis()));
+      }
+      return new ClusterReport.Member(member.nodeId(), address, values, "");
+    } catch (AdminClient.RefusedException e) {
+      Map<String, String> runs = Map.of(ClusterReport.RUNS, "true");
+      return new ClusterReport.Member(member.nodeId(), address, runs, reason(e, address));
+    } catch (IOException e) {
+      return new ClusterReport.Member(member.nodeId(), address, Map.of(), reason(e, address));
+    }
+  }
+
+  private Answer ask(String host, int port) throws IOException {
+    if (new InetSocketAddress(host, port).isUnresolved()) {
+      throw new IOException("unknown host");
+    }
+    // Without a database: whatever the node keeps, it answers.
+    AdminClient.Opened opened = AdminClient.open(login, host, port, "", timeoutMillis);
+    try (AdminClient client = opened.client()) {
+      return new Answer(
+          opened.welcome().topology(),
+          client.ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus()).values());
+    }
+  }
+
+  private static String reason(IOException failure, String address) {
+    if (failure instanceof EOFException) {
+      return "the connection was closed before the answer came; is this the port for clients?";
+    }
+    String message = String.valueOf(failure.getMessage());
+    // An IPv6 address may stand there without brackets.
+    for (String where : List.of(address + ": ", address.replaceAll("[\\[\\]]", "") + ": ")) {
+      if (message.startsWith(where)) {
+        return message.substring(where.length());
+      }
+    }
+    return message;
+  }
+}

@@ -1,0 +1,135 @@
+package dev.lockstep.server.cli.admin;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.cli.common.Addresses;
+import dev.lockstep.server.cli.common.AdminLoginFlags;
+import dev.lockstep.server.cli.common.DatabaseFlag;
+import dev.lockstep.server.cli.common.ExitCodes;
+import dev.lockstep.server.cli.common.Range;
+import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.admin.ContentVerification;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Compares the content of all nodes. */
+@Command(
+    name = "verify",
+    description =
+        "Compares the whole content of all nodes at one log index, while they continue to serve."
+            + " Shows the first row that differs.",
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:the content is the same",
+      "1:it differs; the message says where",
+      "2:it could not be compared, or not on all nodes; the message says why"
+    })
+public final class VerifyCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      paramLabel = "HOST:PORT",
+      description = "Address for clients of any node. The others are found from it.")
+  private String address;
+
+  @Mixin private DatabaseFlag database;
+
+  @Option(
+      names = "--timeout-millis",
+      defaultValue = "30000",
+      paramLabel = "MS",
+      description = "Time for each answer of a node. Default: ${DEFAULT-VALUE}.")
+  private int timeoutMillis;
+
+  @Mixin private AdminLoginFlags login;
+  private PeerLogin opened;
+
+  /** Why nodes are left out, by their ids. */
+  private final Map<String, String> missing = new TreeMap<>();
+
+  @Override
+  public Integer call() {
+    PrintWriter out = spec.commandLine().getOut();
+    Range.checkTimeout(spec.commandLine(), timeoutMillis);
+    InetSocketAddress first = Addresses.parse(spec.commandLine(), address);
+    Map<String, AdminClient> nodes = new TreeMap<>();
+    try {
+      opened = login.open();
+      long index = fix(first, nodes);
+      ContentVerification.Outcome outcome = new ContentVerification(nodes, index).run();
+      out.println(outcome.text());
+      out.flush();
+      missing.forEach(
+          (node, why) ->
+              spec.commandLine()
+                  .getErr()
+                  .println("lockstep: " + node + " was not compared: " + why));
+      if (!outcome.same()) {
+        return ExitCodes.FAILED;
+      }
+      return missing.isEmpty() ? ExitCodes.OK : ExitCodes.USAGE;
+    } catch (IOException e) {
+      spec.commandLine()
+          .getErr()
+          .println("lockstep: the nodes could not be compared: " + e.getMessage());
+      return ExitCodes.USAGE;
+    } finally {
+      nodes.values().forEach(VerifyCommand::close);
+    }
+  }
+
+  /** Connects to all nodes that answer, and has the content fixed. */
+  private long fix(InetSocketAddress first, Map<String, AdminClient> nodes) throws IOException {
+    Topology topology;
+    AdminClient.Opened opened = open(first.getHostString(), first.getPort());
+    try (AdminClient client = opened.client()) {
+      topology = opened.welcome().topology();
+    }
+    for (Topology.Member member : topology.members()) {
+      try {
+        nodes.put(member.nodeId(), open(member.host(), member.port()).client());
+      } catch (IOException e) {
+        missing.put(member.nodeId(), e.getMessage());
+      }
+    }
+    if (nodes.size() < 2 && !missing.isEmpty()) {
+      throw new IOException("too few nodes answer: " + String.join("; ", missing.values()));
+    }
+    AdminClient leader = nodes.get(topology.leader());
+    if (leader == null) {
+      throw new IOException("there is no leader at the moment");
+    }
+    return leader.ask(ServerMessage.Done.class, new ClientMessage.FixState()).appliedIndex();
+  }
+
+  private AdminClient.Opened open(String host, int port) throws IOException {
+    try {
+      return AdminClient.open(opened, host, port, database.name(), timeoutMillis);
+    } catch (AdminClient.RefusedException e) {
+      throw e;
+    } catch (IOException e) {
+      throw new IOException(host + ":" + port + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static void close(AdminClient client) {
+    try {
+      client.close();
+    } catch (IOException e) {
+      // The process ends anyway.
+    }
+  }
+}

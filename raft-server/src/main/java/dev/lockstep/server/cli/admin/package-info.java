@@ -1,0 +1,2 @@
+/** The operators' commands: status, members, backup, restore and repair. */
+package dev.lockstep.server.cli.admin;

@@ -1,0 +1,79 @@
+package dev.lockstep.server.cli.common;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Whether Java has understood the arguments. It decodes them as the locale says, and puts U+FFFD
+ * where it does not know what to do: a text, or the name of a file, that nobody has given.
+ */
+public final class ArgumentEncoding {
+  static final String ADVICE = "it is not in UTF-8, or the locale is not: set LC_ALL=C.UTF-8";
+
+  private static final char UNKNOWN = '\uFFFD';
+
+  /** Where Linux has them as they were given. */
+  private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
+
+  private ArgumentEncoding() {}
+
+  /** Whether characters may have been lost; whoever gives U+FFFD itself is rare. */
+  static boolean isDoubtful(String text) {
+    return text.indexOf(UNKNOWN) >= 0;
+  }
+
+  /** What is wrong with the arguments of this process; empty if nothing is. */
+  public static Optional<String> misread(String... args) {
+    byte[] given = new byte[0];
+    try {
+      given = Files.readAllBytes(COMMAND_LINE);
+    } catch (IOException e) {
+      // Another system: what is doubtful is refused then.
+    }
+    return misread(given, args);
+  }
+
+  /**
+   * As above.
+   *
+   * @param given the command line in bytes, a zero behind each argument; empty if nobody knows
+   */
+  static Optional<String> misread(byte[] given, String... args) {
+    List<String> meant = decode(given);
+    int others = meant.size() - args.length;
+    for (int i = 0; i < args.length; i++) {
+      if (isDoubtful(args[i]) && (others < 0 || !args[i].equals(meant.get(others + i)))) {
+        return Optional.of("argument " + (i + 1) + " was not understood: " + ADVICE);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The arguments by UTF-8; the empty text for one that is something else. */
+  private static List<String> decode(byte[] given) {
+    List<String> texts = new ArrayList<>();
+    int start = 0;
+    for (int i = 0; i < given.length; i++) {
+      if (given[i] == 0) {
+        texts.add(decode(ByteBuffer.wrap(given, start, i - start)));
+        start = i + 1;
+      }
+    }
+    return texts;
+  }
+
+  private static String decode(ByteBuffer bytes) {
+    try {
+      return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+    } catch (CharacterCodingException e) {
+      return "";
+    }
+  }
+}

@@ -1,0 +1,39 @@
+package dev.lockstep.server.cli.common;
+
+import dev.lockstep.server.node.NodeStartException;
+
+/** What the process ends with. */
+public final class ExitCodes {
+  public static final int OK = 0;
+
+  /** It did not work; the message says why. */
+  public static final int FAILED = 1;
+
+  /** Wrong options or values; picocli's own code. */
+  public static final int USAGE = 2;
+
+  /** A port is in use, or the address is not this machine's. */
+  static final int ADDRESS_NOT_AVAILABLE = 3;
+
+  /**
+   * The data directory is another node's, a removed one's, or in use; or it or the cluster is of a
+   * newer format.
+   */
+  static final int DATA_DIRECTORY = 4;
+
+  /**
+   * The node's certificate or key cannot be used now: it has expired, is not valid yet because the
+   * clock is not set, or is being replaced. To be tried again.
+   */
+  public static final int CERTIFICATE = 5;
+
+  private ExitCodes() {}
+
+  public static int of(NodeStartException failure) {
+    return switch (failure.reason()) {
+      case FOREIGN_DATA_DIRECTORY, NEWER_FORMAT, DATA_DIRECTORY_IN_USE, REMOVED -> DATA_DIRECTORY;
+      case ADDRESS_NOT_AVAILABLE -> ADDRESS_NOT_AVAILABLE;
+      case FAILED -> FAILED;
+    };
+  }
+}

@@ -1,0 +1,73 @@
+package dev.lockstep.server.cli.common;
+
+import java.io.PrintWriter;
+import java.util.Locale;
+
+/**
+ * Tells a person how far something is: a line that is written over in a terminal, a line now and
+ * then elsewhere. For one thread.
+ */
+public final class ProgressLine {
+  private static final long TERMINAL_NANOS = 200_000_000L;
+  private static final long FILE_NANOS = 10_000_000_000L;
+  private static final int WIDTH = 78;
+  private static final double MIB = 1 << 20;
+
+  private final PrintWriter out;
+  private final boolean terminal;
+  private String last = "";
+  private long lastNanos;
+  private boolean open;
+
+  public ProgressLine(PrintWriter out, boolean terminal) {
+    this.out = out;
+    this.terminal = terminal;
+  }
+
+  /**
+   * Says how far it is.
+   *
+   * @param done bytes; with a total of 0 there is nothing to count
+   */
+  public void bytes(String doing, long done, long total) {
+    at(
+        doing,
+        total == 0
+            ? ""
+            : String.format(
+                Locale.ROOT,
+                ": %.1f of %.1f MiB, %d %%",
+                done / MIB,
+                total / MIB,
+                100 * done / total));
+  }
+
+  /** Says how far it is in any words. */
+  public void at(String doing, String how) {
+    long now = System.nanoTime();
+    boolean changed = !doing.equals(last);
+    if (!changed && now - lastNanos < (terminal ? TERMINAL_NANOS : FILE_NANOS)) {
+      return;
+    }
+    last = doing;
+    lastNanos = now;
+    String text = doing + how;
+    if (terminal) {
+      out.print("\r" + text + " ".repeat(Math.max(0, WIDTH - text.length())));
+      open = true;
+    } else {
+      out.println(text);
+    }
+    out.flush();
+  }
+
+  /** Ends the line, so that something else can be printed. */
+  public void end() {
+    if (open) {
+      out.print("\r" + " ".repeat(WIDTH) + "\r");
+      out.flush();
+      open = false;
+    }
+    last = "";
+  }
+}

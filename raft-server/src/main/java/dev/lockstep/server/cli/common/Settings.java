@@ -1,0 +1,227 @@
+package dev.lockstep.server.cli.common;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.IDefaultValueProvider;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+
+/**
+ * What the options of {@code start} are if they are not given as flags. Each has a variable of the
+ * environment and a name in the file of {@code --config}: {@code --checkpoint-millis} is {@code
+ * LOCKSTEP_CHECKPOINT_MILLIS} and {@code checkpoint-millis}. A flag counts more than the
+ * environment, and it overrides the file. An empty value is as good as none.
+ */
+public final class Settings implements IDefaultValueProvider {
+  /** Names the file. */
+  public static final String FLAG = "--config";
+
+  private static final String PREFIX = "LOCKSTEP_";
+
+  /** What Kubernetes sets in each pod if there is a service named lockstep…; not meant for us. */
+  private static final Pattern OF_KUBERNETES =
+      Pattern.compile("LOCKSTEP_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT(_\\d+_\\w+)?)");
+
+  /**
+   * Of other commands, and where many have a program's directory: whoever sets them for a shell may
+   * start nodes there.
+   */
+  private static final Set<String> OF_OTHERS = Set.of("LOCKSTEP_URL", "LOCKSTEP_HOME");
+
+  private final Map<String, Setting> byOption;
+
+  private Settings(Map<String, Setting> byOption) {
+    this.byOption = byOption;
+  }
+
+  /**
+   * Reads the environment and, if the arguments or the environment name one, the file.
+   *
+   * @param command the command whose options they are
+   * @throws ParameterException if there is something that is no option of the command
+   */
+  public static Settings read(
+      CommandLine command, List<String> args, Map<String, String> environment) {
+    Map<String, Setting> fromEnvironment = environment(command, environment);
+    Map<String, Setting> all = new HashMap<>();
+    String file =
+        Optional.ofNullable(flag(args))
+            .or(() -> Optional.ofNullable(fromEnvironment.get(FLAG)).map(Setting::value))
+            .orElse("");
+    if (!file.isEmpty()) {
+      all.putAll(file(command, Path.of(file)));
+    }
+    all.putAll(fromEnvironment);
+    return new Settings(all);
+  }
+
+  /** Picocli asks for the values before it looks at the flags, so the file's name is found here. */
+  private static String flag(List<String> args) {
+    for (int i = 0; i < args.size(); i++) {
+      if (args.get(i).startsWith(FLAG + "=")) {
+        return args.get(i).substring(FLAG.length() + 1);
+      }
+      if (args.get(i).equals(FLAG) && i + 1 < args.size()) {
+        return args.get(i + 1);
+      }
+    }
+    return null;
+  }
+
+  private static Map<String, Setting> environment(
+      CommandLine command, Map<String, String> environment) {
+    Map<String, Setting> settings = new HashMap<>();
+    new TreeMap<>(environment)
+        .forEach(
+            (variable, value) -> {
+              if (!variable.startsWith(PREFIX) || value.isBlank()) {
+                return;
+              }
+              String option =
+                  "--"
+                      + variable
+                          .substring(PREFIX.length())
+                          .toLowerCase(Locale.ROOT)
+                          .replace('_', '-');
+              if (ArgumentEncoding.isDoubtful(value)) {
+                throw new ParameterException(
+                    command,
+                    "variable "
+                        + variable
+                        + " of the environment was not understood: "
+                        + ArgumentEncoding.ADVICE);
+              }
+              if (isSetting(command, option)) {
+                settings.put(
+                    option,
+                    new Setting(value.strip(), "variable " + variable + " of the environment"));
+              } else if (!OF_OTHERS.contains(variable)
+                  && !OF_KUBERNETES.matcher(variable).matches()) {
+                throw unknown(
+                    command,
+                    "variable " + variable + " of the environment",
+                    option,
+                    Settings::variable);
+              }
+            });
+    return settings;
+  }
+
+  private static Map<String, Setting> file(CommandLine command, Path file) {
+    Map<String, Setting> settings = new HashMap<>();
+    try {
+      SettingsFile.read(file)
+          .forEach(
+              (name, setting) -> {
+                String option = "--" + name;
+                if (!isSetting(command, option) || option.equals(FLAG)) {
+                  throw unknown(
+                      command,
+                      setting.origin() + ": '" + name + "'",
+                      option,
+                      nearest -> nearest.substring(2));
+                }
+                if (!setting.value().isEmpty()) {
+                  settings.put(option, setting);
+                }
+              });
+    } catch (IOException e) {
+      throw new ParameterException(command, e.getMessage(), e);
+    }
+    return settings;
+  }
+
+  private static ParameterException unknown(
+      CommandLine command, String what, String option, UnaryOperator<String> name) {
+    String nearest =
+        NearestName.of(option, settings(command).map(OptionSpec::longestName).toList())
+            .map(suggestion -> "; did you mean " + name.apply(suggestion) + "?")
+            .orElse("");
+    return new ParameterException(command, what + " is not a setting" + nearest);
+  }
+
+  private static boolean isSetting(CommandLine command, String option) {
+    return settings(command).anyMatch(setting -> setting.longestName().equals(option));
+  }
+
+  /** The options of a command that are settings: all but those for help. */
+  public static Stream<OptionSpec> settings(CommandLine command) {
+    return command.getCommandSpec().options().stream()
+        .filter(option -> !option.usageHelp() && !option.versionHelp());
+  }
+
+  /** The variable of the environment for an option. */
+  static String variable(String option) {
+    return PREFIX + option.substring(2).replace('-', '_').toUpperCase(Locale.ROOT);
+  }
+
+  /** What the option is; empty if neither the file nor the environment says. */
+  public Optional<String> value(String option) {
+    return Optional.ofNullable(byOption.get(option)).map(Setting::value);
+  }
+
+  @Override
+  public String defaultValue(ArgSpec argument) {
+    Setting setting = setting(argument);
+    return setting == null ? null : setting.value();
+  }
+
+  private Setting setting(ArgSpec argument) {
+    return argument instanceof OptionSpec option ? byOption.get(option.longestName()) : null;
+  }
+
+  /**
+   * Where the value stands that was refused; the empty text if it was given as a flag, or nobody
+   * can tell.
+   */
+  public String origin(ParameterException refused) {
+    ArgSpec argument = refused.getArgSpec();
+    if (argument != null) {
+      Setting setting = setting(argument);
+      return setting != null && setting.value().equals(refused.getValue()) ? setting.origin() : "";
+    }
+    CommandLine.ParseResult parsed = refused.getCommandLine().getParseResult();
+    if (refused.getCause() instanceof OutOfRangeException number) {
+      Setting setting = byOption.get(number.option());
+      return setting == null || parsed.hasMatchedOption(number.option()) ? "" : setting.origin();
+    }
+    // Refused when all were looked at together: the one that the message quotes.
+    List<String> quoted =
+        settings(refused.getCommandLine())
+            .filter(option -> isQuoted(refused.getMessage(), option, parsed))
+            .map(
+                option ->
+                    parsed.hasMatchedOption(option)
+                        ? ""
+                        : option.longestName().substring(2) + " at " + setting(option).origin())
+            .toList();
+    return quoted.size() == 1 ? quoted.get(0) : "";
+  }
+
+  private boolean isQuoted(String message, OptionSpec option, CommandLine.ParseResult parsed) {
+    List<String> values =
+        parsed.hasMatchedOption(option)
+            ? option.originalStringValues()
+            : setting(option) == null ? List.of() : List.of(setting(option).value());
+    return values.stream()
+        .flatMap(value -> Stream.of(value.split(",")))
+        .filter(value -> !value.isBlank())
+        .anyMatch(
+            value ->
+                Pattern.compile("(?<![\\w.-])" + Pattern.quote(value) + "(?![\\w-])")
+                    .matcher(message)
+                    .find());
+  }
+}

@@ -1,0 +1,76 @@
+package dev.lockstep.server.cli.common;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Reads a file of settings: lines of {@code name = value}, empty ones, and comments that begin with
+ * {@code #}. A value is everything behind the first {@code =}, without spaces around it; no
+ * character in it has a meaning, so that paths of any system can be written as they are.
+ */
+final class SettingsFile {
+  /** The file with all settings and their comments has less than a hundredth of it. */
+  static final int BYTES_MAX = 1 << 20;
+
+  private SettingsFile() {}
+
+  /**
+   * The settings by their names, in their order.
+   *
+   * @throws IOException if the file cannot be read, or a line is of another form; the message names
+   *     file and line
+   */
+  static Map<String, Setting> read(Path file) throws IOException {
+    Map<String, Setting> settings = new LinkedHashMap<>();
+    List<String> lines = lines(file);
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i).strip();
+      if (line.isEmpty() || line.startsWith("#")) {
+        continue;
+      }
+      String origin = file + ", line " + (i + 1);
+      int equals = line.indexOf('=');
+      if (equals < 0) {
+        // Not repeated: it may be a password, or the file may be that of one.
+        throw new IOException(origin + " is not of the form name = value");
+      }
+      String name = line.substring(0, equals).strip();
+      Setting setting = new Setting(line.substring(equals + 1).strip(), origin);
+      Setting earlier = settings.putIfAbsent(name, setting);
+      if (earlier != null) {
+        throw new IOException(origin + ": '" + name + "' is already set at " + earlier.origin());
+      }
+    }
+    return settings;
+  }
+
+  private static List<String> lines(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(BYTES_MAX + 1);
+      if (bytes.length > BYTES_MAX) {
+        throw new IOException("a file of settings has at most " + BYTES_MAX + " bytes");
+      }
+      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+      // Some editors begin a file with a byte order mark.
+      return (text.startsWith("\uFEFF") ? text.substring(1) : text).lines().toList();
+    } catch (NoSuchFileException e) {
+      throw new IOException("there is no file " + file, e);
+    } catch (CharacterCodingException e) {
+      throw new IOException(file + " is not in UTF-8", e);
+    } catch (AccessDeniedException e) {
+      throw new IOException("cannot read " + file + ": no permission", e);
+    } catch (IOException e) {
+      throw new IOException("cannot read " + file + ": " + e.getMessage(), e);
+    }
+  }
+}

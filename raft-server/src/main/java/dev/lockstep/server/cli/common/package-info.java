@@ -1,0 +1,2 @@
+/** What all commands share: flags, settings, exit codes and progress output. */
+package dev.lockstep.server.cli.common;

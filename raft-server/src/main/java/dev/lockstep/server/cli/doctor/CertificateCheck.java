@@ -1,0 +1,92 @@
+package dev.lockstep.server.cli.doctor;
+
+import dev.lockstep.server.cli.common.Findings;
+import dev.lockstep.server.tls.NodeTls;
+import dev.lockstep.server.tls.TlsException;
+import dev.lockstep.server.tls.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+
+/** Looks at the certificates of nodes, in files and as a running node shows them. */
+final class CertificateCheck {
+  private static final String SUBJECT = "certificate";
+  private static final Set<PosixFilePermission> OF_OTHERS =
+      Set.of(PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE);
+
+  private final Findings findings;
+  private final Instant now;
+
+  CertificateCheck(Findings findings, Instant now) {
+    this.findings = findings;
+    this.now = now;
+  }
+
+  /**
+   * Whether a node could use them, and for how long.
+   *
+   * @param host where others reach the node; the empty text if that is not known
+   */
+  void files(TlsFiles files, String host) {
+    try {
+      shown(SUBJECT, host, NodeTls.open(files).certificate());
+    } catch (TlsException e) {
+      findings.bad(
+          SUBJECT,
+          e.getMessage(),
+          "a node cannot start with these files, and a running one keeps the old ones until they"
+              + " expire; docs/SECURITY.md shows how to create them");
+    }
+  }
+
+  /** Whether only its owner and his group can read a file with a secret. */
+  void secret(Path file) {
+    try {
+      Set<PosixFilePermission> allowed = Files.getPosixFilePermissions(file);
+      if (allowed.stream().anyMatch(OF_OTHERS::contains)) {
+        findings.bad(
+            "secret",
+            file + " can be read by everybody on this machine",
+            "chmod o= " + file + ", and replace the file if somebody may have read it");
+      } else {
+        findings.good("secret", file + " cannot be read by others");
+      }
+    } catch (UnsupportedOperationException e) {
+      // Windows: the directory's rules count, which are not looked at.
+    } catch (IOException e) {
+      findings.bad("secret", file + " cannot be read: " + e, "the node must be able to read it");
+    }
+  }
+
+  /**
+   * A certificate that can be used.
+   *
+   * @param subject whose it is
+   * @param host where clients reach the node that shows it; the empty text if that is not known
+   */
+  void shown(String subject, String host, X509Certificate certificate) {
+    Instant end = certificate.getNotAfter().toInstant();
+    String text = "its certificate expires at " + end;
+    if (end.isBefore(now)) {
+      findings.bad(subject, text, "other nodes refuse it: replace the file");
+    } else if (end.isBefore(now.plus(NodeTls.WARN_BEFORE))) {
+      findings.warning(
+          subject,
+          text + ", in " + Duration.between(now, end).toDays() + " days",
+          "replace the files: the node reads them again automatically");
+    } else {
+      findings.good(subject, text);
+    }
+    if (!host.isEmpty() && !CertificateNames.isFor(certificate, host)) {
+      findings.warning(
+          subject,
+          "its certificate is for " + CertificateNames.of(certificate) + ", and not for " + host,
+          "clients with sslmode=verify-full refuse it: add " + host + " to subjectAltName");
+    }
+  }
+}

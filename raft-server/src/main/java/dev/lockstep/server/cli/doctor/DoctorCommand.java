@@ -1,0 +1,195 @@
+package dev.lockstep.server.cli.doctor;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.cli.common.Addresses;
+import dev.lockstep.server.cli.common.AdminLoginFlags;
+import dev.lockstep.server.cli.common.ExitCodes;
+import dev.lockstep.server.cli.common.Findings;
+import dev.lockstep.server.cli.common.NodeAnswer;
+import dev.lockstep.server.cli.common.Range;
+import dev.lockstep.server.cli.start.StartCommand;
+import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.admin.Diagnosis;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Looks for what makes nodes slow, or stops them, before it does. */
+@Command(
+    name = "doctor",
+    description =
+        "Checks this machine (--data), a node's settings (--config) or a running cluster"
+            + " (HOST:PORT), and says what to do about problems with disks, memory,"
+            + " addresses, certificates, the archive's store, clocks and versions.",
+    mixinStandardHelpOptions = true,
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {"0:no problem was found", "1:a problem was found"})
+public final class DoctorCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "HOST:PORT",
+      description = "Address for clients of any node. The others are found from it.")
+  private String address;
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description =
+          "A node's data directory, or the place for a new one. Its disk is measured with a small"
+              + " file.")
+  private Path data;
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description =
+          "A node's settings file. Its data directory, address, archive, certificate and secrets"
+              + " are checked. With HOST:PORT they are also used to ask the cluster.")
+  private Path config;
+
+  @Option(
+      names = "--timeout-millis",
+      defaultValue = "5000",
+      paramLabel = "MS",
+      description = "Time for each answer of a node. Default: ${DEFAULT-VALUE}.")
+  private int timeoutMillis;
+
+  @Mixin private AdminLoginFlags login;
+  private PeerLogin opened;
+
+  /** Null without {@code --config}. */
+  private NodeSettings settings;
+
+  /** As the last node that was asked knows them. */
+  private List<ClusterMember> members = List.of();
+
+  /** By the node, which ports of the others it reaches. */
+  private final Map<String, String> reach = new LinkedHashMap<>();
+
+  @Override
+  public Integer call() {
+    Range.checkTimeout(spec.commandLine(), timeoutMillis);
+    if (address == null && data == null && config == null) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "nothing to check: give --data DIR, --config FILE, HOST:PORT, or several of them");
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    Findings findings = new Findings(out);
+    if (config != null) {
+      settings =
+          NodeSettings.read(
+              spec.parent().subcommands().get(StartCommand.NAME), config.toAbsolutePath());
+    }
+    Path directory = data == null && settings != null ? settings.data() : data;
+    if (directory != null) {
+      new MachineCheck(findings).run(directory);
+    }
+    CertificateCheck certificates = new CertificateCheck(findings, Instant.now());
+    if (settings != null) {
+      if (address == null) {
+        new StartCheck(findings).run(settings);
+      }
+      if (settings.tls() != null) {
+        certificates.files(settings.tls(), settings.host());
+      }
+      settings.secrets().forEach(certificates::secret);
+    }
+    if (address != null) {
+      examineCluster(findings, certificates);
+    }
+    out.println(findings.summary());
+    out.flush();
+    return findings.bad() == 0 ? ExitCodes.OK : ExitCodes.FAILED;
+  }
+
+  private void examineCluster(Findings findings, CertificateCheck certificates) {
+    InetSocketAddress first = Addresses.parse(spec.commandLine(), address);
+    try {
+      opened = settings != null && !login.areGiven() ? settings.login() : login.open();
+    } catch (IOException e) {
+      findings.bad("login", e.getMessage(), "the nodes were not asked");
+      return;
+    }
+    Topology topology;
+    try {
+      AdminClient.Opened node =
+          AdminClient.open(opened, first.getHostString(), first.getPort(), "", timeoutMillis);
+      try (AdminClient client = node.client()) {
+        topology = node.welcome().topology();
+      }
+    } catch (IOException e) {
+      findings.bad("node", address + " does not answer: " + e.getMessage(), "is it running there?");
+      return;
+    }
+    Map<String, NodeAnswer> answers = new LinkedHashMap<>();
+    Set<String> silent = new HashSet<>();
+    for (Topology.Member member : topology.members()) {
+      try {
+        answers.put(member.nodeId(), ask(member, certificates));
+      } catch (IOException e) {
+        silent.add(member.nodeId());
+        findings.bad(
+            "node",
+            member.nodeId() + " does not answer: " + e.getMessage(),
+            "start it, and check that clients and the other nodes can reach its ports");
+      }
+    }
+    new ClusterCheck(findings).run(topology.members().size(), answers);
+    examinePorts(findings, silent);
+  }
+
+  private void examinePorts(Findings findings, Set<String> silent) {
+    PortCheck ports = new PortCheck(findings, silent, reach);
+    try {
+      if (!members.isEmpty()) {
+        ports.fromHere(members);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    ports.betweenNodes();
+  }
+
+  private NodeAnswer ask(Topology.Member member, CertificateCheck certificates) throws IOException {
+    try (AdminClient client =
+        AdminClient.open(opened, member.host(), member.port(), "", timeoutMillis).client()) {
+      client
+          .certificate()
+          .ifPresent(shown -> certificates.shown(member.nodeId(), member.host(), shown));
+      long asked = System.nanoTime();
+      long askedMillis = System.currentTimeMillis();
+      Map<String, String> values =
+          client.ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus()).values();
+      long tripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - asked);
+      members = client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers()).members();
+      StringBuilder reached = Diagnosis.ask(client).get(Diagnosis.REACH);
+      if (reached != null) {
+        reach.put(member.nodeId(), reached.toString());
+      }
+      return new NodeAnswer(values, askedMillis + tripMillis / 2, tripMillis);
+    }
+  }
+}

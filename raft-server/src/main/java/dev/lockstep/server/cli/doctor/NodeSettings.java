@@ -1,0 +1,113 @@
+package dev.lockstep.server.cli.doctor;
+
+import dev.lockstep.server.cli.common.Settings;
+import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.server.node.NodeSecurity;
+import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.Secret;
+import dev.lockstep.server.tls.NodeTls;
+import dev.lockstep.server.tls.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+
+/**
+ * What the file of a node's settings says of its place and its secrets.
+ *
+ * @param data the data directory; null if the file names none
+ * @param self where others reach the node; null if the file does not say
+ * @param others the members that the file names beside it
+ * @param bind where clients are accepted; the empty text for the member's own address
+ * @param nodeBind where nodes are accepted, likewise
+ * @param archive directory or URL of the archive; null for none
+ * @param tls the node's certificate; null if the file does not name all three files
+ * @param clusterSecret file with the cluster's secret; null for none
+ * @param adminPassword file with the administrator's password; null for none
+ */
+record NodeSettings(
+    Path data,
+    Member self,
+    List<Member> others,
+    String bind,
+    String nodeBind,
+    String archive,
+    TlsFiles tls,
+    Path clusterSecret,
+    Path adminPassword) {
+
+  /**
+   * Reads the file, and no environment, which is not the node's.
+   *
+   * @param start the command whose settings they are
+   * @throws CommandLine.ParameterException if the file cannot be read, or has what is not a setting
+   */
+  static NodeSettings read(CommandLine start, Path file) {
+    Settings settings = Settings.read(start, List.of(Settings.FLAG, file.toString()), Map.of());
+    Path certificate = path(settings, "--tls-cert");
+    Path key = path(settings, "--tls-key");
+    Path authority = path(settings, "--tls-ca");
+    Member self = self(settings);
+    return new NodeSettings(
+        path(settings, "--data"),
+        self,
+        members(settings).filter(member -> self == null || !member.id().equals(self.id())).toList(),
+        settings.value("--bind").orElse(""),
+        settings.value("--node-bind").orElse(""),
+        settings.value("--archive").orElse(null),
+        certificate == null || key == null || authority == null
+            ? null
+            : new TlsFiles(certificate, key, authority),
+        path(settings, "--cluster-secret-file"),
+        path(settings, "--admin-password-file"));
+  }
+
+  private static Path path(Settings settings, String option) {
+    return settings.value(option).map(Path::of).orElse(null);
+  }
+
+  private static Member self(Settings settings) {
+    String node = settings.value("--node").orElse("");
+    return settings
+        .value("--address")
+        .map(address -> Member.parse(node + "=" + address))
+        .or(() -> members(settings).filter(member -> member.id().equals(node)).findFirst())
+        .orElse(null);
+  }
+
+  private static Stream<Member> members(Settings settings) {
+    return Stream.of(settings.value("--members").orElse("").split(","))
+        .map(String::strip)
+        .filter(member -> !member.isEmpty())
+        .map(Member::parse);
+  }
+
+  /** Where others reach the node; the empty text if the file does not say. */
+  String host() {
+    return self == null ? "" : self.host();
+  }
+
+  /** Files that nobody else may read. */
+  List<Path> secrets() {
+    return Stream.of(tls == null ? null : tls.key(), clusterSecret, adminPassword)
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /**
+   * As the node itself.
+   *
+   * @throws IOException if a file cannot be used; the message names it
+   */
+  PeerLogin login() throws IOException {
+    return new NodeSecurity(
+            tls == null ? null : NodeTls.open(tls),
+            clusterSecret == null ? null : Secret.read(clusterSecret),
+            null,
+            false)
+        .login();
+  }
+}

@@ -1,0 +1,95 @@
+package dev.lockstep.server.cli.doctor;
+
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.server.cli.common.Findings;
+import dev.lockstep.server.node.admin.PeerPorts;
+import java.net.InetSocketAddress;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Looks whether the nodes of a cluster can be reached: from here, and by each other. */
+final class PortCheck {
+  private final Findings findings;
+  private final Map<String, String> reports;
+
+  /** Told as nodes that do not answer; that nobody reaches their ports says nothing more. */
+  private final Set<String> gone;
+
+  /**
+   * @param silent the nodes that do not answer, and of which that is told
+   * @param reports by the node, the lines that {@link PeerPorts} has written there
+   */
+  PortCheck(Findings findings, Set<String> silent, Map<String, String> reports) {
+    this.findings = findings;
+    this.reports = reports;
+    this.gone = new HashSet<>(silent);
+    reports.values().stream()
+        .flatMap(String::lines)
+        .map(PortCheck::parts)
+        .filter(parts -> parts.length == 3 && parts[2].equals(PeerPorts.REACHED))
+        .forEach(parts -> gone.remove(parts[0]));
+  }
+
+  /** Node, address, result. */
+  private static String[] parts(String line) {
+    return line.split(" ", 3);
+  }
+
+  /** Tries the ports at which the nodes reach each other; those for clients were asked before. */
+  void fromHere(List<ClusterMember> members) throws InterruptedException {
+    Map<InetSocketAddress, String> owners = new LinkedHashMap<>();
+    members.stream()
+        .filter(member -> !gone.contains(member.id()))
+        .forEach(
+            member ->
+                owners.put(
+                    InetSocketAddress.createUnresolved(member.host(), member.raftPort()),
+                    member.id()));
+    boolean all = true;
+    for (Map.Entry<InetSocketAddress, String> attempt :
+        PeerPorts.attempt(List.copyOf(owners.keySet())).entrySet()) {
+      if (!attempt.getValue().isEmpty()) {
+        all = false;
+        InetSocketAddress port = attempt.getKey();
+        findings.warning(
+            "ports",
+            "from here %s is not reached at its port for nodes, %s:%d: %s"
+                .formatted(
+                    owners.get(port), port.getHostString(), port.getPort(), attempt.getValue()),
+            "that is right if a firewall lets only nodes through");
+      }
+    }
+    if (all) {
+      findings.good(
+          "ports",
+          gone.isEmpty()
+              ? "all ports for nodes answer from here"
+              : "the other ports for nodes answer from here");
+    }
+  }
+
+  /** Tells what the nodes have found out about each other. */
+  void betweenNodes() {
+    boolean all = true;
+    for (Map.Entry<String, String> report : reports.entrySet()) {
+      for (String line : report.getValue().lines().toList()) {
+        String[] parts = parts(line);
+        if (parts.length == 3 && !parts[2].equals(PeerPorts.REACHED) && !gone.contains(parts[0])) {
+          all = false;
+          findings.bad(
+              "ports",
+              report.getKey() + " does not reach " + parts[0] + " at " + parts[1] + ": " + parts[2],
+              "nodes need both ports of each other: check whether "
+                  + parts[0]
+                  + " runs, and the firewall between them");
+        }
+      }
+    }
+    if (all && reports.size() > 1) {
+      findings.good("ports", String.join(", ", reports.keySet()) + " reach each other");
+    }
+  }
+}

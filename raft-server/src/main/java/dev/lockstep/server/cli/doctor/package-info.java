@@ -1,0 +1,2 @@
+/** The command {@code lockstep doctor}, which checks machines, certificates, ports and clusters. */
+package dev.lockstep.server.cli.doctor;

@@ -1,0 +1,83 @@
+package dev.lockstep.server.cli.start;
+
+import dev.lockstep.server.cli.common.Range;
+import dev.lockstep.server.metrics.MetricsCollector;
+import dev.lockstep.server.monitor.MonitorServer;
+import dev.lockstep.server.node.LockstepNode;
+import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.NodeStartException.Reason;
+import java.io.IOException;
+import java.net.BindException;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** Where the node shows its metrics and its health. */
+final class MonitorFlags {
+  private static final int PORT_MAX = 65_535;
+
+  @Option(
+      names = "--http-port",
+      defaultValue = "0",
+      paramLabel = "PORT",
+      description =
+          "Port for /metrics (Prometheus), /health/live and /health/ready; 0 for none."
+              + " Default: ${DEFAULT-VALUE}.")
+  private int port;
+
+  @Option(
+      names = "--http-bind",
+      defaultValue = "127.0.0.1",
+      paramLabel = "ADDRESS",
+      description =
+          "Address for the HTTP port. It has no password: everybody who reaches it can read the"
+              + " metrics. Default: ${DEFAULT-VALUE}.")
+  private String bind;
+
+  /**
+   * Opens the port, if there is to be one.
+   *
+   * @throws IllegalArgumentException if it is no port; the message names the option
+   * @throws NodeStartException if it cannot be had
+   */
+  Opening open(Optional<MetricsCollector> metrics) throws NodeStartException {
+    if (Range.check("--http-port", port, 0, PORT_MAX) == 0) {
+      return new Opening(null, metrics);
+    }
+    try {
+      return new Opening(MonitorServer.open(bind, port, metrics), metrics);
+    } catch (BindException e) {
+      throw new NodeStartException(Reason.ADDRESS_NOT_AVAILABLE, e.getMessage(), e);
+    } catch (IOException e) {
+      throw new NodeStartException(
+          Reason.FAILED, "HTTP port " + port + " at " + bind + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** The port while the node starts: closed again if the node does not. */
+  static final class Opening implements AutoCloseable {
+    private final MonitorServer server;
+    private final Optional<MetricsCollector> metrics;
+    private boolean served;
+
+    private Opening(MonitorServer server, Optional<MetricsCollector> metrics) {
+      this.server = server;
+      this.metrics = metrics;
+    }
+
+    /** The node has started; the port stays open as long as the process. */
+    void serve(LockstepNode node) {
+      served = true;
+      metrics.ifPresent(found -> found.of(() -> node.status().values()));
+      if (server != null) {
+        server.serve(node::health);
+      }
+    }
+
+    @Override
+    public void close() {
+      if (server != null && !served) {
+        server.close();
+      }
+    }
+  }
+}

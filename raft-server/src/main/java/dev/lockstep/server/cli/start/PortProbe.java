@@ -1,0 +1,55 @@
+package dev.lockstep.server.cli.start;
+
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.NodeStartException.Reason;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+
+/**
+ * Tries a new node's ports before anything is written. A data directory belongs to one node for
+ * good; one that is started with the flags of another, which runs, must not take its name.
+ */
+public final class PortProbe {
+  private PortProbe() {}
+
+  /**
+   * @throws NodeStartException if a port cannot be had; the message says which
+   */
+  static void check(NodeConfig config) throws NodeStartException {
+    NodeConfig.Member self = config.self();
+    check("raft", config.nodeListener());
+    check(
+        "client",
+        new InetSocketAddress(
+            config.bindHost().isEmpty() ? self.host() : config.bindHost(), self.clientPort()));
+  }
+
+  /**
+   * As above, of one port.
+   *
+   * @param whose for the message
+   */
+  public static void check(String whose, InetSocketAddress address) throws NodeStartException {
+    String host = address.getHostString();
+    if (address.isUnresolved()) {
+      throw notAvailable(whose + " address " + host + ": unknown host", null);
+    }
+    try (ServerSocket tried = new ServerSocket()) {
+      tried.setReuseAddress(true);
+      tried.bind(address);
+    } catch (IOException e) {
+      String where = whose + " port " + address.getPort() + " at " + host;
+      throw notAvailable(
+          String.valueOf(e.getMessage()).contains("in use")
+              ? where + " is in use by another process"
+              : where + " cannot be used: " + e.getMessage(),
+          e);
+    }
+  }
+
+  private static NodeStartException notAvailable(String message, IOException cause) {
+    return new NodeStartException(Reason.ADDRESS_NOT_AVAILABLE, message, cause);
+  }
+}

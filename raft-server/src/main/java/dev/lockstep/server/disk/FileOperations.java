@@ -1,0 +1,89 @@
+package dev.lockstep.server.disk;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The operations on files that a crash can come between; tests stop after each of them. */
+public class FileOperations {
+  /** Bytes of a large file that the disk is made to take together. */
+  static final long FORCED_BYTES = 4 << 20;
+
+  private static final long PIECE_BYTES = 1 << 20;
+
+  public void makeDirectory(Path directory) throws IOException {
+    Files.createDirectory(directory);
+  }
+
+  /**
+   * Copies a file at a given pace, and has the disk take it piece by piece: all of it at the end
+   * would keep the disk from the log for long.
+   *
+   * @param to must not exist
+   */
+  public void copy(Path from, Path to, TransferThrottle pace) throws IOException {
+    try (FileChannel source = FileChannel.open(from, StandardOpenOption.READ);
+        FileChannel target =
+            FileChannel.open(to, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+      long size = source.size();
+      long forced = 0;
+      long position = 0;
+      while (position < size) {
+        long copied = source.transferTo(position, Math.min(PIECE_BYTES, size - position), target);
+        if (copied <= 0) {
+          throw new IOException(from + " ended after " + position + " of " + size + " bytes");
+        }
+        position += copied;
+        if (position - forced >= FORCED_BYTES) {
+          target.force(false);
+          forced = position;
+        }
+        pace.pass(copied);
+      }
+      target.force(true);
+    }
+  }
+
+  /** Bytes that may still be written to the disk of a directory. */
+  public long usableBytes(Path directory) throws IOException {
+    // Finding the file store reads the table of mounts, but only it tells an error from a full
+    // disk.
+    long bytes = directory.toFile().getUsableSpace();
+    return bytes > 0 ? bytes : Files.getFileStore(directory).getUsableSpace();
+  }
+
+  /** Forces a file's or a directory's content to the disk. */
+  public void force(Path path) throws IOException {
+    Fsync.force(path);
+  }
+
+  public void rename(Path from, Path to) throws IOException {
+    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Deletes a directory with what is in it. */
+  public void deleteTree(Path directory) throws IOException {
+    List<Path> paths;
+    try (Stream<Path> walk = Files.walk(directory)) {
+      paths = walk.sorted(Comparator.reverseOrder()).toList();
+    }
+    for (Path path : paths) {
+      delete(path);
+    }
+  }
+
+  public void delete(Path path) throws IOException {
+    Files.deleteIfExists(path);
+  }
+
+  /** Bytes of the directory's disk; 0 if that is not known. */
+  public long totalBytes(Path directory) {
+    return directory.toFile().getTotalSpace();
+  }
+}

@@ -1,0 +1,59 @@
+package dev.lockstep.server.disk;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What holds the database is made for the node's own account alone, whatever the process's umask.
+ * What is there already stays as its owner has made it.
+ */
+public final class PrivateFiles {
+  private static final boolean POSIX =
+      FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
+
+  private PrivateFiles() {}
+
+  /** Like {@link Files#createDirectories}. */
+  public static Path createDirectories(Path directory) throws IOException {
+    return Files.createDirectories(directory, permissions("rwx------"));
+  }
+
+  /** Like {@link Files#newOutputStream}. */
+  public static OutputStream newOutputStream(Path file) throws IOException {
+    return open(file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING);
+  }
+
+  /**
+   * Makes a file that does not exist.
+   *
+   * @throws java.nio.file.FileAlreadyExistsException if it does
+   */
+  public static OutputStream create(Path file) throws IOException {
+    return open(file, StandardOpenOption.CREATE_NEW);
+  }
+
+  private static OutputStream open(Path file, OpenOption... how) throws IOException {
+    Set<OpenOption> options = new HashSet<>(List.of(how));
+    options.add(StandardOpenOption.WRITE);
+    return Channels.newOutputStream(Files.newByteChannel(file, options, permissions("rw-------")));
+  }
+
+  private static FileAttribute<?>[] permissions(String text) {
+    return POSIX
+        ? new FileAttribute<?>[] {
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text))
+        }
+        : new FileAttribute<?>[0];
+  }
+}

@@ -1,0 +1,55 @@
+package dev.lockstep.server.disk;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.sqlite.SQLiteConfig;
+
+/**
+ * Where SQLite keeps what does not fit its cache while it sorts, builds an index or must be able to
+ * undo a statement. If it finds no directory it reports an I/O error, with which one large query
+ * would take a node out of service, and then the next node that is asked.
+ */
+public final class TemporaryFiles {
+  private TemporaryFiles() {}
+
+  /**
+   * Has all connections of the process use this directory, if none of those that SQLite tries can
+   * be written. The files have no name there: SQLite removes them as soon as they are open.
+   */
+  public static synchronized void fallBackTo(Path directory) throws IOException {
+    if (isAnyWritable()) {
+      return;
+    }
+    String quoted = directory.toAbsolutePath().toString().replace("'", "''");
+    try (Connection connection = new SQLiteConfig().createConnection("jdbc:sqlite::memory:");
+        Statement statement = connection.createStatement()) {
+      statement.execute("PRAGMA temp_store_directory = '" + quoted + "'");
+    } catch (SQLException e) {
+      throw new IOException(
+          "SQLite can keep temporary files neither in /tmp nor in "
+              + directory
+              + ": name a writable directory by the variable SQLITE_TMPDIR",
+          e);
+    }
+  }
+
+  /** Those that SQLite tries on Unix. */
+  private static boolean isAnyWritable() {
+    return Stream.of(
+            System.getenv("SQLITE_TMPDIR"),
+            System.getenv("TMPDIR"),
+            "/var/tmp",
+            "/usr/tmp",
+            "/tmp",
+            ".")
+        .filter(Objects::nonNull)
+        .map(File::new)
+        .anyMatch(each -> each.isDirectory() && each.canWrite());
+  }
+}

@@ -1,0 +1,29 @@
+package dev.lockstep.server.disk;
+
+import dev.lockstep.sql.file.SqliteBackup;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Has the disk take a copy as it grows, at its pace. */
+public final class ThrottledCopy implements SqliteBackup.Progress {
+  private final Path file;
+  private final FileOperations disk;
+  private final TransferThrottle pace;
+  private long unforced;
+
+  public ThrottledCopy(Path file, FileOperations disk, TransferThrottle pace) {
+    this.file = file;
+    this.disk = disk;
+    this.pace = pace;
+  }
+
+  @Override
+  public void copied(long bytes) throws IOException {
+    unforced += bytes;
+    if (unforced >= FileOperations.FORCED_BYTES) {
+      unforced = 0;
+      disk.force(file);
+    }
+    pace.pass(bytes);
+  }
+}

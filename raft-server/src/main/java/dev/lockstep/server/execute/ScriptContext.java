@@ -1,0 +1,100 @@
+package dev.lockstep.server.execute;
+
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.TransactionCommand;
+import dev.lockstep.server.state.SessionValues;
+import java.util.List;
+
+/**
+ * The surroundings that the statements of one command or one transaction share: clock, seed, the
+ * count of statements so far, and what the functions of the session answer. Provisional and
+ * certified runs of a script make the same sequence of these.
+ */
+public final class ScriptContext {
+  private final long clockMillis;
+  private final long seed;
+  private final SessionValues valuesBefore;
+  private int statementsRun;
+  private SessionValues values;
+
+  /** Null until the first definition. */
+  private RebuildGuard rebuilds;
+
+  public ScriptContext(long clockMillis, long seed, SessionValues values) {
+    this.clockMillis = clockMillis;
+    this.seed = seed;
+    this.valuesBefore = values;
+    this.values = values;
+  }
+
+  /** The same surroundings for a query that leaves no trace in the script. */
+  public ScriptContext aside() {
+    ScriptContext aside = new ScriptContext(clockMillis, seed, values);
+    aside.statementsRun = statementsRun;
+    return aside;
+  }
+
+  long clockMillis() {
+    return clockMillis;
+  }
+
+  long seed() {
+    return seed;
+  }
+
+  /** The number of the next execution of a statement, from 0; each is given out once. */
+  int nextStatement() {
+    return statementsRun++;
+  }
+
+  public int statementsRun() {
+    return statementsRun;
+  }
+
+  /** Goes back to before a step that does not count. */
+  public void setStatementsRun(int count) {
+    statementsRun = count;
+    if (rebuilds != null) {
+      rebuilds.forgetFrom(count);
+    }
+  }
+
+  RebuildGuard rebuilds() {
+    if (rebuilds == null) {
+      rebuilds = new RebuildGuard();
+    }
+    return rebuilds;
+  }
+
+  /** What the functions of the session answered before the first statement. */
+  public SessionValues valuesBefore() {
+    return valuesBefore;
+  }
+
+  public SessionValues values() {
+    return values;
+  }
+
+  public void setValues(SessionValues newValues) {
+    values = newValues;
+  }
+
+  public static boolean containsDefinition(TransactionCommand command) {
+    for (TransactionCommand.Step step : command.steps()) {
+      if (containsDefinition(step.statements())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  public static boolean containsDefinition(List<StatementCommand> statements) {
+    for (int i = 0; i < statements.size(); i++) {
+      StatementCommand.Kind kind = statements.get(i).kind();
+      if (kind == StatementCommand.Kind.DEFINITION || kind == StatementCommand.Kind.VACUUM) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

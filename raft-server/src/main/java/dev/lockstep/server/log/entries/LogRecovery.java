@@ -1,0 +1,131 @@
+package dev.lockstep.server.log.entries;
+
+import java.io.IOException;
+import java.util.NavigableSet;
+
+/**
+ * Finds the log in its files, and changes none. It reads the newest segment that has a batch, whose
+ * last batch says where the log begins, and then the tables of older ones back to there. Files
+ * before those are free, whatever they contain.
+ */
+final class LogRecovery {
+  private final Disk disk;
+  private final NavigableSet<Long> numbers;
+  private final Segments segments;
+
+  /** The segment that is being written, and its last whole batch. */
+  record Tail(Segment segment, BatchHeader batch) {}
+
+  /**
+   * @param segments gets the segments of the log; the caller closes it, after a failure too
+   */
+  LogRecovery(Disk disk, NavigableSet<Long> numbers, Segments segments) {
+    this.disk = disk;
+    this.numbers = numbers;
+    this.segments = segments;
+  }
+
+  Tail run() throws IOException {
+    Tail tail = findTail();
+    Segment later = tail.segment();
+    long foundFrom = later.table().base();
+    while (foundFrom > tail.batch().firstKept()) {
+      Segment segment = require(later.number() - 1);
+      Seal seal = segment.seal();
+      segment.table().decode(seal.table());
+      if (seal.nextGeneration() != later.header().generation()
+          || segment.table().next() < foundFrom) {
+        throw notContinued(later.number());
+      }
+      foundFrom = Math.min(foundFrom, segment.table().base());
+      later = segment;
+    }
+    return tail;
+  }
+
+  private Tail findTail() throws IOException {
+    long number = numbers.last();
+    Segment newest = open(number);
+    BatchHeader batch = newest == null ? null : SegmentScan.run(newest, newest.table());
+    if (batch != null) {
+      if (Seal.read(newest.file(), newest.header()) != null) {
+        throw missing(number + 1);
+      }
+      return new Tail(newest, batch);
+    }
+    if (!numbers.contains(number - 1)) {
+      throw newest == null
+          ? badHeader(number)
+          : DamagedLogException.of(number, "is empty, and the segment before it is missing");
+    }
+    segments.close();
+    return tailBefore(number, newest);
+  }
+
+  /**
+   * The newest file has no batch: it is a spare, or its first write was torn.
+   *
+   * @param spare null if it has no header, which it must have once a seal names it
+   */
+  private Tail tailBefore(long spareNumber, Segment spare) throws IOException {
+    Segment segment = require(spareNumber - 1);
+    BatchHeader batch = SegmentScan.run(segment, segment.table());
+    if (batch == null) {
+      throw DamagedLogException.at(segment.number(), Blocks.BYTES);
+    }
+    Seal seal = Seal.read(segment.file(), segment.header());
+    if (seal != null) {
+      if (spare == null) {
+        throw badHeader(spareNumber);
+      }
+      if (seal.nextGeneration() != spare.header().generation()) {
+        throw notContinued(spareNumber);
+      }
+      if (seal.end() != batch.end()) {
+        throw DamagedLogException.at(segment.number(), batch.end());
+      }
+    }
+    return new Tail(segment, batch);
+  }
+
+  private Segment require(long number) throws IOException {
+    if (!numbers.contains(number)) {
+      throw missing(number);
+    }
+    Segment segment = open(number);
+    if (segment == null) {
+      throw badHeader(number);
+    }
+    return segment;
+  }
+
+  /** Adds a file to the segments. Returns null if it has no valid header. */
+  private Segment open(long number) throws IOException {
+    Disk.Handle file = disk.open(Segment.nameOf(number));
+    Segment segment = null;
+    try {
+      SegmentHeader header = SegmentHeader.read(file, number);
+      if (header != null) {
+        segment = new Segment(header, file, new OffsetTable());
+        segments.addOldest(segment);
+      }
+      return segment;
+    } finally {
+      if (segment == null) {
+        file.close();
+      }
+    }
+  }
+
+  private static DamagedLogException missing(long number) {
+    return DamagedLogException.of(number, "is missing");
+  }
+
+  private static DamagedLogException badHeader(long number) {
+    return DamagedLogException.of(number, "is damaged at byte 0, or has the wrong length");
+  }
+
+  private static DamagedLogException notContinued(long number) {
+    return DamagedLogException.of(number, "does not continue the segment before it");
+  }
+}

@@ -1,0 +1,48 @@
+package dev.lockstep.server.log.jraft;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Lets a follower whose state nobody reads apply in larger batches. A batch costs a SQLite commit,
+ * which is as much as ten small writes. For the engine's thread that applies.
+ */
+final class ApplyThrottle {
+  /** So far apart such batches begin at least. */
+  static final long APART_NANOS = TimeUnit.MILLISECONDS.toNanos(30);
+
+  /** So long after a read the next one is expected. */
+  static final long READ_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private final LongSupplier nanoTime;
+  private final LongConsumer pause;
+  private long begunNanos;
+  private long readNanos;
+
+  ApplyThrottle(LongSupplier nanoTime, LongConsumer pause) {
+    this.nanoTime = nanoTime;
+    this.pause = pause;
+    this.begunNanos = nanoTime.getAsLong() - APART_NANOS;
+    this.readNanos = begunNanos - READ_NANOS;
+  }
+
+  /**
+   * Waits until it is time to apply what is committed.
+   *
+   * @param follows whether another member is known to lead
+   * @param read whether the state was read since the last call
+   */
+  void await(boolean follows, boolean read) {
+    long now = nanoTime.getAsLong();
+    if (read) {
+      readNanos = now;
+    }
+    long early = begunNanos + APART_NANOS - now;
+    if (follows && early > 0 && now - readNanos > READ_NANOS) {
+      pause.accept(early);
+      now += early;
+    }
+    begunNanos = now;
+  }
+}

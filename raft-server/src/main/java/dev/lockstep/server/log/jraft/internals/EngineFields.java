@@ -1,0 +1,38 @@
+package dev.lockstep.server.log.jraft.internals;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.List;
+
+/** Reaches what the engine keeps private. A version of it that lacks a field fails at the start. */
+public final class EngineFields {
+  private EngineFields() {}
+
+  /** Finds all of them now, instead of in the middle of the first write. */
+  public static void findAll() {
+    try {
+      for (Class<?> user : List.of(AppliedEntries.class, RaftNode.class, TaskQueue.class)) {
+        MethodHandles.lookup().ensureInitialized(user);
+      }
+    } catch (IllegalAccessException e) {
+      throw new LinkageError("a class of this package is not accessible", e);
+    }
+  }
+
+  static Class<?> nested(Class<?> owner, String name) {
+    try {
+      return Class.forName(owner.getName() + "$" + name, false, owner.getClassLoader());
+    } catch (ClassNotFoundException e) {
+      throw new LinkageError("this version of the engine has no class " + name, e);
+    }
+  }
+
+  static VarHandle find(Class<?> owner, String name, Class<?> type) {
+    try {
+      return MethodHandles.privateLookupIn(owner, MethodHandles.lookup())
+          .findVarHandle(owner, name, type);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("this version of the engine has no field " + name, e);
+    }
+  }
+}

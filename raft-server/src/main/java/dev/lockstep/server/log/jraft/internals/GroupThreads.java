@@ -1,0 +1,83 @@
+package dev.lockstep.server.log.jraft.internals;
+
+import com.alipay.sofa.jraft.util.NamedThreadFactory;
+import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
+import io.netty.channel.EventLoop;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the engine runs beside its own threads for one group. New entries are sent to the other
+ * members on the event loop of the connections to them, where they go out without another change of
+ * threads; everything else may wait, and has a pool.
+ */
+public final class GroupThreads extends ThreadPoolExecutor {
+  private static final Logger LOG = LoggerFactory.getLogger(GroupThreads.class);
+
+  private static final int THREADS_MAX = 64;
+  private static final long THREAD_IDLE_SECONDS = 30;
+
+  /** The engine's log has nothing else run but this, and the end of its own thread. */
+  private static final String SENDS_ENTRIES =
+      "com.alipay.sofa.jraft.storage.impl.LogManagerImpl$$Lambda";
+
+  /** The engine keeps them for as long as the JVM lives. */
+  private static final Map<String, GroupThreads> OF_GROUP = new ConcurrentHashMap<>();
+
+  /** Of the group's members in this process: one, but in tests. */
+  private final List<EventLoop> eventLoops = new CopyOnWriteArrayList<>();
+
+  private GroupThreads() {
+    super(
+        0,
+        THREADS_MAX,
+        THREAD_IDLE_SECONDS,
+        TimeUnit.SECONDS,
+        new SynchronousQueue<>(),
+        new NamedThreadFactory("JRaft-Group-Executor-", true));
+  }
+
+  /** Those of the group, which the engine uses from now on. */
+  public static GroupThreads of(String group) {
+    return OF_GROUP.computeIfAbsent(
+        group,
+        name -> {
+          GroupThreads threads = new GroupThreads();
+          ThreadPoolsFactory.registerThreadPool(name, threads);
+          return threads;
+        });
+  }
+
+  public void add(EventLoop eventLoop) {
+    eventLoops.add(eventLoop);
+  }
+
+  public void remove(EventLoop eventLoop) {
+    eventLoops.remove(eventLoop);
+  }
+
+  @Override
+  public Future<?> submit(Runnable task) {
+    if (task.getClass().getName().startsWith(SENDS_ENTRIES)) {
+      for (EventLoop eventLoop : eventLoops) {
+        try {
+          eventLoop.execute(task);
+          return CompletableFuture.completedFuture(null);
+        } catch (RejectedExecutionException e) {
+          LOG.debug("the event loop has ended", e);
+        }
+      }
+    }
+    return super.submit(task);
+  }
+}

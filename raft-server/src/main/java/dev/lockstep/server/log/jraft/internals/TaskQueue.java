@@ -1,0 +1,87 @@
+package dev.lockstep.server.log.jraft.internals;
+
+import com.alipay.sofa.jraft.Closure;
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.Task;
+import com.lmax.disruptor.InsufficientCapacityException;
+import com.lmax.disruptor.RingBuffer;
+import dev.lockstep.server.log.jraft.request.EngineFailures;
+import dev.lockstep.server.log.jraft.request.PendingProposal;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+
+/**
+ * Puts a group of proposals into the engine's queue at once. Given one by one, the first often
+ * wakes the engine and goes alone: with a sync, a message and a SQLite commit of its own.
+ */
+public final class TaskQueue {
+  private static final VarHandle QUEUE =
+      EngineFields.find(NodeImpl.class, "applyQueue", RingBuffer.class);
+  private static final VarHandle STOPPING =
+      EngineFields.find(NodeImpl.class, "shutdownLatch", CountDownLatch.class);
+
+  private static final Class<?> TASK = EngineFields.nested(NodeImpl.class, "LogEntryAndClosure");
+  private static final VarHandle ENTRY = EngineFields.find(TASK, "entry", LogEntry.class);
+  private static final VarHandle DONE = EngineFields.find(TASK, "done", Closure.class);
+  private static final VarHandle TERM = EngineFields.find(TASK, "expectedTerm", long.class);
+
+  private TaskQueue() {}
+
+  /**
+   * Throws nothing: a proposal that the engine does not take fails.
+   *
+   * @param before is told of each proposal before the engine has it
+   */
+  public static void give(
+      NodeImpl node, List<PendingProposal> group, Consumer<PendingProposal> before) {
+    int given = 0;
+    try {
+      group.forEach(before);
+      if (group.size() > 1 && offer(node, group)) {
+        return;
+      }
+      for (; given < group.size(); given++) {
+        PendingProposal open = group.get(given);
+        node.apply(new Task(ByteBuffer.wrap(open.command), open, open.term));
+      }
+    } catch (RuntimeException | Error e) {
+      // The engine throws before it queues a task, when it is being stopped or its pool rejects.
+      for (PendingProposal open : group.subList(given, group.size())) {
+        open.fail(EngineFailures.stopped("the engine takes no command: " + e));
+      }
+    }
+  }
+
+  /** Returns false, having done nothing, if the engine stops or has no room for all. */
+  private static boolean offer(NodeImpl node, List<PendingProposal> group) {
+    RingBuffer<?> queue = (RingBuffer<?>) QUEUE.get(node);
+    if (STOPPING.getVolatile(node) != null || group.size() > queue.getBufferSize()) {
+      return false;
+    }
+    // Nothing may fail once the places are taken: the engine would wait for them for ever.
+    LogEntry[] entries = new LogEntry[group.size()];
+    for (int i = 0; i < entries.length; i++) {
+      entries[i] = new LogEntry();
+      entries[i].setData(ByteBuffer.wrap(group.get(i).command));
+    }
+    long last;
+    try {
+      last = queue.tryNext(entries.length);
+    } catch (InsufficientCapacityException e) {
+      return false;
+    }
+    long first = last - entries.length + 1;
+    for (int i = 0; i < entries.length; i++) {
+      Object task = queue.get(first + i);
+      ENTRY.set(task, entries[i]);
+      DONE.set(task, (Closure) group.get(i));
+      TERM.set(task, group.get(i).term);
+    }
+    queue.publish(first, last);
+    return true;
+  }
+}

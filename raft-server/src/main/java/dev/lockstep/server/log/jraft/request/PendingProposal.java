@@ -1,0 +1,75 @@
+package dev.lockstep.server.log.jraft.request;
+
+import com.alipay.sofa.jraft.Closure;
+import com.alipay.sofa.jraft.Status;
+import dev.lockstep.server.log.CommitDelay;
+import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.log.Proposal;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A proposal until it is ended, once, by whoever comes first: the state machine takes it, the
+ * engine refuses it, or the log is closed. Used by several threads.
+ */
+public final class PendingProposal implements Closure {
+  private static final Logger LOG = LoggerFactory.getLogger(PendingProposal.class);
+
+  /** Where it is, as the gate sees it. */
+  enum Place {
+    NEW,
+    WAITS,
+    UNDER_WAY,
+    ENDED
+  }
+
+  public final long term;
+  public final byte[] command;
+  final CommitDelay delay;
+
+  /** Guarded by the gate. */
+  Place place = Place.NEW;
+
+  private final AtomicReference<Proposal> proposal;
+  private final PendingProposals owner;
+
+  PendingProposal(long term, Proposal proposal, PendingProposals owner) {
+    this.term = term;
+    this.command = proposal.command();
+    this.proposal = new AtomicReference<>(proposal);
+    this.delay = proposal.delay();
+    this.owner = owner;
+  }
+
+  /**
+   * Hands the proposal over to the state machine.
+   *
+   * @return null if it has been ended already
+   */
+  public Proposal take() {
+    Proposal taken = proposal.getAndSet(null);
+    if (taken != null) {
+      owner.ended(this);
+    }
+    return taken;
+  }
+
+  public void fail(LogFailure failure) {
+    Proposal failed = take();
+    if (failed == null) {
+      return;
+    }
+    try {
+      failed.failed(failure);
+    } catch (RuntimeException e) {
+      LOG.error("reporting a failed proposal threw an exception: {}", failure, e);
+    }
+  }
+
+  /** The engine's word; a success is told by handing the entry to the state machine instead. */
+  @Override
+  public void run(Status status) {
+    fail(EngineFailures.ofProposal(status));
+  }
+}

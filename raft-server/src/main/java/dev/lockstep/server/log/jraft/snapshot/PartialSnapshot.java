@@ -1,0 +1,221 @@
+package dev.lockstep.server.log.jraft.snapshot;
+
+import com.alipay.sofa.jraft.entity.LocalFileMetaOutter.LocalFileMeta;
+import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * What has come of a snapshot of another member, in a directory of its own, where the next attempt
+ * finds it: also one after a restart of this member. For one thread, but the counts.
+ */
+public final class PartialSnapshot {
+  /** What is forced to the disk at once, and is there after a power failure. */
+  private static final long FORCED_BYTES = 64 << 20;
+
+  private static final String IDENTITY = "identity";
+
+  /** Beside a file that is not complete: how much of it was forced. */
+  private static final String FORCED = ".forced";
+
+  private final Path directory;
+  private final LocalSnapshotMetaTable manifest;
+  private final long bytesExpected;
+  private volatile long bytesComplete;
+  private volatile long bytesOfPresent;
+
+  private PartialSnapshot(Path directory, LocalSnapshotMetaTable manifest) {
+    this.directory = directory;
+    this.manifest = manifest;
+    this.bytesExpected =
+        manifest.listFiles().stream().mapToLong(name -> bytesIn(manifest.getFileMeta(name))).sum();
+  }
+
+  /**
+   * Goes on with what the directory has, if it is of the same snapshot; else begins anew.
+   *
+   * @param manifest the other member's
+   */
+  static PartialSnapshot open(Path directory, ByteString manifest) throws IOException {
+    LocalSnapshotMetaTable table = new LocalSnapshotMetaTable(new RaftOptions());
+    if (!table.loadFromIoBufferAsRemote(ByteBuffer.wrap(manifest.toByteArray()))
+        || !table.hasMeta()) {
+      throw new IOException("the list of the snapshot's files cannot be read");
+    }
+    String identity = identityOf(table);
+    Path known = directory.resolve(IDENTITY);
+    if (identity.isEmpty() || !Files.exists(known) || !Files.readString(known).equals(identity)) {
+      remove(directory);
+      Files.createDirectories(directory);
+      Files.writeString(known, identity);
+      SnapshotFiles.force(directory);
+    }
+    return new PartialSnapshot(directory, table);
+  }
+
+  /**
+   * What marks a file of a new snapshot: whoever receives it can tell it from the same file of any
+   * other snapshot, and how long it is.
+   */
+  public static LocalFileMeta markOf(Path file) throws IOException {
+    return LocalFileMeta.newBuilder()
+        .setChecksum(UUID.randomUUID() + " " + Files.size(file))
+        .build();
+  }
+
+  private static long bytesIn(LocalFileMeta mark) {
+    String text = mark.getChecksum();
+    try {
+      return Long.parseLong(text.substring(text.indexOf(' ') + 1));
+    } catch (NumberFormatException e) {
+      // Of a former version.
+      return 0;
+    }
+  }
+
+  /** The empty text if former versions have made it: it could be taken for another one. */
+  private static String identityOf(LocalSnapshotMetaTable table) {
+    StringBuilder identity =
+        new StringBuilder()
+            .append(table.getMeta().getLastIncludedIndex())
+            .append(' ')
+            .append(table.getMeta().getLastIncludedTerm())
+            .append('\n');
+    for (String name : new TreeSet<>(table.listFiles())) {
+      if (!table.getFileMeta(name).hasChecksum()) {
+        return "";
+      }
+      identity.append(name).append(' ').append(table.getFileMeta(name).getChecksum()).append('\n');
+    }
+    return identity.toString();
+  }
+
+  List<String> names() {
+    return List.copyOf(new TreeSet<>(manifest.listFiles()));
+  }
+
+  /** Bytes that are here. */
+  long bytes() {
+    return bytesComplete + bytesOfPresent;
+  }
+
+  /** Bytes of the whole snapshot; 0 if the other member does not tell. */
+  long bytesExpected() {
+    return bytesExpected;
+  }
+
+  /** Opens a file to be gone on with; the last one must be closed. */
+  Part open(String name) throws IOException {
+    Path file = directory.resolve(name).normalize();
+    if (!file.startsWith(directory.resolve(SnapshotFiles.STATE_DIRECTORY))) {
+      throw new IOException("a snapshot has no file " + name);
+    }
+    Files.createDirectories(file.getParent());
+    return new Part(file);
+  }
+
+  /** Moves the files into the place of a new snapshot, and describes them there. */
+  void moveTo(SnapshotWriter writer) throws IOException {
+    for (String name : names()) {
+      Path target = Path.of(writer.getPath()).resolve(name);
+      Files.createDirectories(target.getParent());
+      Files.move(directory.resolve(name), target, StandardCopyOption.ATOMIC_MOVE);
+      if (!writer.addFile(name, manifest.getFileMeta(name))) {
+        throw new IOException("the engine refused the file " + name);
+      }
+    }
+    if (!writer.saveMeta(manifest.getMeta())) {
+      throw new IOException("the engine refused the snapshot's description");
+    }
+    remove(directory);
+  }
+
+  static void remove(Path directory) throws IOException {
+    if (!Files.exists(directory)) {
+      return;
+    }
+    List<Path> paths;
+    try (Stream<Path> walk = Files.walk(directory)) {
+      paths = walk.sorted(Comparator.reverseOrder()).toList();
+    }
+    for (Path path : paths) {
+      Files.delete(path);
+    }
+  }
+
+  /** One file, from where it ends here. */
+  final class Part implements AutoCloseable {
+    private final Path mark;
+    private final FileChannel channel;
+    private long forced;
+    private long length;
+
+    private Part(Path file) throws IOException {
+      this.mark = file.resolveSibling(file.getFileName() + FORCED);
+      this.forced = Files.exists(mark) ? Long.parseLong(Files.readString(mark)) : 0;
+      this.channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+      this.length = Math.min(forced, channel.size());
+      // What was not forced may have holes.
+      channel.truncate(length);
+      channel.position(length);
+      bytesOfPresent = length;
+    }
+
+    long length() {
+      return length;
+    }
+
+    void append(ByteString piece) throws IOException {
+      for (ByteBuffer bytes : piece.asReadOnlyByteBufferList()) {
+        while (bytes.hasRemaining()) {
+          channel.write(bytes);
+        }
+      }
+      length += piece.size();
+      bytesOfPresent = length;
+      if (length - forced >= FORCED_BYTES) {
+        force();
+      }
+    }
+
+    private void force() throws IOException {
+      channel.force(true);
+      forced = length;
+      Path written = mark.resolveSibling(mark.getFileName() + ".new");
+      Files.writeString(written, Long.toString(forced));
+      Files.move(written, mark, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** All of the file is here. */
+    void complete() throws IOException {
+      force();
+      // Nobody else writes it.
+      long before = bytesComplete;
+      bytesComplete = before + length;
+      bytesOfPresent = 0;
+    }
+
+    /** Keeps what has come. */
+    @Override
+    public void close() throws IOException {
+      try (channel) {
+        if (length > forced) {
+          force();
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package dev.lockstep.server.log.jraft.snapshot;
+
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.rpc.RaftClientService;
+import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileResponse;
+import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
+import com.alipay.sofa.jraft.util.Endpoint;
+import java.util.concurrent.CompletableFuture;
+
+/** A snapshot that another member holds open for this one. Safe for use by several threads. */
+final class RemoteSnapshot {
+  /** Its list of files, as if it were one of them. */
+  static final String MANIFEST = "__raft_snapshot_meta";
+
+  private static final String SCHEME = "remote://";
+  private static final int ANSWER_MILLIS_MAX = 10_000;
+
+  private final RaftClientService members;
+  private final Endpoint address;
+  private final long number;
+
+  /** Why a piece was not given. */
+  static final class Refused extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    final int code;
+
+    Refused(Status status) {
+      super(status.toString());
+      this.code = status.getCode();
+    }
+  }
+
+  /**
+   * @param uri {@code remote://HOST:PORT/NUMBER}
+   * @throws IllegalArgumentException if it is something else
+   */
+  RemoteSnapshot(String uri, RaftClientService members) {
+    int slash = uri.lastIndexOf('/');
+    int colon = uri.lastIndexOf(':');
+    if (!uri.startsWith(SCHEME) || colon < SCHEME.length() || slash < colon) {
+      throw new IllegalArgumentException(uri + " is not the address of a snapshot");
+    }
+    this.members = members;
+    this.address =
+        new Endpoint(
+            uri.substring(SCHEME.length(), colon),
+            Integer.parseInt(uri.substring(colon + 1, slash)));
+    this.number = Long.parseLong(uri.substring(slash + 1));
+  }
+
+  /** Asks for a piece; the answer may have less, and says whether it is the last one. */
+  CompletableFuture<GetFileResponse> ask(String file, long offset, int bytesMax) {
+    CompletableFuture<GetFileResponse> answer = new CompletableFuture<>();
+    GetFileRequest request =
+        GetFileRequest.newBuilder()
+            .setReaderId(number)
+            .setFilename(file)
+            .setOffset(offset)
+            .setCount(bytesMax)
+            .setReadPartly(true)
+            .build();
+    members.getFile(
+        address,
+        request,
+        ANSWER_MILLIS_MAX,
+        new RpcResponseClosureAdapter<GetFileResponse>() {
+          @Override
+          public void run(Status status) {
+            if (status.isOk()) {
+              answer.complete(getResponse());
+            } else {
+              answer.completeExceptionally(new Refused(status));
+            }
+          }
+        });
+    return answer;
+  }
+
+  @Override
+  public String toString() {
+    return address.toString();
+  }
+}

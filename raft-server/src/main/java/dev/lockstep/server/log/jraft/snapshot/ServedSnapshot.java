@@ -1,0 +1,127 @@
+package dev.lockstep.server.log.jraft.snapshot;
+
+import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.storage.SnapshotThrottle;
+import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotReader;
+import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
+import com.alipay.sofa.jraft.util.Endpoint;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An open snapshot that other members may ask for while it is open, unless this member has found
+ * meanwhile that its state is wrong: the snapshot may be of a time when it was wrong already.
+ *
+ * <p>The engine hands out the files of an open snapshot to whoever knows its number, of all groups
+ * of the process by one service.
+ */
+public final class ServedSnapshot extends LocalSnapshotReader {
+  private static final Logger LOG = LoggerFactory.getLogger(ServedSnapshot.class);
+
+  private static final Map<Long, ServedSnapshot> OPEN = new ConcurrentHashMap<>();
+
+  /**
+   * The engine closes it when this member does not lead any more, though the other one goes on
+   * asking: it stays open until nothing was asked for in this time.
+   */
+  private static final long IDLE_SECONDS = 5;
+
+  private final LocalSnapshotStorage storage;
+  private final BooleanSupplier trusted;
+  private final AtomicBoolean ended = new AtomicBoolean();
+  private volatile long number;
+  private volatile long askedNanos = System.nanoTime();
+
+  /**
+   * @param trusted whether the state is right, as far as this member knows
+   */
+  ServedSnapshot(
+      LocalSnapshotStorage storage,
+      SnapshotThrottle throttle,
+      Endpoint address,
+      RaftOptions options,
+      String path,
+      BooleanSupplier trusted) {
+    super(storage, throttle, address, options, path);
+    this.storage = storage;
+    this.trusted = trusted;
+  }
+
+  /** Whether files of the snapshot with this number may be sent, if it is open. */
+  static boolean mayBeSent(long number) {
+    ServedSnapshot given = OPEN.get(number);
+    if (given == null) {
+      return true;
+    }
+    given.askedNanos = System.nanoTime();
+    return given.trusted.getAsBoolean();
+  }
+
+  /** How many can be asked for. */
+  public static int open() {
+    return OPEN.size();
+  }
+
+  /** {@code remote://host:port/number}. */
+  @Override
+  public String generateURIForCopy() {
+    String uri = super.generateURIForCopy();
+    if (uri != null) {
+      number = Long.parseLong(uri.substring(uri.lastIndexOf('/') + 1));
+      OPEN.put(number, this);
+    }
+    return uri;
+  }
+
+  /** Ends those of a member that stops: it would leave their files on the disk. */
+  static void endAll(LocalSnapshotStorage storage) {
+    for (ServedSnapshot given : OPEN.values()) {
+      if (given.storage == storage) {
+        given.endQuietly();
+      }
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (number == 0 || !trusted.getAsBoolean()) {
+      end();
+    } else {
+      endWhenIdle();
+    }
+  }
+
+  private void endWhenIdle() {
+    CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS)
+        .execute(
+            () -> {
+              if (System.nanoTime() - askedNanos < TimeUnit.SECONDS.toNanos(IDLE_SECONDS)) {
+                endWhenIdle();
+              } else {
+                endQuietly();
+              }
+            });
+  }
+
+  private void endQuietly() {
+    try {
+      end();
+    } catch (IOException e) {
+      LOG.warn("{} stays open", getPath(), e);
+    }
+  }
+
+  private void end() throws IOException {
+    if (ended.compareAndSet(false, true)) {
+      OPEN.remove(number);
+      super.close();
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package dev.lockstep.server.log.jraft.snapshot;
+
+import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.option.SnapshotCopierOptions;
+import com.alipay.sofa.jraft.storage.SnapshotThrottle;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotCopier;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
+import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotWriter;
+import com.alipay.sofa.jraft.util.Endpoint;
+import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
+import com.google.protobuf.ByteString;
+import dev.lockstep.server.log.StateMachine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The snapshots of a member. A received one is looked at by the state machine, and forced to the
+ * disk, before it replaces the former one, which is kept if anything is wrong. None is given to
+ * others from a state that is known to be wrong.
+ *
+ * <p>The engine by itself replaces it unseen. And if that fails in the end, by a full disk for
+ * example, a receiving member opens the former one and takes it for the one it was sent.
+ */
+public final class VerifiedSnapshots extends LocalSnapshotStorage {
+  private static final Logger LOG = LoggerFactory.getLogger(VerifiedSnapshots.class);
+
+  private final StateMachine machine;
+  private final RaftOptions options;
+  private SnapshotThrottle throttle;
+  private Endpoint address;
+
+  private final Path directory;
+
+  /** Of a snapshot that has not come as a whole; outlives this process. */
+  private final Path receiving;
+
+  /** Null while none is received. */
+  private volatile PartialSnapshot partial;
+
+  private volatile boolean closing;
+
+  public VerifiedSnapshots(String directory, RaftOptions options, StateMachine machine) {
+    super(directory, null, options);
+    this.directory = Path.of(directory);
+    this.receiving = this.directory.resolve("receiving");
+    this.options = options;
+    this.machine = machine;
+  }
+
+  @Override
+  public void setSnapshotThrottle(SnapshotThrottle newThrottle) {
+    super.setSnapshotThrottle(newThrottle);
+    throttle = newThrottle;
+  }
+
+  @Override
+  public void setServerAddr(Endpoint newAddress) {
+    super.setServerAddr(newAddress);
+    address = newAddress;
+  }
+
+  /** For this member itself, or for another one that needs it. */
+  @Override
+  public SnapshotReader open() {
+    SnapshotReader reader = super.open();
+    if (reader == null) {
+      return null;
+    }
+    // It takes the place of the engine's, which holds nothing but a use of the snapshot; to close
+    // it gives that back.
+    ServedSnapshot given =
+        new ServedSnapshot(this, throttle, address, options, reader.getPath(), machine::isTrusted);
+    return given.init(null) ? given : reader;
+  }
+
+  @Override
+  public SnapshotCopier startToCopyFrom(String uri, SnapshotCopierOptions copierOptions) {
+    try {
+      SnapshotDownload download =
+          new SnapshotDownload(
+              new RemoteSnapshot(uri, copierOptions.getRaftClientService()),
+              this,
+              throttle,
+              () -> closing);
+      download.start(task -> ThreadPoolsFactory.runInThread(copierOptions.getGroupId(), task));
+      return download;
+    } catch (IllegalArgumentException | RejectedExecutionException e) {
+      LOG.warn("the snapshot at {} is not asked for", uri, e);
+      return null;
+    }
+  }
+
+  /** Ends what is being received, for this time. */
+  public void closing() {
+    closing = true;
+  }
+
+  /** The engine has stopped: nobody is given anything any more. */
+  public void closed() {
+    ServedSnapshot.endAll(this);
+  }
+
+  /** Where a snapshot of another member is collected. */
+  PartialSnapshot partial(ByteString manifest) throws IOException {
+    partial = PartialSnapshot.open(receiving, manifest);
+    return partial;
+  }
+
+  /**
+   * Has a snapshot that has come as a whole replace the former one.
+   *
+   * @throws IOException if it is not used; it is gone then
+   */
+  void install(PartialSnapshot complete) throws IOException {
+    SnapshotWriter created = super.create(true);
+    if (created == null) {
+      throw new IOException("no snapshot can be made in " + directory);
+    }
+    try {
+      complete.moveTo(created);
+      Path files = Path.of(created.getPath());
+      machine.checkSnapshot(files.resolve(SnapshotFiles.STATE_DIRECTORY));
+      SnapshotFiles.force(files);
+    } catch (Exception | Error e) {
+      created.setError(RaftError.EINTERNAL, "the snapshot is not used: %s", e);
+      created.close();
+      PartialSnapshot.remove(receiving);
+      throw new IOException("it is not used: " + e, e);
+    } finally {
+      partial = null;
+    }
+    long index = ((LocalSnapshotWriter) created).getSnapshotIndex();
+    created.close();
+    if (getLastSnapshotIndex() != index) {
+      throw new IOException("the snapshot at index " + index + " did not replace the former one");
+    }
+  }
+
+  SnapshotReader openReceived() {
+    return open();
+  }
+
+  /** Tells how much of another member's snapshot is here, while it is received. */
+  public void describe(Map<String, String> values) {
+    PartialSnapshot present = partial;
+    if (present != null) {
+      values.put("snapshot.receivedBytes", String.valueOf(present.bytes()));
+      values.put("snapshot.expectedBytes", String.valueOf(present.bytesExpected()));
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package dev.lockstep.server.log.jraft.storage;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.CodeSource;
+import java.util.Set;
+
+/**
+ * Runs {@link LogConverter} where RocksDB is. The program {@code lockstep} keeps RocksDB off its
+ * class path, and starts a process for it. An application that has RocksDB converts in its own JVM.
+ */
+final class ConverterProcess {
+  /** Their agents, ports and heap sizes are meant for the node. */
+  private static final Set<String> JAVA_VARIABLES =
+      Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
+  private ConverterProcess() {}
+
+  static void convert(LogConverter.Direction direction, Path source, Path target)
+      throws IOException {
+    if (ConverterProcess.class.getClassLoader().getResource("org/rocksdb/RocksDB.class") != null) {
+      LogConverter.run(direction, source, target);
+    } else {
+      run(installedRocksDb(), direction, source, target);
+    }
+  }
+
+  /** The archive has the jar in {@code upgrade}, beside the directory of this class's jar. */
+  private static Path installedRocksDb() throws IOException {
+    CodeSource own = ConverterProcess.class.getProtectionDomain().getCodeSource();
+    try (DirectoryStream<Path> jars =
+        Files.newDirectoryStream(
+            Path.of(own.getLocation().toURI()).getParent().resolveSibling("upgrade"),
+            "rocksdbjni-*.jar")) {
+      return jars.iterator().next();
+    } catch (IOException | URISyntaxException | RuntimeException e) {
+      throw new IOException(
+          "this needs org.rocksdb:rocksdbjni, on the class path of an application or in the"
+              + " directory 'upgrade' of an installation",
+          e);
+    }
+  }
+
+  private static void run(Path rocksDb, LogConverter.Direction direction, Path source, Path target)
+      throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "--enable-native-access=ALL-UNNAMED",
+            "-XX:+UseSerialGC",
+            "-Xmx256m",
+            "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"),
+            "-cp",
+            System.getProperty("java.class.path") + File.pathSeparator + rocksDb,
+            ConverterProcess.class.getName(),
+            direction.name(),
+            source.toString(),
+            target.toString());
+    builder.environment().keySet().removeAll(JAVA_VARIABLES);
+    Process process = builder.redirectErrorStream(true).start();
+    try (InputStream output = process.getInputStream()) {
+      String said = new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
+      if (process.waitFor() != 0) {
+        throw new IOException(said + " (exit code " + process.exitValue() + " of the converter)");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  public static void main(String[] arguments) {
+    Thread watch = new Thread(ConverterProcess::endWithParent, "lockstep-parent");
+    watch.setDaemon(true);
+    watch.start();
+    try {
+      LogConverter.run(
+          LogConverter.Direction.valueOf(arguments[0]),
+          Path.of(arguments[1]),
+          Path.of(arguments[2]));
+    } catch (IOException e) {
+      System.err.println(e.getMessage());
+      System.exit(1);
+    }
+  }
+
+  /** Standard input ends when the node's process does. */
+  private static void endWithParent() {
+    try {
+      System.in.transferTo(OutputStream.nullOutputStream());
+    } catch (IOException e) {
+      // It has ended as well.
+    }
+    Runtime.getRuntime().halt(1);
+  }
+}

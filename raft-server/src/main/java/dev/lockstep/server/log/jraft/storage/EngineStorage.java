@@ -1,0 +1,182 @@
+package dev.lockstep.server.log.jraft.storage;
+
+import com.alipay.sofa.jraft.JRaftServiceFactory;
+import com.alipay.sofa.jraft.entity.codec.LogEntryCodecFactory;
+import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
+import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.storage.LogStorage;
+import com.alipay.sofa.jraft.storage.RaftMetaStorage;
+import com.alipay.sofa.jraft.storage.SnapshotStorage;
+import dev.lockstep.server.log.LogOptions;
+import dev.lockstep.server.log.StateMachine;
+import dev.lockstep.server.log.entries.EntryLog;
+import dev.lockstep.server.log.entries.FileDisk;
+import dev.lockstep.server.log.jraft.snapshot.SnapshotFiles;
+import dev.lockstep.server.log.jraft.snapshot.VerifiedSnapshots;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The stores of one member, which refuse to open what is damaged or incomplete: a member that has
+ * lost entries, or its vote, without knowing it breaks what the majority relies on.
+ */
+public final class EngineStorage implements JRaftServiceFactory {
+  private static final Logger LOG = LoggerFactory.getLogger(EngineStorage.class);
+
+  static final String WHAT_TO_DO =
+      "do not start the node from it: see \"A node has lost its log\" in OPERATIONS.md";
+
+  /** With less than this what could not be written may have found no room: some was given back. */
+  private static final long WRITTEN_AT_ONCE_BYTES_MAX = 64 << 20;
+
+  private final Path directory;
+  private final StateMachine machine;
+
+  /** Last entry in the state machine's stored state, 0 if it is empty. */
+  private final long appliedIndex;
+
+  private EntryStorage log;
+  private volatile VoteFile vote;
+  private volatile VerifiedSnapshots snapshots;
+  private IOException refusal;
+  private volatile boolean outOfRoom;
+
+  public EngineStorage(LogOptions options, StateMachine machine) {
+    this.directory = options.directory();
+    this.machine = machine;
+    this.appliedIndex = machine.appliedIndex();
+  }
+
+  public static Path logIn(Path directory) {
+    return directory.resolve("entries");
+  }
+
+  public static Path metaIn(Path directory) {
+    return directory.resolve("meta");
+  }
+
+  static Path snapshotsIn(Path directory) {
+    return directory.resolve("snapshots");
+  }
+
+  /** Why the stores were not opened, or null. */
+  public IOException refusal() {
+    return refusal;
+  }
+
+  void refuse(IOException reason) {
+    refusal = reason;
+    LOG.error("the member's files cannot be used: {}", reason.getMessage());
+  }
+
+  /**
+   * Something could not be written. To be called at once, because the room tells why, and others
+   * may give some back at any moment.
+   */
+  void notWritten() {
+    if (directory.toFile().getUsableSpace() < WRITTEN_AT_ONCE_BYTES_MAX) {
+      outOfRoom = true;
+    }
+  }
+
+  /** Whether something could not be written because the disk was full. */
+  public boolean isOutOfRoom() {
+    return outOfRoom;
+  }
+
+  boolean hasEntries() {
+    return log.getLastLogIndex() >= log.getFirstLogIndex();
+  }
+
+  private EntryLog openEntries(Path entries) throws IOException {
+    check();
+    return EntryLog.open(FileDisk.in(entries), appliedIndex);
+  }
+
+  /** Looks for what is missing as a whole. */
+  private void check() throws IOException {
+    boolean hasVote = Files.exists(metaIn(directory).resolve(VoteFile.NAME));
+    if (!hasVote && appliedIndex > 0) {
+      throw new IOException(
+          "the log in "
+              + directory
+              + " is missing, though the state has applied index "
+              + appliedIndex
+              + "; "
+              + WHAT_TO_DO);
+    }
+    if (hasVote && !FileDisk.hasLog(logIn(directory))) {
+      throw new IOException(
+          logIn(directory) + " is missing, though this member has voted; " + WHAT_TO_DO);
+    }
+  }
+
+  /**
+   * The state is never ahead of its own log, and what the log has dropped is in a snapshot.
+   *
+   * @param lastIndex of the log
+   */
+  void checkLast(long lastIndex) throws IOException {
+    long known = Math.max(lastIndex, SnapshotFiles.lastIndexIn(snapshotsIn(directory)));
+    if (appliedIndex > known) {
+      throw new IOException(
+          "the log in "
+              + directory
+              + " ends at index "
+              + known
+              + ", though the state has applied index "
+              + appliedIndex
+              + "; "
+              + WHAT_TO_DO);
+    }
+  }
+
+  public EntryStorage log() {
+    return log;
+  }
+
+  /** The term that this member is in; a later one is stored before it says a word in it. */
+  public long term() {
+    VoteFile known = vote;
+    return known == null ? -1 : known.getTerm();
+  }
+
+  public VerifiedSnapshots snapshots() {
+    return snapshots;
+  }
+
+  /** Idempotent. The engine does not give back what it did not start. */
+  public void close() {
+    if (log != null) {
+      log.shutdown();
+    }
+  }
+
+  @Override
+  public LogStorage createLogStorage(String uri, RaftOptions options) {
+    Path entries = Path.of(uri);
+    log = new EntryStorage(entries, snapshotsIn(directory), () -> openEntries(entries), this);
+    return log;
+  }
+
+  @Override
+  public LogEntryCodecFactory createLogEntryCodecFactory() {
+    return LogEntryV2CodecFactory.getInstance();
+  }
+
+  @Override
+  public SnapshotStorage createSnapshotStorage(NodeOptions options) {
+    snapshots = new VerifiedSnapshots(options.getSnapshotUri(), options.getRaftOptions(), machine);
+    return snapshots;
+  }
+
+  @Override
+  public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions options) {
+    vote = new VoteFile(Path.of(uri), this);
+    return vote;
+  }
+}

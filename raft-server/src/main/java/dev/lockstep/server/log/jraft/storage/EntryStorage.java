@@ -1,0 +1,384 @@
+package dev.lockstep.server.log.jraft.storage;
+
+import com.alipay.sofa.jraft.conf.ConfigurationEntry;
+import com.alipay.sofa.jraft.conf.ConfigurationManager;
+import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.option.LogStorageOptions;
+import com.alipay.sofa.jraft.storage.LogStorage;
+import dev.lockstep.server.disk.Fsync;
+import dev.lockstep.server.log.LogMembers;
+import dev.lockstep.server.log.entries.DamagedLogException;
+import dev.lockstep.server.log.entries.Entry;
+import dev.lockstep.server.log.entries.EntryLog;
+import dev.lockstep.server.log.entries.LogMaintenance;
+import dev.lockstep.server.log.jraft.internals.LargeTerms;
+import dev.lockstep.server.log.jraft.transport.Peers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An {@link EntryLog} as the engine's store. Its disk thread changes the log, and any thread reads.
+ * After a failure the member is told why, nobody waits any longer, and all changes are refused.
+ */
+public final class EntryStorage implements LogStorage {
+  private static final Logger LOG = LoggerFactory.getLogger(EntryStorage.class);
+
+  /** How often entries are written again that found no memory: others give some back. */
+  private static final int MEMORY_TRIES = 50;
+
+  private static final long MEMORY_PAUSE_MILLIS = 100;
+
+  private final Path directory;
+  private final Path snapshots;
+  private final EngineStorage owner;
+  private final Opening opening;
+
+  /** Null until the log is opened, like the next field. */
+  private volatile EntryLog log;
+
+  private volatile LogMaintenance maintenance;
+
+  /** The engine's; guarded by its locks until it has stopped. */
+  private ConfigurationManager configurations;
+
+  /** Last entry that this member has on its disk. */
+  private volatile long durableIndex;
+
+  private final AtomicLong appends = new AtomicLong();
+  private final AtomicLong appendNanos = new AtomicLong();
+
+  private final EntryCache newest = new EntryCache();
+  private final LargeTerms largeTerms = new LargeTerms();
+  private int memoryTries = MEMORY_TRIES;
+
+  /**
+   * Set under this lock, like the next field; null if all is well. Else entries could not be
+   * written, dropped or read. The engine writes no further one then, and stops the member by the
+   * very thread that may be waiting here.
+   */
+  private volatile String broken;
+
+  private Consumer<String> whenBroken = reason -> {};
+
+  interface Opening {
+    EntryLog open() throws IOException;
+  }
+
+  private interface Change {
+    void run() throws IOException;
+  }
+
+  EntryStorage(Path directory, Path snapshots, Opening opening, EngineStorage owner) {
+    this.directory = directory;
+    this.snapshots = snapshots;
+    this.opening = opening;
+    this.owner = owner;
+  }
+
+  @Override
+  public boolean init(LogStorageOptions options) {
+    configurations = options.getConfigurationManager();
+    try {
+      log = opening.open();
+      owner.checkLast(log.lastIndex());
+      for (long index : log.configurations()) {
+        configurations.add(StoredEntries.toConfiguration(log.read(index)));
+      }
+      // The engine would take a last entry that it cannot read for one of term 0.
+      Entry last = log.read(log.lastIndex());
+      if (last != null) {
+        newest.add(List.of(StoredEntries.toEngine(last)));
+      }
+    } catch (IOException e) {
+      owner.refuse(new IOException(explain("the log in " + directory + " does not open", e), e));
+      shutdown();
+      return false;
+    }
+    durable(log.lastIndex());
+    maintenance =
+        new LogMaintenance(
+            log, options.getGroupId(), e -> notWritten("a background task failed", e));
+    return true;
+  }
+
+  @Override
+  public long getFirstLogIndex() {
+    return log.firstIndex();
+  }
+
+  @Override
+  public long getLastLogIndex() {
+    return log.lastIndex();
+  }
+
+  @Override
+  public LogEntry getEntry(long index) {
+    LogEntry kept = newest.get(index);
+    if (kept != null) {
+      return kept;
+    }
+    LogEntry standIn = largeTerms.standIn(index);
+    if (standIn != null) {
+      return standIn;
+    }
+    try {
+      long version = largeTerms.version();
+      Entry stored = log.read(index);
+      if (stored == null) {
+        return null;
+      }
+      LogEntry entry = StoredEntries.toEngine(stored);
+      largeTerms.add(entry, version);
+      return entry;
+    } catch (IOException e) {
+      failed("the entry at index " + index + " could not be read", e);
+      return null;
+    }
+  }
+
+  @Override
+  @SuppressWarnings("deprecation") // The interface has it, and the engine never calls it.
+  public long getTerm(long index) {
+    LogEntry entry = getEntry(index);
+    return entry == null ? 0 : entry.getId().getTerm();
+  }
+
+  @Override
+  public boolean appendEntry(LogEntry entry) {
+    return appendEntries(List.of(entry)) == 1;
+  }
+
+  @Override
+  public int appendEntries(List<LogEntry> entries) {
+    if (entries.isEmpty()) {
+      return 0;
+    }
+    long begun = System.nanoTime();
+    boolean written =
+        changed(
+            "entries could not be written",
+            () -> {
+              write(entries);
+              long version = largeTerms.version();
+              entries.forEach(entry -> largeTerms.add(entry, version));
+              newest.add(entries);
+            });
+    appendNanos.addAndGet(System.nanoTime() - begun);
+    appends.incrementAndGet();
+    return written ? entries.size() : 0;
+  }
+
+  /** The log refuses a further try if the one before has begun to write. */
+  private void write(List<LogEntry> entries) throws IOException {
+    int tries = 0;
+    while (true) {
+      try {
+        List<Entry> stored = new ArrayList<>(entries.size());
+        for (LogEntry entry : entries) {
+          stored.add(StoredEntries.of(entry));
+        }
+        log.append(stored);
+        return;
+      } catch (OutOfMemoryError e) {
+        if (++tries == memoryTries) {
+          throw e;
+        }
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(MEMORY_PAUSE_MILLIS));
+    }
+  }
+
+  /** For tests, in which no memory will come. */
+  void tryForMemory(int times) {
+    memoryTries = times;
+  }
+
+  /**
+   * The members as of an entry. To be called when the engine has stopped.
+   *
+   * @throws IOException if they were being changed there
+   */
+  public LogMembers membersAt(long index) throws IOException {
+    ConfigurationEntry entry = configurations.get(index);
+    if (entry == null || entry.getConf().isEmpty() || !entry.getOldConf().isEmpty()) {
+      throw new IOException("the members were being changed at index " + index);
+    }
+    return Peers.members(entry.getConf().listPeers(), entry.getConf().listLearners());
+  }
+
+  private synchronized void durable(long index) {
+    durableIndex = index;
+    notifyAll();
+  }
+
+  private static String explain(String what, Throwable cause) {
+    if (cause instanceof DamagedLogException) {
+      return what
+          + ", because it is damaged: "
+          + cause.getMessage()
+          + "; "
+          + EngineStorage.WHAT_TO_DO;
+    }
+    return what + ": " + (cause.getClass() == IOException.class ? cause.getMessage() : cause);
+  }
+
+  private void notWritten(String what, Throwable cause) {
+    if (!(cause instanceof DamagedLogException)) {
+      owner.notWritten();
+    }
+    failed(what, cause);
+  }
+
+  private void failed(String what, Throwable cause) {
+    String reason = explain(what + ": the log in " + directory + " cannot be used", cause);
+    broken(reason);
+    LOG.error("{}", reason, cause);
+  }
+
+  private void broken(String reason) {
+    Consumer<String> listener;
+    synchronized (this) {
+      if (broken != null) {
+        return;
+      }
+      broken = reason;
+      listener = whenBroken;
+      notifyAll();
+    }
+    listener.accept(reason);
+  }
+
+  /** Has somebody told, once, that this member cannot go on from its log. */
+  public void whenBroken(Consumer<String> listener) {
+    String already;
+    synchronized (this) {
+      whenBroken = listener;
+      already = broken;
+    }
+    if (already != null) {
+      listener.accept(already);
+    }
+  }
+
+  /** Something that the engine has done to the log, and that ends the member if it fails. */
+  private boolean changed(String what, Change change) {
+    if (broken != null) {
+      return false;
+    }
+    try {
+      change.run();
+    } catch (IOException | RuntimeException | Error e) {
+      // After a throw the engine would tell nobody what became of their entries.
+      notWritten(what, e);
+      return false;
+    }
+    durable(log.lastIndex());
+    return true;
+  }
+
+  /** Tells how often entries were written, many at once, and how long the disk took for it. */
+  public void describe(Map<String, String> values) {
+    values.put("log.appends", String.valueOf(appends.get()));
+    values.put(
+        "log.appendMicros", String.valueOf(TimeUnit.NANOSECONDS.toMicros(appendNanos.get())));
+  }
+
+  public long bytesBetween(long first, long next) {
+    return log.bytesBetween(first, next);
+  }
+
+  /** Whether this member has the entry on its own disk. */
+  public boolean isDurable(long index) {
+    return index <= durableIndex;
+  }
+
+  /**
+   * Waits until this member has the entry on its own disk. The others may be faster: the entry is
+   * committed then, but a state that is ahead of its log could not be told from a log that has lost
+   * something.
+   *
+   * @throws IllegalStateException if that will never be
+   */
+  public void awaitDurable(long index) {
+    if (isDurable(index)) {
+      return;
+    }
+    boolean interrupted = false;
+    synchronized (this) {
+      while (!isDurable(index) && broken == null) {
+        try {
+          wait();
+        } catch (InterruptedException e) {
+          interrupted = true;
+        }
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+    if (!isDurable(index)) {
+      throw new IllegalStateException(
+          "the entry at index " + index + " could not be written to " + directory);
+    }
+  }
+
+  @Override
+  public boolean truncateSuffix(long lastIndexKept) {
+    durable(Math.min(durableIndex, lastIndexKept));
+    newest.clear();
+    return changed(
+        "the end could not be cut off",
+        () -> {
+          log.truncateSuffix(lastIndexKept);
+          largeTerms.clear();
+        });
+  }
+
+  /** Entries go only when the snapshot that stands for them is on the disk under its name. */
+  @Override
+  public boolean truncatePrefix(long firstIndexKept) {
+    return changed(
+        "the beginning could not be cut off",
+        () -> {
+          Fsync.force(snapshots);
+          newest.removeBefore(firstIndexKept);
+          log.truncatePrefix(firstIndexKept);
+          largeTerms.removeBefore(firstIndexKept);
+        });
+  }
+
+  @Override
+  public boolean reset(long nextLogIndex) {
+    durable(Math.min(durableIndex, nextLogIndex - 1));
+    return changed(
+        "entries could not be replaced by a snapshot",
+        () -> {
+          Fsync.force(snapshots);
+          newest.clear();
+          log.reset(nextLogIndex);
+          largeTerms.clear();
+        });
+  }
+
+  @Override
+  public void shutdown() {
+    whenBroken(reason -> {});
+    broken("the log in " + directory + " is closed");
+    if (maintenance != null) {
+      maintenance.close();
+    }
+    if (log != null) {
+      log.close();
+    }
+    newest.clear();
+  }
+}

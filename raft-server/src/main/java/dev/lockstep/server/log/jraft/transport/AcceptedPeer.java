@@ -1,0 +1,172 @@
+package dev.lockstep.server.log.jraft.transport;
+
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.google.protobuf.Message;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A connection that another member has made to this one. Lives on its event loop. */
+final class AcceptedPeer extends PeerFrames {
+  private static final Logger LOG = LoggerFactory.getLogger(AcceptedPeer.class);
+
+  /** Who connects and says nothing is cut off. */
+  private static final long GREETING_MILLIS_MAX = 5_000;
+
+  private final PeerServer server;
+  private final PeerOutbox outbox = new PeerOutbox();
+  private AppendQueue appends;
+  private Channel channel;
+
+  /** Null until it is let in. */
+  private volatile PeerGreeting caller;
+
+  /** Whether the caller knows which cluster this member is of. */
+  private volatile boolean toldLineage;
+
+  /** Who is to prove that it knows the cluster's secret, and the challenge; null if nobody is. */
+  private PeerGreeting asked;
+
+  private String challenge;
+
+  AcceptedPeer(PeerServer server) {
+    this.server = server;
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    channel = context.channel();
+    appends = server.appendQueue(channel.eventLoop(), this::readOrWait);
+    context
+        .executor()
+        .schedule(this::closeUnlessGreeted, GREETING_MILLIS_MAX, TimeUnit.MILLISECONDS);
+  }
+
+  private void closeUnlessGreeted() {
+    if (caller == null) {
+      channel.close();
+    }
+  }
+
+  @Override
+  boolean greeting(ChannelHandlerContext context, ByteBuf content) throws PeerProtocolException {
+    if (asked != null) {
+      PeerGreeting.Reply reply = PeerGreeting.Reply.decode(content);
+      String proof = server.proofFor(asked, challenge, reply);
+      answer(context, asked, proof.isEmpty() ? PeerServer.NO_SECRET : "", proof);
+      return true;
+    }
+    PeerGreeting greeting = PeerGreeting.decode(content);
+    String refusal = server.refusalOf(greeting);
+    if (refusal.isEmpty() && server.hasSecret(greeting)) {
+      asked = greeting;
+      challenge = PeerSecret.newNonce();
+      context.writeAndFlush(new PeerGreeting.Reply("", challenge).encode(context.alloc()));
+      return false;
+    }
+    answer(context, greeting, refusal, "");
+    return true;
+  }
+
+  private void answer(
+      ChannelHandlerContext context, PeerGreeting greeting, String refusal, String proof) {
+    String lineage = refusal.isEmpty() ? server.lineage(greeting) : "";
+    PeerGreeting.Reply reply =
+        refusal.isEmpty()
+            ? PeerGreeting.Reply.welcome(proof, lineage)
+            : new PeerGreeting.Reply(refusal, proof);
+    ByteBuf answer = reply.encode(context.alloc());
+    toldLineage = !lineage.isEmpty();
+    if (refusal.isEmpty()) {
+      caller = greeting;
+      context.writeAndFlush(answer);
+      outbox.open(channel);
+    } else {
+      PeerWarnings.warn(host(), "is refused as " + greeting + ": " + refusal);
+      context.writeAndFlush(answer).addListener(ChannelFutureListener.CLOSE);
+    }
+  }
+
+  /** From any thread. */
+  void introduceAnew() {
+    PeerGreeting known = caller;
+    if (known != null && !toldLineage && !server.lineage(known).isEmpty()) {
+      channel.close();
+    }
+  }
+
+  @Override
+  void arriving(int length) {
+    if (AdaptiveTimeout.isLarge(length) && caller != null && server.hears(caller)) {
+      server.patience().expect(length);
+    }
+  }
+
+  @Override
+  void message(ChannelHandlerContext context, PeerMessage type, int number, Message message)
+      throws PeerProtocolException {
+    if (caller == null) {
+      return;
+    }
+    if (!type.isRequest()) {
+      throw new PeerProtocolException("asks with " + type);
+    }
+    if (!server.hears(caller)) {
+      return;
+    }
+    PeerAnswer answer = new PeerAnswer(outbox, number, host());
+    if (message instanceof AppendEntriesRequest append) {
+      appends.receive(append, answer);
+    } else {
+      server.handle(type, message, answer);
+    }
+  }
+
+  /** Reads only while the caller takes its answers, and what it sends can be handled. */
+  private void readOrWait() {
+    channel.config().setAutoRead(channel.isWritable() && appends.hasRoom());
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    readOrWait();
+    context.fireChannelWritabilityChanged();
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) throws Exception {
+    outbox.close();
+    if (caller != null) {
+      server.lost(caller);
+    }
+    super.channelInactive(context);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable thrown) {
+    Throwable cause = PeerWarnings.causeOf(thrown);
+    boolean isLost =
+        cause instanceof IOException
+            && !(cause instanceof PeerProtocolException)
+            && !(cause instanceof SSLException);
+    if (isLost) {
+      LOG.debug("{}: {}", host(), cause.toString());
+    } else {
+      PeerWarnings.warn(host(), cause);
+    }
+    context.close();
+  }
+
+  private String host() {
+    return channel.remoteAddress() instanceof InetSocketAddress address
+        ? "the caller from " + address.getAddress().getHostAddress()
+        : "a caller";
+  }
+}

@@ -1,0 +1,149 @@
+package dev.lockstep.server.log.jraft.transport;
+
+import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import dev.lockstep.server.log.jraft.internals.RaftNode;
+import io.netty.channel.EventLoop;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Entries and heartbeats that came by one connection, handled in their order: on its event loop as
+ * long as that waits for nobody, else on another thread, while the later ones are kept here. Lives
+ * on the event loop.
+ */
+final class AppendQueue {
+  private static final Logger LOG = LoggerFactory.getLogger(AppendQueue.class);
+
+  /** What is kept before no more is read from the connection. */
+  private static final long KEPT_BYTES_MAX = 16 << 20;
+
+  private static final int REQUEST_BYTES = 512;
+
+  /** Requests of more take so long that the event loop, with heartbeats, must not wait for them. */
+  private static final long LARGE_BYTES = 1 << 20;
+
+  private final AppendRequests requests;
+  private final EventLoop eventLoop;
+  private final Executor executor;
+  private final Runnable whenRoomChanges;
+  private final Deque<Entry> kept = new ArrayDeque<>();
+  private long keptBytes;
+  private boolean busy;
+
+  private record Entry(AppendEntriesRequest request, PeerAnswer answer) {
+    long bytes() {
+      return REQUEST_BYTES + request.getSerializedSize();
+    }
+
+    boolean isLarge() {
+      return request.getData().size() > LARGE_BYTES;
+    }
+
+    /** Unlike those that ask how far a member is. */
+    boolean isHeartbeat() {
+      return request.getEntriesCount() == 0 && !request.hasData();
+    }
+  }
+
+  /**
+   * @param executor may wait
+   * @param whenRoomChanges called when {@link #hasRoom} may have changed
+   */
+  AppendQueue(
+      AppendRequests requests, EventLoop eventLoop, Executor executor, Runnable whenRoomChanges) {
+    this.requests = requests;
+    this.eventLoop = eventLoop;
+    this.executor = executor;
+    this.whenRoomChanges = whenRoomChanges;
+  }
+
+  boolean hasRoom() {
+    return keptBytes < KEPT_BYTES_MAX;
+  }
+
+  void receive(AppendEntriesRequest request, PeerAnswer answer) {
+    Entry entry = new Entry(request, answer);
+    if (busy) {
+      kept.add(entry);
+      keptBytes += entry.bytes();
+      whenRoomChanges.run();
+    } else {
+      handle(entry);
+    }
+  }
+
+  private void handle(Entry entry) {
+    RaftNode member = memberFor(entry.request);
+    if (member != null && !entry.isLarge() && member.beginAppend(entry.request)) {
+      try {
+        requests.handleRequest(entry.answer, entry.request);
+      } finally {
+        member.endAppend();
+      }
+      return;
+    }
+    long term = entry.request.getTerm();
+    if (member != null && entry.isHeartbeat() && member.isAppendingIn(term)) {
+      entry.answer.sendResponse(
+          AppendEntriesResponse.newBuilder().setTerm(term).setSuccess(true).build());
+      return;
+    }
+    busy = true;
+    try {
+      executor.execute(() -> handleElsewhere(member, entry));
+    } catch (RejectedExecutionException e) {
+      // The server is being closed, or all threads are busy: the leader tries again.
+      busy = false;
+      requests.refuse(entry.answer);
+    }
+  }
+
+  private void handleElsewhere(RaftNode member, Entry entry) {
+    try {
+      if (member != null && entry.isLarge()) {
+        member.awaitAppend(entry.request);
+        try {
+          requests.handleRequest(entry.answer, entry.request);
+        } finally {
+          member.endAppend();
+        }
+      } else {
+        requests.handleRequest(entry.answer, entry.request);
+      }
+      if (member != null) {
+        member.settled(entry.request.getTerm());
+      }
+    } finally {
+      try {
+        eventLoop.execute(this::handleKept);
+      } catch (RejectedExecutionException e) {
+        LOG.debug("closed while a request was handled", e);
+      }
+    }
+  }
+
+  private void handleKept() {
+    busy = false;
+    while (!busy && !kept.isEmpty()) {
+      Entry entry = kept.remove();
+      keptBytes -= entry.bytes();
+      handle(entry);
+    }
+    whenRoomChanges.run();
+  }
+
+  private static RaftNode memberFor(AppendEntriesRequest request) {
+    PeerId peer = new PeerId();
+    return peer.parse(request.getPeerId())
+            && NodeManager.getInstance().get(request.getGroupId(), peer) instanceof RaftNode member
+        ? member
+        : null;
+  }
+}

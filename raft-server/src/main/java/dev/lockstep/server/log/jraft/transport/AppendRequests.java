@@ -1,0 +1,67 @@
+package dev.lockstep.server.log.jraft.transport;
+
+import com.alipay.sofa.jraft.Node;
+import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.rpc.RaftServerService;
+import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import com.alipay.sofa.jraft.rpc.impl.core.NodeRequestProcessor;
+import com.alipay.sofa.jraft.util.RpcFactoryHelper;
+import com.google.protobuf.Message;
+import dev.lockstep.server.log.jraft.EngineCallbacks;
+
+/**
+ * Handles entries and heartbeats from leaders; {@link AppendQueue} keeps them in order.
+ *
+ * <p>It stands in place of the engine's own (1.4.1), which also keeps the answers in order, by
+ * means that stop a follower for 15 seconds when the leader dies under load: while it removes what
+ * it kept for the lost connection it holds a lock, and waits for a thread that waits for that lock.
+ * The order of answers is not needed: the leader's side sorts them by number.
+ */
+final class AppendRequests extends NodeRequestProcessor<AppendEntriesRequest> {
+  AppendRequests() {
+    super(null, AppendEntriesResponse.getDefaultInstance());
+  }
+
+  /** The leader tries again a little later, and goes on with the other members. */
+  void refuse(PeerAnswer answer) {
+    answer.sendResponse(busy("all threads for members are busy"));
+  }
+
+  @Override
+  protected Message processRequest0(
+      RaftServerService member, AppendEntriesRequest request, RpcRequestClosure done) {
+    if (request.getEntriesCount() > 0 && !hasRoom(member)) {
+      // Heartbeats are answered as ever.
+      return busy(request.getPeerId() + " of " + request.getGroupId() + " has no room on its disk");
+    }
+    return member.handleAppendEntriesRequest(request, done);
+  }
+
+  private static Message busy(String why) {
+    return RpcFactoryHelper.responseFactory()
+        .newResponse(AppendEntriesResponse.getDefaultInstance(), RaftError.EBUSY, "%s", why);
+  }
+
+  private static boolean hasRoom(RaftServerService member) {
+    return !(member instanceof Node node)
+        || !(node.getOptions().getFsm() instanceof EngineCallbacks callbacks)
+        || callbacks.hasRoom();
+  }
+
+  @Override
+  protected String getPeerId(AppendEntriesRequest request) {
+    return request.getPeerId();
+  }
+
+  @Override
+  protected String getGroupId(AppendEntriesRequest request) {
+    return request.getGroupId();
+  }
+
+  @Override
+  public String interest() {
+    return AppendEntriesRequest.class.getName();
+  }
+}

@@ -1,0 +1,342 @@
+package dev.lockstep.server.log.jraft.transport;
+
+import com.alipay.sofa.jraft.error.InvokeTimeoutException;
+import com.alipay.sofa.jraft.error.RemotingException;
+import com.google.protobuf.Message;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLException;
+
+/**
+ * A connection to another member, from the moment it is begun until it is lost. Requests may be
+ * given to it before it is open; if it does not open they fail. Safe for use by several threads.
+ */
+public final class PeerConnection extends PeerFrames {
+  /** What it is for. */
+  enum Use {
+    /** Short requests, each of which is to be answered in its time. */
+    URGENT,
+    /** Long ones: they are late when nothing has moved for that time. */
+    BULK
+  }
+
+  /** Bytes without an answer beyond which no further request with entries is made. */
+  static final int UNANSWERED_BYTES_MAX = 4 << 20;
+
+  private static final String FORMER =
+      "has the data of another cluster, which had the same name and members";
+
+  /** Silence after which a connection is given up, if requests were not answered either. */
+  private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+  /**
+   * Longer than the engine waits for a connection: that of a member which is slow to greet, because
+   * it has just started, is there when the engine asks again.
+   */
+  private static final int GREETING_MILLIS_MAX = 5_000;
+
+  private final Use use;
+  private final PeerGreeting greeting;
+
+  /** Null for none. */
+  private final PeerSecret secret;
+
+  private final ClusterIdentityCheck kin;
+
+  private final String address;
+  private final boolean encrypted;
+  private final Runnable whenOpen;
+  private final PeerOutbox outbox = new PeerOutbox();
+  private final Map<Integer, PeerCall> calls = new ConcurrentHashMap<>();
+  private final AtomicInteger lastNumber = new AtomicInteger();
+
+  /** Of the requests that were not answered yet. */
+  private final AtomicLong unansweredBytes = new AtomicLong();
+
+  private volatile Channel channel;
+  private volatile boolean open;
+  private volatile long heardNanos = System.nanoTime();
+
+  /** When the socket last took something; of the event loop, like what it had to take then. */
+  private long takenNanos = System.nanoTime();
+
+  private long toTakeBytes;
+
+  /** What the proofs are about; null until the other side has asked for one. */
+  private PeerSecret.Meeting meeting;
+
+  /** Whether the other member reads checksums; not known before it has greeted. */
+  private volatile boolean checked;
+
+  /** What the other member says of its cluster. */
+  private volatile String lineage = "";
+
+  /** Why it is closed, or null while it is not. */
+  private volatile String end;
+
+  /**
+   * @param access what both sides must prove to know, and who is of this cluster
+   * @param address of the other member, as it knows itself
+   * @param encrypted whether it begins with a handshake of TLS
+   * @param whenOpen run on the event loop
+   */
+  PeerConnection(
+      Use use,
+      PeerGreeting greeting,
+      PeerAccess access,
+      String address,
+      boolean encrypted,
+      Runnable whenOpen) {
+    this.use = use;
+    this.greeting = greeting;
+    this.secret = access.secret();
+    this.kin = access.kin();
+    this.address = address;
+    this.encrypted = encrypted;
+    this.whenOpen = whenOpen;
+  }
+
+  boolean isOpen() {
+    return open && end == null;
+  }
+
+  /** Whether the other member has enough to answer. */
+  public boolean isFull() {
+    return unansweredBytes.get() >= UNANSWERED_BYTES_MAX;
+  }
+
+  /** Whether a request with entries up to this index has no answer yet. */
+  boolean owesAnswerFor(long index) {
+    return calls.values().stream().anyMatch(call -> call.firstIndex() <= index);
+  }
+
+  boolean isIdle() {
+    return calls.isEmpty();
+  }
+
+  boolean isClosed() {
+    return end != null;
+  }
+
+  /**
+   * Sends a request. The call is ended, whatever happens, unless this throws.
+   *
+   * @throws RuntimeException if the request cannot be sent; an Error if memory is missing
+   */
+  void send(Message request, PeerCall call) {
+    send(request, call, 0);
+  }
+
+  /** As {@link #send(Message, PeerCall)}; the request may wait so long for further ones. */
+  void send(Message request, PeerCall call, long delayNanos) {
+    int number = lastNumber.incrementAndGet();
+    ByteBuf frame = PeerMessage.encode(ByteBufAllocator.DEFAULT, number, request, checked);
+    call.bytes(frame.readableBytes());
+    unansweredBytes.addAndGet(call.bytes());
+    calls.put(number, call);
+    outbox.add(frame, delayNanos);
+    if (end != null) {
+      // Closed since: nobody else may have seen this call.
+      failAll();
+    }
+  }
+
+  /** Null if it was ended before. */
+  private PeerCall remove(int number) {
+    PeerCall call = calls.remove(number);
+    if (call != null) {
+      unansweredBytes.addAndGet(-call.bytes());
+    }
+    return call;
+  }
+
+  /**
+   * Fails the calls that have waited too long. Hangs up if nothing at all is heard: a network may
+   * forget a connection without telling. On the event loop.
+   */
+  void failLate(long nowNanos) {
+    long movedNanos = movedNanos(nowNanos);
+    boolean anyLate = false;
+    for (Map.Entry<Integer, PeerCall> entry : calls.entrySet()) {
+      if (entry.getValue().isLate(nowNanos, use == Use.BULK, movedNanos)) {
+        PeerCall call = remove(entry.getKey());
+        if (call != null) {
+          anyLate = true;
+          call.failed(new InvokeTimeoutException(address + " has not answered in time"));
+        }
+      }
+    }
+    if (anyLate && nowNanos - heardNanos > SILENCE_NANOS_MAX) {
+      close("nothing was heard for " + TimeUnit.NANOSECONDS.toSeconds(SILENCE_NANOS_MAX) + " s");
+    }
+  }
+
+  /** When the other member last took or sent anything, as far as it was looked at. */
+  private long movedNanos(long nowNanos) {
+    Channel to = channel;
+    ChannelOutboundBuffer waiting = to == null ? null : to.unsafe().outboundBuffer();
+    long left = waiting == null ? 0 : waiting.totalPendingWriteBytes() - waiting.currentProgress();
+    if (left != toTakeBytes) {
+      toTakeBytes = left;
+      takenNanos = nowNanos;
+    }
+    return takenNanos - heardNanos > 0 ? takenNanos : heardNanos;
+  }
+
+  /** Hangs up if the other member is a stranger, by what this one knows now. */
+  void recognize() {
+    if (!kin.mayInclude(lineage)) {
+      close(FORMER);
+    }
+  }
+
+  /**
+   * Fails all calls, and hangs up.
+   *
+   * @param reason for the first call only; later ones find it closed
+   */
+  void close(String reason) {
+    synchronized (this) {
+      if (end == null) {
+        end = reason;
+      }
+    }
+    if (open) {
+      outbox.closeAfterSending();
+    } else {
+      outbox.close();
+      Channel opening = channel;
+      if (opening != null) {
+        opening.close();
+      }
+    }
+    failAll();
+  }
+
+  private void failAll() {
+    for (Integer number : calls.keySet()) {
+      PeerCall call = remove(number);
+      if (call != null) {
+        call.failed(new RemotingException(address + ": " + end));
+      }
+    }
+  }
+
+  // ---- on the event loop
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    channel = context.channel();
+    if (end != null) {
+      channel.close();
+      return;
+    }
+    context.executor().schedule(this::closeUnlessOpen, GREETING_MILLIS_MAX, TimeUnit.MILLISECONDS);
+  }
+
+  private void closeUnlessOpen() {
+    if (!open) {
+      close("has sent no greeting within " + GREETING_MILLIS_MAX + " ms");
+    }
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext context) {
+    if (!encrypted) {
+      greet();
+    }
+    context.fireChannelActive();
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event == SslHandshakeCompletionEvent.SUCCESS) {
+      greet();
+    }
+    context.fireUserEventTriggered(event);
+  }
+
+  private void greet() {
+    channel.writeAndFlush(greeting.encode(channel.alloc()), channel.voidPromise());
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object bytes) throws Exception {
+    heardNanos = System.nanoTime();
+    super.channelRead(context, bytes);
+  }
+
+  @Override
+  boolean greeting(ChannelHandlerContext context, ByteBuf content) throws PeerProtocolException {
+    PeerGreeting.Reply reply = PeerGreeting.Reply.decode(content);
+    if (!reply.first().isEmpty()) {
+      throw new PeerProtocolException("refuses this member: " + reply.first());
+    }
+    if (meeting == null && !reply.second().isEmpty()) {
+      meeting = new PeerSecret.Meeting(greeting, address, reply.second(), PeerSecret.newNonce());
+      String proof = secret == null ? "" : secret.proof(PeerSecret.Side.CALLER, meeting);
+      channel.writeAndFlush(
+          new PeerGreeting.Reply(meeting.nonce(), proof).encode(channel.alloc()),
+          channel.voidPromise());
+      return false;
+    }
+    if (secret != null
+        && (meeting == null || !secret.isProof(reply.second(), PeerSecret.Side.CALLED, meeting))) {
+      throw new PeerProtocolException("is not trusted: " + PeerServer.NO_SECRET);
+    }
+    lineage = reply.lineage();
+    checked = reply.checks();
+    if (!kin.mayInclude(lineage)) {
+      throw new PeerProtocolException(FORMER);
+    }
+    outbox.open(channel);
+    open = true;
+    if (end != null) {
+      channel.close();
+    }
+    whenOpen.run();
+    return true;
+  }
+
+  @Override
+  void message(ChannelHandlerContext context, PeerMessage type, int number, Message message)
+      throws PeerProtocolException {
+    if (type.isRequest()) {
+      throw new PeerProtocolException("answers with " + type);
+    }
+    // None if it comes too late.
+    PeerCall call = remove(number);
+    if (call != null) {
+      call.answered(message);
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) throws Exception {
+    close("the connection is lost");
+    super.channelInactive(context);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable thrown) {
+    Throwable cause = PeerWarnings.causeOf(thrown);
+    boolean isLost =
+        cause instanceof IOException
+            && !(cause instanceof PeerProtocolException)
+            && !(cause instanceof SSLException);
+    if (!isLost) {
+      PeerWarnings.warn("the member at " + address, cause);
+    }
+    close(String.valueOf(cause.getMessage()));
+  }
+}

@@ -1,0 +1,106 @@
+package dev.lockstep.server.log.jraft.transport;
+
+import com.alipay.sofa.jraft.util.Endpoint;
+import dev.lockstep.server.log.RepeatedTask;
+import io.netty.channel.EventLoop;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledFuture;
+
+/**
+ * One connection to each other member, made when it is first needed and made anew when it is lost;
+ * all on one event loop. Safe for use by several threads.
+ */
+final class PeerConnectionPool {
+  private final MemberOptions options;
+  private final PeerConnection.Use use;
+  private final EventLoop eventLoop;
+  private final Opened whenOpen;
+  private final Map<Endpoint, PeerConnection> connections = new ConcurrentHashMap<>();
+  private final ScheduledFuture<?> lookForLate;
+  private volatile boolean closed;
+
+  /** Is told of each connection that is open; on the event loop. */
+  interface Opened {
+    void to(Endpoint member);
+  }
+
+  /**
+   * @param lookMillis how often calls that have waited too long are looked for
+   */
+  PeerConnectionPool(
+      MemberOptions options, PeerConnection.Use use, int lookMillis, Opened whenOpen) {
+    this.options = options;
+    this.use = use;
+    this.eventLoop = options.server().eventLoop();
+    this.whenOpen = whenOpen;
+    this.lookForLate =
+        RepeatedTask.schedule(
+            eventLoop, lookMillis, "the look for late answers of members", this::failLate);
+  }
+
+  EventLoop eventLoop() {
+    return eventLoop;
+  }
+
+  private void failLate() {
+    long now = System.nanoTime();
+    connections.values().forEach(connection -> connection.failLate(now));
+  }
+
+  /** Null if none was made, or it was hung up. */
+  PeerConnection known(Endpoint to) {
+    return connections.get(to);
+  }
+
+  /** The connection, which may not be open yet. */
+  PeerConnection to(Endpoint to) {
+    PeerConnection known = connections.get(to);
+    if (known != null && !known.isClosed()) {
+      return known;
+    }
+    PeerConnection made =
+        connections.compute(
+            to, (key, other) -> other == null || other.isClosed() ? begin(to) : other);
+    if (closed) {
+      made.close("this member is closed");
+    }
+    return made;
+  }
+
+  private PeerConnection begin(Endpoint to) {
+    return options
+        .server()
+        .connect(
+            eventLoop,
+            use,
+            options.greeting(),
+            to,
+            options.getRpcConnectTimeoutMs(),
+            () -> whenOpen.to(to));
+  }
+
+  List<PeerConnection> open() {
+    return connections.values().stream().filter(PeerConnection::isOpen).toList();
+  }
+
+  /** Looks at everybody again, because this member knows more of its cluster. */
+  void recognize() {
+    connections.values().forEach(PeerConnection::recognize);
+  }
+
+  void hangUp(Endpoint to) {
+    PeerConnection connection = connections.remove(to);
+    if (connection != null) {
+      connection.close("this member has hung up");
+    }
+  }
+
+  /** Does not wait for anybody. */
+  void close() {
+    closed = true;
+    lookForLate.cancel(false);
+    connections.values().forEach(connection -> connection.close("this member is closed"));
+  }
+}

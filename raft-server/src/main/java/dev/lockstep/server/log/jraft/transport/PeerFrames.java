@@ -1,0 +1,77 @@
+package dev.lockstep.server.log.jraft.transport;
+
+import com.google.protobuf.Message;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Cuts what arrives on a connection between members into frames: first those of the greeting, then
+ * messages. Memory is taken for bytes that have arrived, never for those that are announced.
+ */
+abstract class PeerFrames extends ByteToMessageDecoder {
+  /** How a handshake and an alert of TLS begin: no length of ours does. */
+  private static final Set<Integer> TLS = Set.of(0x1603, 0x1503);
+
+  private boolean greeted;
+
+  /**
+   * A frame of the greeting, without its length.
+   *
+   * @return whether it was the last one
+   */
+  abstract boolean greeting(ChannelHandlerContext context, ByteBuf content)
+      throws PeerProtocolException;
+
+  /** A message that came after the greeting. */
+  abstract void message(
+      ChannelHandlerContext context, PeerMessage type, int number, Message message)
+      throws PeerProtocolException;
+
+  /** A further part of a frame of this length has arrived, and more is to come. */
+  void arriving(int length) {}
+
+  @Override
+  protected final void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out)
+      throws PeerProtocolException {
+    if (!context.channel().isActive()) {
+      // Closed because of what came before.
+      in.skipBytes(in.readableBytes());
+      return;
+    }
+    if (in.readableBytes() < PeerMessage.LENGTH_BYTES) {
+      return;
+    }
+    int length = in.getInt(in.readerIndex());
+    int lengthMax = greeted ? PeerMessage.FRAME_BYTES_MAX : PeerGreeting.FRAME_BYTES_MAX;
+    if (!greeted && TLS.contains(length >>> Short.SIZE)) {
+      throw new PeerProtocolException("speaks TLS, for which this member has no certificate");
+    }
+    if (length < (greeted ? PeerMessage.HEAD_BYTES : 0) || length > lengthMax) {
+      throw new PeerProtocolException(
+          "sends a frame of " + Integer.toUnsignedString(length) + " bytes");
+    }
+    if (in.readableBytes() < PeerMessage.LENGTH_BYTES + length) {
+      arriving(length);
+      return;
+    }
+    in.skipBytes(PeerMessage.LENGTH_BYTES);
+    if (greeted) {
+      int code = in.readUnsignedByte();
+      boolean checked = (code & PeerMessage.CHECKED) != 0;
+      PeerMessage type = PeerMessage.of(code & ~PeerMessage.CHECKED);
+      int number = in.readInt();
+      int bytes = length - PeerMessage.HEAD_BYTES - (checked ? PeerMessage.CHECKSUM_BYTES : 0);
+      if (checked) {
+        PeerMessage.check(in, bytes);
+      }
+      Message message = type.decode(in, bytes);
+      in.skipBytes(checked ? PeerMessage.CHECKSUM_BYTES : 0);
+      message(context, type, number, message);
+    } else {
+      greeted = greeting(context, in.readSlice(length));
+    }
+  }
+}

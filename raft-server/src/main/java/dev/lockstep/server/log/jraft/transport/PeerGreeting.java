@@ -1,0 +1,133 @@
+package dev.lockstep.server.log.jraft.transport;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+
+/**
+ * The first frame of a connection between members: who calls. It is answered by a frame with a text
+ * that is empty if the caller is welcome, else the reason why it is not.
+ *
+ * <p>Where the cluster has a secret a challenge follows the empty text. The caller sends a nonce
+ * and its proof, and is answered as before, with the other side's proof after the empty text. What
+ * the called side knows of its cluster comes last.
+ *
+ * @param cluster id of the caller's cluster; no other cluster's members are let in
+ * @param group the caller's log
+ * @param host by which the other members know the caller
+ * @param port likewise
+ */
+public record PeerGreeting(String cluster, String group, String host, int port) {
+  /** "LSPR", and the version of the protocol. */
+  private static final int MAGIC = 0x4C535052;
+
+  private static final int VERSION = 1;
+  private static final int TEXT_BYTES_MAX = 1_024;
+
+  /** Largest frame before the caller is known. */
+  static final int FRAME_BYTES_MAX = 4_096;
+
+  ByteBuf encode(ByteBufAllocator allocator) {
+    ByteBuf frame = allocator.buffer(FRAME_BYTES_MAX);
+    frame.writeInt(0).writeInt(MAGIC).writeByte(VERSION);
+    writeText(frame, cluster);
+    writeText(frame, group);
+    writeText(frame, host);
+    return finished(frame.writeShort(port));
+  }
+
+  /**
+   * @param in the frame's content, all of it
+   * @throws PeerProtocolException if it is something else, or of another version
+   */
+  static PeerGreeting decode(ByteBuf in) throws PeerProtocolException {
+    if (in.readableBytes() < Integer.BYTES + 1 || in.readInt() != MAGIC) {
+      throw new PeerProtocolException("is not a member: it begins with something else");
+    }
+    int version = in.readUnsignedByte();
+    if (version != VERSION) {
+      throw new PeerProtocolException(
+          "speaks version " + version + " of the members' protocol, this member " + VERSION);
+    }
+    PeerGreeting greeting =
+        new PeerGreeting(readText(in), readText(in), readText(in), readPort(in));
+    if (in.isReadable()) {
+      throw new PeerProtocolException("sends a greeting that is too long");
+    }
+    return greeting;
+  }
+
+  /**
+   * What follows the greeting.
+   *
+   * @param first the refusal or the empty text; of the caller, its nonce
+   * @param second a challenge or a proof; empty where there is no secret
+   * @param third what the called side can do, and what it knows of its cluster; former versions
+   *     neither send nor read it
+   */
+  record Reply(String first, String second, String third) {
+    /** Reads checksums behind messages. */
+    private static final String CHECKS = "crc32c";
+
+    Reply(String first, String second) {
+      this(first, second, "");
+    }
+
+    /** The last one of the called side, to whom it lets in. */
+    static Reply welcome(String proof, String lineage) {
+      return new Reply("", proof, (CHECKS + " " + lineage).strip());
+    }
+
+    boolean checks() {
+      return third.startsWith(CHECKS);
+    }
+
+    /** See {@link ClusterIdentityCheck}. */
+    String lineage() {
+      return checks() ? third.substring(CHECKS.length()).strip() : third;
+    }
+
+    ByteBuf encode(ByteBufAllocator allocator) {
+      ByteBuf frame = allocator.buffer(FRAME_BYTES_MAX);
+      writeText(frame.writeInt(0), first);
+      if (!second.isEmpty() || !third.isEmpty()) {
+        writeText(frame, second);
+      }
+      if (!third.isEmpty()) {
+        writeText(frame, third);
+      }
+      return finished(frame);
+    }
+
+    static Reply decode(ByteBuf in) throws PeerProtocolException {
+      return new Reply(
+          readText(in), in.isReadable() ? readText(in) : "", in.isReadable() ? readText(in) : "");
+    }
+  }
+
+  private static ByteBuf finished(ByteBuf frame) {
+    return frame.setInt(0, frame.readableBytes() - PeerMessage.LENGTH_BYTES);
+  }
+
+  private static void writeText(ByteBuf out, String text) {
+    byte[] bytes = text.getBytes(UTF_8);
+    int length = Math.min(bytes.length, TEXT_BYTES_MAX);
+    out.writeShort(length).writeBytes(bytes, 0, length);
+  }
+
+  private static String readText(ByteBuf in) throws PeerProtocolException {
+    int length = in.readableBytes() < Short.BYTES ? -1 : in.readUnsignedShort();
+    if (length < 0 || length > TEXT_BYTES_MAX || length > in.readableBytes()) {
+      throw new PeerProtocolException("sends an incomplete greeting");
+    }
+    return in.readCharSequence(length, UTF_8).toString();
+  }
+
+  private static int readPort(ByteBuf in) throws PeerProtocolException {
+    if (in.readableBytes() < Short.BYTES) {
+      throw new PeerProtocolException("sends a greeting without its port");
+    }
+    return in.readUnsignedShort();
+  }
+}

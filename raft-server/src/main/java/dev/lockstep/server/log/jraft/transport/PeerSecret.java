@@ -1,0 +1,94 @@
+package dev.lockstep.server.log.jraft.transport;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * What members without certificates know each other by. Both sides of a connection prove that they
+ * have it, without sending it. Safe for use by several threads.
+ */
+public final class PeerSecret {
+  private static final String ALGORITHM = "HmacSHA256";
+  private static final int NONCE_BYTES = 32;
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final SecretKeySpec key;
+
+  private PeerSecret(SecretKeySpec key) {
+    this.key = key;
+  }
+
+  /**
+   * @param text the same for all members of the cluster; not empty
+   */
+  public static PeerSecret of(String text) {
+    return new PeerSecret(new SecretKeySpec(text.getBytes(UTF_8), ALGORITHM));
+  }
+
+  /** One that nobody else has: for a member that is to stay alone. */
+  public static PeerSecret ofNobody() {
+    return of(newNonce());
+  }
+
+  /** Whose proof it is, so that nobody can send a proof back. */
+  enum Side {
+    CALLER,
+    CALLED
+  }
+
+  /**
+   * What one connection's proofs are about, so that they are good for no other one.
+   *
+   * @param greeting the caller, as it presents itself
+   * @param called address of the member that is called, as the members know it
+   * @param challenge made by the called side for this connection
+   * @param nonce made by the caller for this connection
+   */
+  record Meeting(PeerGreeting greeting, String called, String challenge, String nonce) {}
+
+  /** A text that nobody can foresee. */
+  static String newNonce() {
+    byte[] nonce = new byte[NONCE_BYTES];
+    RANDOM.nextBytes(nonce);
+    return HexFormat.of().formatHex(nonce);
+  }
+
+  String proof(Side side, Meeting meeting) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (DataOutputStream out = new DataOutputStream(bytes)) {
+      PeerGreeting greeting = meeting.greeting;
+      // Each with its length: no two meetings have the same bytes.
+      for (String text :
+          new String[] {
+            side.name(),
+            meeting.challenge,
+            meeting.nonce,
+            meeting.called,
+            greeting.cluster(),
+            greeting.group(),
+            greeting.host()
+          }) {
+        out.writeUTF(text);
+      }
+      out.writeInt(greeting.port());
+      Mac mac = Mac.getInstance(ALGORITHM);
+      mac.init(key);
+      return HexFormat.of().formatHex(mac.doFinal(bytes.toByteArray()));
+    } catch (IOException | GeneralSecurityException e) {
+      throw new IllegalStateException("every JDK has " + ALGORITHM, e);
+    }
+  }
+
+  boolean isProof(String proof, Side side, Meeting meeting) {
+    return MessageDigest.isEqual(proof.getBytes(UTF_8), proof(side, meeting).getBytes(UTF_8));
+  }
+}

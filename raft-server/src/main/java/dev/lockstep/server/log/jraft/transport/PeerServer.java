@@ -1,0 +1,408 @@
+package dev.lockstep.server.log.jraft.transport;
+
+import com.alipay.sofa.jraft.NodeManager;
+import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.rpc.ProtobufMsgFactory;
+import com.alipay.sofa.jraft.rpc.RpcProcessor;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
+import com.alipay.sofa.jraft.rpc.impl.PingRequestProcessor;
+import com.alipay.sofa.jraft.rpc.impl.core.InstallSnapshotRequestProcessor;
+import com.alipay.sofa.jraft.rpc.impl.core.ReadIndexRequestProcessor;
+import com.alipay.sofa.jraft.rpc.impl.core.RequestVoteRequestProcessor;
+import com.alipay.sofa.jraft.rpc.impl.core.TimeoutNowRequestProcessor;
+import com.alipay.sofa.jraft.util.Endpoint;
+import com.alipay.sofa.jraft.util.NamedThreadFactory;
+import com.google.protobuf.Message;
+import dev.lockstep.server.log.jraft.snapshot.SnapshotRequests;
+import dev.lockstep.server.tls.NodeTls;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.handler.ssl.SslContext;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The port at which the other members reach this process, and the threads of all connections
+ * between members, those that this process makes too. All groups of the process that have the same
+ * address share it: the first opens it, the last closes it. Safe for use by several threads.
+ *
+ * <p>Unlike the engine's own server it listens on the member's address only, and has no commands
+ * for administration: members are changed by the leader itself, not by whoever can reach the port.
+ */
+public final class PeerServer {
+  private static final Logger LOG = LoggerFactory.getLogger(PeerServer.class);
+
+  /** A snapshot that is being received keeps a thread, so there must be more than votes need. */
+  private static final int THREADS_MAX = 64;
+
+  private static final long THREAD_IDLE_SECONDS = 30;
+  private static final int CONNECTIONS_MAX = 1_024;
+
+  /** Said by both sides, each about the other one. */
+  static final String NO_SECRET =
+      "it does not know the cluster's secret; all nodes need the same --cluster-secret-file";
+
+  private static final long CLOSE_MILLIS = 5_000;
+
+  /** Of answers to another member: beyond it, nothing more is read from there. */
+  private static final WriteBufferWaterMark ANSWERS = new WriteBufferWaterMark(1 << 20, 4 << 20);
+
+  private static final Map<Endpoint, PeerServer> OPEN = new HashMap<>();
+
+  private final Endpoint address;
+
+  /** Null for plain text. */
+  private final NodeTls tls;
+
+  private final ThreadPoolExecutor executor;
+  private final EventLoopGroup eventLoops;
+  private final ChannelGroup accepted = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+  private final AppendRequests appends = new AppendRequests();
+  private final AdaptiveTimeout patience = new AdaptiveTimeout(System::nanoTime);
+  private final Map<PeerMessage, RpcProcessor<?>> processors = new EnumMap<>(PeerMessage.class);
+  private final Map<String, Group> groups = new ConcurrentHashMap<>();
+  private final List<Runnable> whenClosed = new CopyOnWriteArrayList<>();
+  private Channel acceptor;
+
+  /** A group with a member here. */
+  private record Group(String cluster, PeerAccess access) {
+    PeerSecret secret() {
+      return access.secret();
+    }
+  }
+
+  private PeerServer(Endpoint address, NodeTls tls) {
+    this.address = address;
+    this.tls = tls;
+    this.executor =
+        new ThreadPoolExecutor(
+            2,
+            THREADS_MAX,
+            THREAD_IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            new NamedThreadFactory("JRaft-Peer-Requests-", true));
+    this.eventLoops = PeerThreads.start();
+    processors.put(PeerMessage.VOTE, new RequestVoteRequestProcessor(executor));
+    processors.put(PeerMessage.INSTALL_SNAPSHOT, new InstallSnapshotRequestProcessor(executor));
+    processors.put(PeerMessage.GET_FILE, new SnapshotRequests(executor));
+    processors.put(PeerMessage.STAND_NOW, new TimeoutNowRequestProcessor(executor));
+    processors.put(PeerMessage.READ_INDEX, new ReadIndexRequestProcessor(executor));
+    processors.put(PeerMessage.PING, new PingRequestProcessor(executor));
+  }
+
+  /**
+   * Opens the address for a group, or joins those who have it open.
+   *
+   * @param cluster whose members are let in, and no others
+   * @throws IOException if it cannot be listened on
+   */
+  public static PeerServer acquire(
+      Endpoint address, String cluster, String group, PeerAccess access) throws IOException {
+    synchronized (OPEN) {
+      PeerServer server = OPEN.get(address);
+      if (server == null) {
+        ProtobufMsgFactory.load();
+        server = new PeerServer(address, access.tls());
+        server.start(access.listener());
+        OPEN.put(address, server);
+        NodeManager.getInstance().addAddress(address);
+      }
+      if (server.groups.putIfAbsent(group, new Group(cluster, access)) != null) {
+        throw new BindException("a member of " + group + " is open at " + address + " already");
+      }
+      return server;
+    }
+  }
+
+  /** Gives up one use. */
+  public void release(String group) {
+    synchronized (OPEN) {
+      groups.remove(group);
+      if (groups.isEmpty()) {
+        OPEN.remove(address);
+        NodeManager.getInstance().removeAddress(address);
+        stop();
+      }
+    }
+  }
+
+  /**
+   * @param listener null for the address itself
+   */
+  private void start(InetSocketAddress listener) throws IOException {
+    InetSocketAddress own =
+        listener == null ? new InetSocketAddress(address.getIp(), address.getPort()) : listener;
+    if (own.isUnresolved()) {
+      stop();
+      throw new BindException("raft address " + own.getHostString() + ": unknown host");
+    }
+    ChannelFuture bound =
+        new ServerBootstrap()
+            .group(eventLoops)
+            .channel(PeerThreads.serverChannel())
+            .option(ChannelOption.SO_REUSEADDR, true)
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.SO_KEEPALIVE, true)
+            .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, ANSWERS)
+            .childHandler(
+                new ChannelInitializer<Channel>() {
+                  @Override
+                  protected void initChannel(Channel channel) {
+                    accept(channel);
+                  }
+                })
+            .bind(own)
+            .awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      stop();
+      BindException notBound =
+          new BindException(
+              "raft port "
+                  + own.getPort()
+                  + " at "
+                  + own.getHostString()
+                  + " is in use by another process, or the address is not this machine's");
+      notBound.initCause(bound.cause());
+      throw notBound;
+    }
+    acceptor = bound.channel();
+  }
+
+  /** Waits until the port is free and the event loops have ended. */
+  private void stop() {
+    if (acceptor != null) {
+      acceptor.close().awaitUninterruptibly(CLOSE_MILLIS);
+    }
+    // Closes those too that are accepted from now on.
+    accepted.close().awaitUninterruptibly(CLOSE_MILLIS);
+    eventLoops.shutdownGracefully(0, CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+    eventLoops.terminationFuture().awaitUninterruptibly(2 * CLOSE_MILLIS);
+    executor.shutdown();
+  }
+
+  private void accept(Channel channel) {
+    if (accepted.size() >= CONNECTIONS_MAX) {
+      channel.close();
+      return;
+    }
+    accepted.add(channel);
+    if (tls != null) {
+      // Asked for each time: the certificate may have been renewed.
+      channel.pipeline().addLast(tls.forNodes().newHandler(channel.alloc(), executor));
+    }
+    channel.pipeline().addLast(new AcceptedPeer(this));
+  }
+
+  /**
+   * Begins a connection to another member.
+   *
+   * @param eventLoop that it lives on
+   * @param timeoutMillis until the other machine has answered
+   * @param whenOpen run on the event loop
+   */
+  PeerConnection connect(
+      EventLoop eventLoop,
+      PeerConnection.Use use,
+      PeerGreeting greeting,
+      Endpoint to,
+      int timeoutMillis,
+      Runnable whenOpen) {
+    Group group = groups.get(greeting.group());
+    PeerConnection connection =
+        new PeerConnection(
+            use,
+            greeting,
+            group == null ? PeerAccess.OPEN : group.access,
+            to.toString(),
+            tls != null,
+            whenOpen);
+    // Elsewhere, because looking up the name of a host may take its time.
+    if (!execute(() -> connect(eventLoop, connection, to, timeoutMillis))) {
+      connection.close("this member has no thread to connect with");
+    }
+    return connection;
+  }
+
+  private void connect(
+      EventLoop eventLoop, PeerConnection connection, Endpoint to, int timeoutMillis) {
+    new Bootstrap()
+        .group(eventLoop)
+        .channel(PeerThreads.socketChannel())
+        .option(ChannelOption.TCP_NODELAY, true)
+        .option(ChannelOption.SO_KEEPALIVE, true)
+        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMillis)
+        .handler(
+            new ChannelInitializer<Channel>() {
+              @Override
+              protected void initChannel(Channel channel) {
+                if (tls != null) {
+                  SslContext own = tls.toNodes();
+                  channel
+                      .pipeline()
+                      .addLast(
+                          own.newHandler(
+                              channel.alloc(), Peers.plain(to.getIp()), to.getPort(), executor));
+                }
+                channel.pipeline().addLast(connection);
+              }
+            })
+        .connect(new InetSocketAddress(to.getIp(), to.getPort()))
+        .addListener(
+            connected -> {
+              if (!connected.isSuccess()) {
+                connection.close(String.valueOf(connected.cause().getMessage()));
+              }
+            });
+  }
+
+  /** Runs what may wait. False if there is no thread for it. */
+  boolean execute(Runnable task) {
+    try {
+      executor.execute(task);
+      return true;
+    } catch (RejectedExecutionException e) {
+      LOG.debug("no thread at {}", address, e);
+      return false;
+    }
+  }
+
+  /** One of the event loops, for what takes no time. */
+  EventLoop eventLoop() {
+    return eventLoops.next();
+  }
+
+  /** Whether the caller is on a thread that must not wait for other members. */
+  boolean isEventLoop() {
+    for (EventExecutor eventLoop : eventLoops) {
+      if (eventLoop.inEventLoop()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** One for all groups here: they share the threads, and the pauses of the JVM. */
+  AdaptiveTimeout patience() {
+    return patience;
+  }
+
+  AppendQueue appendQueue(EventLoop eventLoop, Runnable whenRoomChanges) {
+    return new AppendQueue(appends, eventLoop, executor, whenRoomChanges);
+  }
+
+  /** Why the caller is not let in, or the empty text. */
+  String refusalOf(PeerGreeting greeting) {
+    Group group = groups.get(greeting.group());
+    if (group == null) {
+      return "there is no " + greeting.group() + " here";
+    }
+    // Strangers are not told which one.
+    return group.cluster.equals(greeting.cluster())
+        ? ""
+        : "this is a member of another cluster than " + greeting.cluster();
+  }
+
+  /** Whether the caller must prove that it knows the cluster's secret. */
+  boolean hasSecret(PeerGreeting greeting) {
+    Group group = groups.get(greeting.group());
+    return group != null && group.secret() != null;
+  }
+
+  /** This member's proof for a caller whose own one is right; empty if it is not. */
+  String proofFor(PeerGreeting greeting, String challenge, PeerGreeting.Reply reply) {
+    Group group = groups.get(greeting.group());
+    PeerSecret.Meeting meeting =
+        new PeerSecret.Meeting(greeting, address.toString(), challenge, reply.first());
+    return group != null
+            && group.secret() != null
+            && group.secret().isProof(reply.second(), PeerSecret.Side.CALLER, meeting)
+        ? group.secret().proof(PeerSecret.Side.CALLED, meeting)
+        : "";
+  }
+
+  /** What this member tells the caller of its cluster. */
+  String lineage(PeerGreeting greeting) {
+    Group group = groups.get(greeting.group());
+    return group == null ? "" : group.access.kin().own();
+  }
+
+  /**
+   * Hangs up on those who were let in when this member could not say yet which cluster it is of:
+   * when they connect again they are told.
+   */
+  public void introduceAnew() {
+    for (Channel channel : accepted) {
+      AcceptedPeer peer = channel.pipeline().get(AcceptedPeer.class);
+      if (peer != null) {
+        peer.introduceAnew();
+      }
+    }
+  }
+
+  /** Whether requests of this member are not lost: always, but in tests. */
+  boolean hears(PeerGreeting caller) {
+    Group group = groups.get(caller.group());
+    return group != null && group.access.filter().accepts(caller.host(), caller.port());
+  }
+
+  /** Handles a request: a ping here, all others on a thread that may wait. */
+  @SuppressWarnings("unchecked")
+  void handle(PeerMessage type, Message request, PeerAnswer answer) {
+    RpcProcessor<Message> processor = (RpcProcessor<Message>) processors.get(type);
+    if (request instanceof PingRequest ping) {
+      patience.heard(ping);
+      processor.handleRequest(answer, request);
+    } else if (!execute(() -> processor.handleRequest(answer, request))) {
+      answer.sendResponse(
+          ErrorResponse.newBuilder()
+              .setErrorCode(RaftError.EBUSY.getNumber())
+              .setErrorMsg(THREADS_MAX + " requests are being handled")
+              .build());
+    }
+  }
+
+  /** The connection of a member to this one has ended. */
+  void lost(PeerGreeting caller) {
+    LOG.debug("the connection of {} was closed", caller);
+    whenClosed.forEach(Runnable::run);
+  }
+
+  /**
+   * Has somebody told whenever a member's connection to this process has ended.
+   *
+   * @param listener must not block
+   */
+  public void addWhenClosed(Runnable listener) {
+    whenClosed.add(listener);
+  }
+
+  public void removeWhenClosed(Runnable listener) {
+    whenClosed.remove(listener);
+  }
+}

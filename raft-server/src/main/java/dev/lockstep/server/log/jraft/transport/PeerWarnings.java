@@ -1,0 +1,67 @@
+package dev.lockstep.server.log.jraft.transport;
+
+import io.netty.handler.codec.DecoderException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What is wrong with who connects, or with who is connected to, in the log. Members try again
+ * several times a second, so that the same is said once in a while only. Safe for use by several
+ * threads.
+ */
+final class PeerWarnings {
+  private static final Logger LOG = LoggerFactory.getLogger(PeerWarnings.class);
+
+  private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final int KEPT_MAX = 1_000;
+  private static final Map<String, Long> SAID = new ConcurrentHashMap<>();
+
+  private PeerWarnings() {}
+
+  /** What lies beneath the decoder's own exception. */
+  static Throwable causeOf(Throwable thrown) {
+    return thrown instanceof DecoderException && thrown.getCause() != null
+        ? thrown.getCause()
+        : thrown;
+  }
+
+  /**
+   * @param who without the port of a caller, which is another one each time
+   */
+  static void warn(String who, Throwable cause) {
+    if (cause instanceof PeerProtocolException) {
+      warn(who, cause.getMessage());
+    } else if (cause instanceof SSLException) {
+      warn(
+          who,
+          "and this member do not agree on TLS; both need a certificate that is signed by the"
+              + " nodes' authority: "
+              + cause.getMessage());
+    } else if (isDue(who + cause)) {
+      LOG.warn("{}: connection closed", who, cause);
+    }
+  }
+
+  static void warn(String who, String what) {
+    if (isDue(who + what)) {
+      LOG.warn("{} {}", who, what);
+    }
+  }
+
+  private static boolean isDue(String what) {
+    long now = System.nanoTime();
+    if (SAID.size() >= KEPT_MAX) {
+      SAID.clear();
+    }
+    Long before = SAID.get(what);
+    if (before != null && now - before < AGAIN_NANOS) {
+      return false;
+    }
+    SAID.put(what, now);
+    return true;
+  }
+}

@@ -1,0 +1,122 @@
+package dev.lockstep.server.log.jraft.transport;
+
+import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.entity.PeerId;
+import dev.lockstep.server.log.LogMembers;
+import dev.lockstep.server.log.LogOptions;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The names of members on one side, the addresses by which the engine knows them on the other. Safe
+ * for use by several threads.
+ */
+public final class Peers {
+  private final PeerId self;
+  private final String member;
+
+  /** Replaced as a whole. */
+  private volatile Names names;
+
+  /** Who is who at one time. */
+  private static final class Names {
+    private final Map<String, PeerId> peerOfMember = new HashMap<>();
+    private final Map<PeerId, String> memberOfPeer = new HashMap<>();
+    private final List<PeerId> places = new ArrayList<>();
+
+    Names(List<LogOptions.Member> members) {
+      for (LogOptions.Member named : members) {
+        PeerId peer = peer(named.host(), named.port());
+        if (memberOfPeer.put(peer, named.id()) != null
+            || peerOfMember.put(named.id(), peer) != null) {
+          throw new IllegalArgumentException("two members are alike in " + members);
+        }
+        places.add(peer);
+      }
+    }
+  }
+
+  public Peers(LogOptions options) {
+    this.names = new Names(options.members());
+    this.member = options.member();
+    this.self = names.peerOfMember.get(member);
+  }
+
+  /** Says who is who from now on; this member's own address is what it began with. */
+  public void name(List<LogOptions.Member> members) {
+    names = new Names(members);
+  }
+
+  public PeerId self() {
+    return self;
+  }
+
+  /** Place of this member in the list of the members, from 0 on. */
+  public int position() {
+    return Math.max(0, names.places.indexOf(self));
+  }
+
+  /** Place of this member among those that are left without the given one, from 0 on. */
+  public int rankWithout(String other) {
+    Names now = names;
+    int position = Math.max(0, now.places.indexOf(self));
+    int without = now.places.indexOf(now.peerOfMember.get(other));
+    return without >= 0 && position > without ? position - 1 : position;
+  }
+
+  /** All members, which found the log. */
+  public Configuration configuration() {
+    return new Configuration(names.memberOfPeer.keySet());
+  }
+
+  /**
+   * @return null if there is no such member
+   */
+  public PeerId peerOf(String id) {
+    return id.equals(member) ? self : names.peerOfMember.get(id);
+  }
+
+  /**
+   * @return the empty text if there is no peer, its address if nobody has said who it is
+   */
+  public String memberOf(PeerId peer) {
+    if (peer == null || peer.isEmpty()) {
+      return "";
+    }
+    return peer.equals(self) ? member : names.memberOfPeer.getOrDefault(peer, peer.toString());
+  }
+
+  public static LogMembers members(Collection<PeerId> voters, Collection<PeerId> learners) {
+    return new LogMembers(addresses(voters), addresses(learners));
+  }
+
+  private static Set<LogMembers.Address> addresses(Collection<PeerId> peers) {
+    Set<LogMembers.Address> addresses = new LinkedHashSet<>();
+    peers.forEach(
+        peer -> addresses.add(new LogMembers.Address(plain(peer.getIp()), peer.getPort())));
+    return addresses;
+  }
+
+  public static Configuration configuration(LogMembers members) {
+    return new Configuration(peers(members.voters()), peers(members.learners()));
+  }
+
+  public static List<PeerId> peers(Collection<LogMembers.Address> addresses) {
+    return addresses.stream().map(address -> peer(address.host(), address.port())).toList();
+  }
+
+  /** The engine writes addresses as texts, and reads an IPv6 address in brackets only. */
+  private static PeerId peer(String host, int port) {
+    return new PeerId(host.indexOf(':') < 0 ? host : "[" + host + "]", port);
+  }
+
+  /** A host as everybody else writes it. */
+  static String plain(String host) {
+    return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+  }
+}

@@ -1,0 +1,210 @@
+package dev.lockstep.server.log.jraft.transport;
+
+import com.alipay.sofa.jraft.ReplicatorGroup;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.error.InvokeTimeoutException;
+import com.alipay.sofa.jraft.error.RemotingException;
+import com.alipay.sofa.jraft.option.RpcOptions;
+import com.alipay.sofa.jraft.rpc.InvokeCallback;
+import com.alipay.sofa.jraft.rpc.InvokeContext;
+import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
+import com.alipay.sofa.jraft.util.Endpoint;
+import com.google.protobuf.Message;
+import dev.lockstep.server.log.jraft.internals.GroupThreads;
+import dev.lockstep.server.log.jraft.internals.SendWindow;
+import io.netty.channel.EventLoop;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * How one member calls the others. Entries and pieces of snapshots go by a connection of their own:
+ * what is megabytes long must not be ahead of a heartbeat, without which the leader loses its
+ * place. Safe for use by several threads.
+ */
+public final class RaftRpcClient implements RpcClient {
+  private static final int LOOK_FOR_LATE_MILLIS = 50;
+  private static final int LOOK_FOR_LATE_ENTRIES_MILLIS = 500;
+
+  private final SpareMember spare = new SpareMember(System::nanoTime);
+
+  private MemberOptions options;
+  private ReplicatorGroup replicators;
+
+  /** For whatever is short: heartbeats, votes, read indexes. */
+  private PeerConnectionPool urgent;
+
+  private PeerConnectionPool bulk;
+
+  @Override
+  public boolean init(RpcOptions given) {
+    options = (MemberOptions) given;
+    options.client(this);
+    bulk =
+        new PeerConnectionPool(
+            options, PeerConnection.Use.BULK, LOOK_FOR_LATE_ENTRIES_MILLIS, opened -> {});
+    urgent =
+        new PeerConnectionPool(
+            options, PeerConnection.Use.URGENT, LOOK_FOR_LATE_MILLIS, this::connected);
+    GroupThreads.of(options.group()).add(bulk.eventLoop());
+    return true;
+  }
+
+  /** Does not wait for anybody: the engine calls it with its lock held. */
+  @Override
+  public void shutdown() {
+    GroupThreads.of(options.group()).remove(bulk.eventLoop());
+    urgent.close();
+    bulk.close();
+  }
+
+  @Override
+  public void registerConnectEventListener(ReplicatorGroup group) {
+    replicators = group;
+  }
+
+  /** That of the connections for whatever is short. */
+  public EventLoop eventLoop() {
+    return urgent.eventLoop();
+  }
+
+  public ReplicatorGroup replicators() {
+    return replicators;
+  }
+
+  public PeerId self() {
+    return new PeerId(options.greeting().host(), options.greeting().port());
+  }
+
+  public void recognize() {
+    urgent.recognize();
+    bulk.recognize();
+  }
+
+  /** Whether a member that can be reached has nothing to answer but heartbeats. */
+  public boolean isIdle(Endpoint to) {
+    PeerConnection entries = bulk.known(to);
+    return checkConnection(to) && (entries == null || entries.isIdle());
+  }
+
+  /** Whether there is one; the engine makes one itself if not, and waits for it. */
+  @Override
+  public boolean checkConnection(Endpoint to) {
+    return isOpen(urgent.known(to));
+  }
+
+  /**
+   * Whether something can be sent now; does not wait for a new connection. That entries wait keeps
+   * nothing else from being sent.
+   */
+  @Override
+  public boolean checkConnection(Endpoint to, boolean createIfAbsent) {
+    return isOpen(createIfAbsent ? urgent.to(to) : urgent.known(to));
+  }
+
+  private static boolean isOpen(PeerConnection connection) {
+    return connection != null && connection.isOpen();
+  }
+
+  @Override
+  public void closeConnection(Endpoint to) {
+    urgent.hangUp(to);
+    bulk.hangUp(to);
+  }
+
+  /**
+   * Never throws, whatever is missing: the engine has counted the request by then, and would send
+   * nothing to this member any more.
+   */
+  @Override
+  public void invokeAsync(
+      Endpoint to,
+      Object request,
+      InvokeContext context,
+      InvokeCallback callback,
+      long timeoutMillis) {
+    // An answer that is given up as late does not count for the leader.
+    int extraMillis = options.server().patience().extraMillis();
+    PeerCall call = new PeerCall(callback, timeoutMillis + extraMillis);
+    if (request instanceof RequestVoteRequest && !options.mayStand()) {
+      call.failed(new RemotingException("this member lacks entries that it has acknowledged"));
+      return;
+    }
+    try {
+      if (request instanceof AppendEntriesRequest append && append.getEntriesCount() > 0) {
+        sendEntries(bulk.to(to), append, call);
+      } else if (request instanceof GetFileRequest || request instanceof InstallSnapshotRequest) {
+        bulk.to(to).send((Message) request, call);
+      } else {
+        urgent.to(to).send((Message) request, call);
+      }
+    } catch (RuntimeException | Error e) {
+      PeerWarnings.warn("a request to " + to, "could not be made, and is tried again: " + e);
+      call.failed(e);
+    }
+  }
+
+  private void sendEntries(PeerConnection connection, AppendEntriesRequest request, PeerCall call) {
+    // A member that catches up is sent entries that were announced long ago.
+    announce(request.getData().size());
+    call.firstIndex(request.getPrevLogIndex() + 1);
+    connection.send(request, call, spare.delayNanos(request, connection::owesAnswerFor));
+    SendWindow.sent(connection);
+  }
+
+  /** Has all members be patient, if entries of this size ask for it. Waits for nobody. */
+  public void announce(int bytes) {
+    if (!AdaptiveTimeout.isLarge(bytes)) {
+      return;
+    }
+    options.server().patience().expect(bytes);
+    for (PeerConnection connection : urgent.open()) {
+      connection.send(
+          AdaptiveTimeout.announcement(bytes),
+          new PeerCall((answer, failure) -> {}, options.getRpcDefaultTimeout()));
+    }
+  }
+
+  @Override
+  public Object invokeSync(Endpoint to, Object request, InvokeContext context, long timeoutMillis)
+      throws InterruptedException, RemotingException {
+    if (options.server().isEventLoop()) {
+      // The answer would come on this thread. The connection is being made; the engine asks again.
+      urgent.to(to);
+      throw new RemotingException("not connected to " + to + " yet");
+    }
+    CompletableFuture<Object> answer = new CompletableFuture<>();
+    invokeAsync(
+        to, request, context, (result, failure) -> end(answer, result, failure), timeoutMillis);
+    try {
+      return answer.get(timeoutMillis, TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      throw new InvokeTimeoutException(to + " has not answered within " + timeoutMillis + " ms");
+    } catch (ExecutionException e) {
+      throw new RemotingException(e.getCause().getMessage(), e.getCause());
+    }
+  }
+
+  private static void end(CompletableFuture<Object> answer, Object result, Throwable failure) {
+    if (failure == null) {
+      answer.complete(result);
+    } else {
+      answer.completeExceptionally(failure);
+    }
+  }
+
+  /** A leader that could not reach the member when it was elected begins to replicate to it. */
+  private void connected(Endpoint to) {
+    ReplicatorGroup group = replicators;
+    if (group != null) {
+      options
+          .server()
+          .execute(() -> group.checkReplicator(new PeerId(to.getIp(), to.getPort()), true));
+    }
+  }
+}

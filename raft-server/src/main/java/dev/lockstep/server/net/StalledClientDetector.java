@@ -1,0 +1,65 @@
+package dev.lockstep.server.net;
+
+import io.netty.util.concurrent.EventExecutor;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Notices a client that has stopped in the middle of a large request or answer, as a suspended
+ * program does: both hold memory that other clients need. Lives on an event loop.
+ */
+final class StalledClientDetector {
+  /** Nothing is held any more. */
+  static final long DONE = Long.MIN_VALUE;
+
+  /** A client may stand still for this time at least, and for twice as long at most. */
+  static final long STILL_MILLIS = 30_000;
+
+  private final EventExecutor executor;
+  private final LongSupplier progress;
+  private final Runnable stopped;
+  private Future<?> next;
+  private long before;
+
+  /**
+   * @param progress a number that changes whenever the client goes on, or {@link #DONE}
+   * @param stopped is called if it did not change
+   */
+  StalledClientDetector(EventExecutor executor, LongSupplier progress, Runnable stopped) {
+    this.executor = executor;
+    this.progress = progress;
+    this.stopped = stopped;
+  }
+
+  /** Looks now and then from now on, until nothing is held. */
+  void begin() {
+    if (next == null) {
+      goOn(DONE);
+    }
+  }
+
+  private void goOn(long now) {
+    before = now;
+    next = executor.schedule(this::look, STILL_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void look() {
+    next = null;
+    long now = progress.getAsLong();
+    if (now == DONE) {
+      return;
+    }
+    if (now == before) {
+      stopped.run();
+    } else {
+      goOn(now);
+    }
+  }
+
+  void end() {
+    if (next != null) {
+      next.cancel(false);
+    }
+  }
+}

@@ -1,0 +1,209 @@
+package dev.lockstep.server.node.admin;
+
+import dev.lockstep.protocol.CertificateFailure;
+import dev.lockstep.protocol.ChannelBinding;
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.Frame;
+import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.ScramClient;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.server.node.PeerLogin;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.cert.X509Certificate;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * A connection to a node as its clients have one, for the cluster's own business. One request at a
+ * time; blocks. For one thread, except {@link #close}, which ends a request in progress.
+ */
+public final class AdminClient implements Closeable {
+  private static final int CONNECT_MILLIS = 2_000;
+
+  private final Socket socket = new Socket();
+
+  /** The same, with TLS around it if that was wanted. */
+  private Socket stream = socket;
+
+  private final String where;
+  private DataInputStream in;
+  private int lastRequest;
+
+  private AdminClient(String host, int port) {
+    this.where = host + ":" + port;
+  }
+
+  /** What a node says when a client comes. */
+  public record Opened(AdminClient client, ServerMessage.Welcome welcome) {}
+
+  /** As {@link #open(PeerLogin, String, int, String, int)}, as nobody and in plain text. */
+  public static Opened open(String host, int port, String database, int timeoutMillis)
+      throws IOException {
+    return open(PeerLogin.NOBODY, host, port, database, timeoutMillis);
+  }
+
+  /**
+   * Connects.
+   *
+   * @param login who connects
+   * @param database the database that all requests mean; empty for status alone
+   * @param timeoutMillis time for each answer
+   * @throws IOException if the node does not answer, or refuses
+   */
+  public static Opened open(
+      PeerLogin login, String host, int port, String database, int timeoutMillis)
+      throws IOException {
+    return open(login, new InetSocketAddress(host, port), database, timeoutMillis);
+  }
+
+  /**
+   * As the other one, at the very address that is given: its name may stand for several machines.
+   */
+  public static Opened open(
+      PeerLogin login, InetSocketAddress address, String database, int timeoutMillis)
+      throws IOException {
+    String host = address.getHostString();
+    int port = address.getPort();
+    AdminClient client = new AdminClient(host, port);
+    try {
+      client.socket.connect(address, Math.min(CONNECT_MILLIS, timeoutMillis));
+      client.socket.setTcpNoDelay(true);
+      client.timeout(timeoutMillis);
+      if (login.sockets() != null) {
+        client.stream = login.sockets().createSocket(client.socket, host, port, true);
+      }
+      client.in = new DataInputStream(client.stream.getInputStream());
+      return new Opened(client, client.greet(login, database));
+    } catch (SSLHandshakeException e) {
+      client.close();
+      SSLHandshakeException told = new SSLHandshakeException(CertificateFailure.reason(e));
+      told.initCause(e);
+      throw told;
+    } catch (IOException | RuntimeException e) {
+      client.close();
+      throw e;
+    }
+  }
+
+  private ServerMessage.Welcome greet(PeerLogin login, String database) throws IOException {
+    ServerMessage answer =
+        ask(
+            ServerMessage.class,
+            new ClientMessage.Hello(
+                Frame.OLDEST_VERSION,
+                Frame.VERSION,
+                database,
+                login.user(),
+                Map.of("driver", "lockstep-node")));
+    if (!(answer instanceof ServerMessage.Challenge)) {
+      return welcome(answer);
+    }
+    if (login.password() == null) {
+      throw new IOException(where + " asks for a password");
+    }
+    byte[] binding =
+        stream instanceof SSLSocket tls
+            ? ChannelBinding.of(tls.getSession().getPeerCertificates()[0])
+            : null;
+    ScramClient scram = new ScramClient(login.password().text(), binding);
+    try {
+      ServerMessage.Challenge challenge =
+          ask(ServerMessage.Challenge.class, new ClientMessage.Login(scram.first()));
+      ServerMessage.Welcome welcome =
+          welcome(
+              ask(ServerMessage.class, new ClientMessage.Login(scram.answer(challenge.text()))));
+      if (!scram.isProof(welcome.proof())) {
+        throw new IOException(
+            where + " does not know the password, and is not a node of this cluster");
+      }
+      return welcome;
+    } catch (ProtocolException e) {
+      throw new IOException(where + ": " + e.getMessage(), e);
+    }
+  }
+
+  private ServerMessage.Welcome welcome(ServerMessage answer) throws IOException {
+    if (answer instanceof ServerMessage.Welcome welcome) {
+      return welcome;
+    }
+    throw new IOException(where + " sent an unexpected answer to the greeting: " + answer.type());
+  }
+
+  /** The certificate that the node has shown; empty without TLS. */
+  public Optional<X509Certificate> certificate() throws IOException {
+    return stream instanceof SSLSocket tls
+        ? Optional.of((X509Certificate) tls.getSession().getPeerCertificates()[0])
+        : Optional.empty();
+  }
+
+  /** Sets the time for each further answer. */
+  void timeout(int timeoutMillis) throws IOException {
+    socket.setSoTimeout(timeoutMillis);
+  }
+
+  /**
+   * Asks, and waits for the answer.
+   *
+   * @throws RefusedException if the answer is a Failure
+   * @throws IOException if there is none, or it is not what was expected
+   */
+  public <T extends ServerMessage> T ask(Class<T> expected, ClientMessage request)
+      throws IOException {
+    int id = ++lastRequest;
+    WireWriter out = new WireWriter();
+    Frame.encode(out, id, request);
+    stream.getOutputStream().write(out.buffer(), 0, out.size());
+    try {
+      while (true) {
+        byte[] content = new byte[Frame.checkLength(in.readInt(), Limits.FRAME_BYTES_MAX)];
+        in.readFully(content);
+        Frame frame = Frame.decodeFromServer(content);
+        if (frame.requestId() != id && !(frame.message() instanceof ServerMessage.Failure)) {
+          // A changed topology.
+          continue;
+        }
+        if (frame.message() instanceof ServerMessage.Failure failure) {
+          throw new RefusedException(where, failure);
+        }
+        return expected.cast(frame.message());
+      }
+    } catch (ProtocolException | ClassCastException e) {
+      throw new IOException(where + " sent an invalid answer: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    socket.close();
+  }
+
+  /** The node does not do what it was asked. */
+  public static final class RefusedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient ServerMessage.Failure failure;
+
+    RefusedException(String where, ServerMessage.Failure failure) {
+      super(
+          where
+              + ": "
+              + (failure.sqlState().equals(Limits.TLS_REQUIRED)
+                  ? "this node speaks TLS only: give --tls-ca, and for a node --tls-cert and"
+                      + " --tls-key, too"
+                  : failure.message()));
+      this.failure = failure;
+    }
+
+    public ServerMessage.Failure failure() {
+      return failure;
+    }
+  }
+}

@@ -1,0 +1,319 @@
+package dev.lockstep.server.node.admin;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.Consistency;
+import dev.lockstep.protocol.Expectation;
+import dev.lockstep.protocol.GeneratedKeys;
+import dev.lockstep.protocol.RowsSeen;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.backup.BackupException;
+import dev.lockstep.server.backup.BackupManifest;
+import dev.lockstep.server.backup.BackupManifest.Form;
+import dev.lockstep.server.disk.DiskSpace;
+import dev.lockstep.server.disk.Fsync;
+import dev.lockstep.server.disk.TransferThrottle;
+import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.sql.file.PlainFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes a file of a running cluster's database as it is at one moment, while clients go on writing.
+ * The file is there whole, with its manifest, or not at all.
+ */
+public final class ClusterBackup {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterBackup.class);
+  private static final int ANSWER_MILLIS = 30_000;
+  private static final String UNFINISHED = ".part";
+
+  /** What stands behind the target's name in those of its unfinished files. */
+  private static final String LEFT_BEHIND_NAME =
+      "(\\.[0-9a-f-]{36})?\\.part(\\.manifest|-journal|-wal|-shm)?";
+
+  /** How long a file that is not written any more is taken for one that still is. */
+  private static final Duration LEFT_FOR = Duration.ofDays(1);
+
+  private final Request request;
+  private final Progress progress;
+
+  /**
+   * What is wanted.
+   *
+   * @param login of an administrator, if the cluster has users
+   * @param address any node's address for clients
+   * @param target the file to make; it must not exist
+   * @param anyState whether the state of the node at the address will do, however old: for a
+   *     cluster without a majority
+   * @param bytesPerSecond that are read at most
+   */
+  public record Request(
+      PeerLogin login,
+      InetSocketAddress address,
+      String database,
+      Path target,
+      Form form,
+      boolean anyState,
+      long bytesPerSecond) {}
+
+  /** Hears what is going on; called often. */
+  public interface Progress {
+    /**
+     * @param doing in words
+     * @param done bytes; 0 with a total of 0 where there is nothing to count
+     */
+    void at(String doing, long done, long total);
+  }
+
+  public ClusterBackup(Request request, Progress progress) {
+    this.request = request;
+    this.progress = progress;
+  }
+
+  /**
+   * Makes the backup. It holds at least what was committed when this was called.
+   *
+   * @throws IOException if no node gives its state, or the file cannot be written
+   */
+  public BackupManifest run() throws IOException {
+    Path target = request.target().toAbsolutePath();
+    Path manifest = BackupManifest.pathFor(target);
+    refuseExisting(target);
+    refuseExisting(manifest);
+    if (!Files.isDirectory(target.getParent())) {
+      throw new BackupException("there is no directory " + target.getParent());
+    }
+    removeLeft(target);
+    // A name of its own: another backup may be made as the same file at the same time.
+    Path unfinished =
+        target.resolveSibling(target.getFileName() + "." + UUID.randomUUID() + UNFINISHED);
+    Path unfinishedManifest = BackupManifest.pathFor(unfinished);
+    try {
+      BackupManifest made = receive(unfinished);
+      made.write(unfinishedManifest);
+      Fsync.force(unfinished);
+      Fsync.force(unfinishedManifest);
+      putInPlace(unfinished, target);
+      return made;
+    } catch (SQLException e) {
+      throw new IOException("the backup cannot be made a plain file: " + e.getMessage(), e);
+    } finally {
+      remove(unfinished);
+      Files.deleteIfExists(unfinishedManifest);
+    }
+  }
+
+  /**
+   * The manifest first: where the database file is, the backup is complete. Only one can make it,
+   * and thereby has the database file's name for itself, too.
+   */
+  private static void putInPlace(Path unfinished, Path target) throws IOException {
+    Path manifest = BackupManifest.pathFor(target);
+    refuseExisting(target);
+    try {
+      Files.copy(BackupManifest.pathFor(unfinished), manifest);
+    } catch (FileAlreadyExistsException e) {
+      throw exists(manifest);
+    }
+    boolean complete = false;
+    try {
+      Fsync.force(manifest);
+      Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
+      complete = true;
+    } finally {
+      if (!complete) {
+        Files.deleteIfExists(manifest);
+      }
+    }
+    Fsync.force(target.getParent());
+  }
+
+  /** What killed backups of this name have left, and nobody writes any more. */
+  private static void removeLeft(Path target) {
+    Pattern left =
+        Pattern.compile(Pattern.quote(target.getFileName().toString()) + LEFT_BEHIND_NAME);
+    long old = System.currentTimeMillis() - LEFT_FOR.toMillis();
+    try (Stream<Path> files = Files.list(target.getParent())) {
+      for (Path file : files.toList()) {
+        if (left.matcher(file.getFileName().toString()).matches()
+            && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+            // Others end meanwhile.
+            && file.toFile().lastModified() < old) {
+          Files.deleteIfExists(file);
+        }
+      }
+    } catch (IOException | UncheckedIOException e) {
+      LOG.warn("what an earlier backup has left beside {} is not removed", target, e);
+    }
+  }
+
+  /** Removes a database file with what SQLite has beside it. */
+  private static void remove(Path file) throws IOException {
+    for (String suffix : List.of("", "-journal", "-wal", "-shm")) {
+      Files.deleteIfExists(file.resolveSibling(file.getFileName() + suffix));
+    }
+  }
+
+  private static void refuseExisting(Path file) throws BackupException {
+    if (Files.exists(file)) {
+      throw exists(file);
+    }
+  }
+
+  private static BackupException exists(Path file) {
+    return new BackupException(file + " already exists; a backup never overwrites files");
+  }
+
+  private BackupManifest receive(Path target) throws IOException, SQLException {
+    IOException failure = null;
+    for (InetSocketAddress source : sources()) {
+      remove(target);
+      try {
+        return receiveFrom(source, target);
+      } catch (IOException e) {
+        if (failure != null) {
+          e.addSuppressed(failure);
+        }
+        failure = e;
+      }
+    }
+    throw failure;
+  }
+
+  /** Followers first: the leader has enough to do. */
+  private List<InetSocketAddress> sources() throws IOException {
+    if (request.anyState()) {
+      return List.of(request.address());
+    }
+    progress.at("asking for the nodes", 0, 0);
+    InetSocketAddress address = request.address();
+    AdminClient.Opened opened =
+        AdminClient.open(
+            request.login(),
+            address.getHostString(),
+            address.getPort(),
+            request.database(),
+            ANSWER_MILLIS);
+    try (AdminClient client = opened.client()) {
+      Topology topology = opened.welcome().topology();
+      List<InetSocketAddress> sources = new ArrayList<>();
+      InetSocketAddress leader = null;
+      for (Topology.Member member : topology.members()) {
+        InetSocketAddress found = InetSocketAddress.createUnresolved(member.host(), member.port());
+        if (member.nodeId().equals(topology.leader())) {
+          leader = found;
+        } else {
+          sources.add(found);
+        }
+      }
+      if (leader != null) {
+        sources.add(leader);
+      }
+      // As it was given, for one who does not reach the nodes by the addresses that they know.
+      sources.add(address);
+      return sources;
+    }
+  }
+
+  private BackupManifest receiveFrom(InetSocketAddress source, Path target)
+      throws IOException, SQLException {
+    AdminClient.Opened opened =
+        AdminClient.open(
+            request.login(),
+            source.getHostString(),
+            source.getPort(),
+            request.database(),
+            ANSWER_MILLIS);
+    try (AdminClient client = opened.client()) {
+      ServerMessage.Welcome node = opened.welcome();
+      progress.at("waiting for a copy of the state of " + node.nodeId(), 0, 0);
+      String cluster =
+          client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers()).cluster();
+      long indexMin = request.anyState() ? 0 : readIndex(client);
+      Instant time = Instant.now();
+      AppliedState state =
+          new StateDownload(
+                  client,
+                  node.nodeId(),
+                  new TransferThrottle(request.bytesPerSecond()),
+                  progressOf(node.nodeId(), target))
+              .run(target, indexMin);
+      if (request.form() == Form.PLAIN) {
+        progress.at("making it a plain file", 0, 0);
+        PlainFile.make(target);
+      }
+      progress.at("computing the checksum", 0, 0);
+      return new BackupManifest(
+          request.form(),
+          cluster,
+          request.database(),
+          node.nodeId(),
+          state,
+          time,
+          Files.size(target),
+          BackupManifest.sha256Of(target),
+          node.sqliteVersion(),
+          node.productVersion());
+    }
+  }
+
+  /**
+   * What the node has applied once it has everything that is committed now: a linearizable read
+   * waits for that, and adds nothing to the log.
+   */
+  private static long readIndex(AdminClient client) throws IOException {
+    return client
+        .ask(
+            ServerMessage.Executed.class,
+            new ClientMessage.Execute(
+                SessionId.NONE,
+                0,
+                0,
+                null,
+                true,
+                Expectation.ANY,
+                GeneratedKeys.NONE,
+                0,
+                0,
+                ANSWER_MILLIS,
+                Consistency.LINEARIZABLE,
+                0,
+                0,
+                RowsSeen.NONE,
+                List.of(new StatementCall("SELECT 1"))))
+        .appliedIndex();
+  }
+
+  private StateDownload.Progress progressOf(String node, Path target) {
+    return new StateDownload.Progress() {
+      @Override
+      public void begins(long totalBytes) throws IOException {
+        DiskSpace.require(target.getParent(), totalBytes, "the backup");
+      }
+
+      @Override
+      public void received(long bytes, long totalBytes) {
+        progress.at("reading from " + node, bytes, totalBytes);
+      }
+    };
+  }
+}

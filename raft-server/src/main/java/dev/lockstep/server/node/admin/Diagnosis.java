@@ -1,0 +1,129 @@
+package dev.lockstep.server.node.admin;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.command.Digest;
+import dev.lockstep.server.compare.ResultHistory;
+import dev.lockstep.server.metrics.Measurements;
+import dev.lockstep.server.metrics.MetricsCollector;
+import dev.lockstep.server.metrics.RecentOutput;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeConfig.Member;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** What helps to find out what is wrong with a node, without anybody's data or secrets. */
+public final class Diagnosis {
+  /** Which ports of the other nodes this one reaches: lines of {@link PeerPorts#report}. */
+  public static final String REACH = "reach.txt";
+
+  /** The digests of results after the latest commands: lines of an index and a digest. */
+  private static final String DIGESTS = "digests.txt";
+
+  private Diagnosis() {}
+
+  /** What the node of a connection says, by the names of files. */
+  public static Map<String, StringBuilder> ask(AdminClient client) throws IOException {
+    Map<String, StringBuilder> files = new LinkedHashMap<>();
+    client
+        .ask(ServerMessage.StatusReport.class, new ClientMessage.Diagnose())
+        .values()
+        .forEach(
+            (name, part) ->
+                files.computeIfAbsent(whole(name), file -> new StringBuilder()).append(part));
+    return files;
+  }
+
+  /** The name of the file that the part {@code name#n} belongs to. */
+  private static String whole(String part) {
+    int number = part.lastIndexOf('#');
+    return number < 0 ? part : part.substring(0, number);
+  }
+
+  /**
+   * The digests of results in a node's answer, by index.
+   *
+   * @throws IllegalArgumentException if a line is not an index and a digest
+   */
+  public static NavigableMap<Long, Digest> digestsIn(Map<String, StringBuilder> files) {
+    NavigableMap<Long, Digest> digests = new TreeMap<>();
+    for (String line :
+        files.getOrDefault(DIGESTS, new StringBuilder()).toString().lines().toList()) {
+      int blank = line.indexOf(' ');
+      Digest digest = Digest.parse(line.substring(blank + 1));
+      digests.put(Long.parseLong(line.substring(0, Math.max(0, blank))), digest);
+    }
+    return digests;
+  }
+
+  public static Map<String, String> of(
+      NodeConfig config,
+      List<Member> others,
+      Map<String, String> status,
+      ResultHistory history,
+      Measurements measurements) {
+    Map<String, String> files = new LinkedHashMap<>();
+    StringBuilder values = new StringBuilder();
+    status.forEach((name, value) -> values.append(name).append(": ").append(value).append('\n'));
+    files.put("status.txt", values.toString());
+    StringBuilder digests = new StringBuilder();
+    history.digests().forEach((index, digest) -> digests.append(index + " " + digest + "\n"));
+    files.put(DIGESTS, digests.toString());
+    // Secrets do not show themselves as texts.
+    files.put("settings.txt", config.toString().replace(", ", ",\n  ") + "\n");
+    files.put(REACH, PeerPorts.report(others));
+    files.put("threads.txt", threads());
+    files.put("jvm.txt", machine());
+    if (measurements instanceof MetricsCollector metrics) {
+      files.put("metrics.txt", metrics.text());
+    }
+    files.put("log.txt", RecentOutput.text());
+    return files;
+  }
+
+  private static String threads() {
+    StringBuilder text = new StringBuilder();
+    for (ThreadInfo thread :
+        ManagementFactory.getThreadMXBean().dumpAllThreads(true, true, Integer.MAX_VALUE)) {
+      text.append('"').append(thread.getThreadName()).append("\" ").append(thread.getThreadState());
+      if (thread.getLockName() != null) {
+        text.append(" on ").append(thread.getLockName());
+      }
+      if (thread.getLockOwnerName() != null) {
+        text.append(" held by \"").append(thread.getLockOwnerName()).append('"');
+      }
+      text.append('\n');
+      for (StackTraceElement frame : thread.getStackTrace()) {
+        text.append("    at ").append(frame).append('\n');
+      }
+      text.append('\n');
+    }
+    return text.toString();
+  }
+
+  /** Not the arguments of the JVM, which may have passwords in them. */
+  private static String machine() {
+    Runtime runtime = Runtime.getRuntime();
+    StringBuilder text = new StringBuilder();
+    for (String name :
+        new String[] {"java.vendor", "java.version", "java.vm.name", "os.name", "os.version"}) {
+      text.append(name).append(": ").append(System.getProperty(name)).append('\n');
+    }
+    return text.append("processors: ")
+        .append(runtime.availableProcessors())
+        .append("\nheap used, committed, maximum: ")
+        .append(runtime.totalMemory() - runtime.freeMemory())
+        .append(", ")
+        .append(runtime.totalMemory())
+        .append(", ")
+        .append(runtime.maxMemory())
+        .append('\n')
+        .toString();
+  }
+}

@@ -1,0 +1,91 @@
+package dev.lockstep.server.node.admin;
+
+import dev.lockstep.server.node.NodeConfig;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+
+/**
+ * Whether ports accept connections from this machine. All are tried at once, each by a thread of
+ * its own, {@code lockstep-reach-<address>}, which lives for a second at most.
+ */
+public final class PeerPorts {
+  /** The result of a port that accepts, in a report. */
+  public static final String REACHED = "reached";
+
+  private static final int CONNECT_MILLIS = 1_000;
+
+  private PeerPorts() {}
+
+  /**
+   * Tries them; blocks for a second at most, unless a name takes longer to be looked up.
+   *
+   * @return why not, by the address; the empty text for one that accepts
+   */
+  public static Map<InetSocketAddress, String> attempt(List<InetSocketAddress> addresses)
+      throws InterruptedException {
+    List<FutureTask<String>> attempts = new ArrayList<>(addresses.size());
+    for (InetSocketAddress address : addresses) {
+      FutureTask<String> attempt = new FutureTask<>(() -> attempt(address));
+      attempts.add(attempt);
+      Thread thread = new Thread(attempt, "lockstep-reach-" + address.getHostString());
+      thread.setDaemon(true);
+      thread.start();
+    }
+    Map<InetSocketAddress, String> results = new LinkedHashMap<>();
+    for (int i = 0; i < attempts.size(); i++) {
+      try {
+        results.put(addresses.get(i), attempts.get(i).get());
+      } catch (ExecutionException e) {
+        results.put(addresses.get(i), String.valueOf(e.getCause()));
+      }
+    }
+    return results;
+  }
+
+  private static String attempt(InetSocketAddress address) {
+    try (Socket socket = new Socket()) {
+      // Looked up here: the node's own address for it may be old.
+      socket.connect(
+          new InetSocketAddress(address.getHostString(), address.getPort()), CONNECT_MILLIS);
+      return "";
+    } catch (IOException e) {
+      return e instanceof UnknownHostException
+          ? "the name is not known"
+          : String.valueOf(e.getMessage());
+    }
+  }
+
+  /** For a diagnosis: a line for each port of the other nodes, {@code node address result}. */
+  static String report(List<NodeConfig.Member> others) {
+    Map<InetSocketAddress, String> owners = new LinkedHashMap<>();
+    for (NodeConfig.Member other : others) {
+      owners.put(InetSocketAddress.createUnresolved(other.host(), other.raftPort()), other.id());
+      owners.put(InetSocketAddress.createUnresolved(other.host(), other.clientPort()), other.id());
+    }
+    StringBuilder text = new StringBuilder();
+    try {
+      attempt(List.copyOf(owners.keySet()))
+          .forEach(
+              (address, why) ->
+                  text.append(owners.get(address))
+                      .append(' ')
+                      .append(address.getHostString())
+                      .append(':')
+                      .append(address.getPort())
+                      .append(' ')
+                      .append(why.isEmpty() ? REACHED : why)
+                      .append('\n'));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return text.toString();
+  }
+}

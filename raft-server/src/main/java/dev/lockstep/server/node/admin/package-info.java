@@ -1,0 +1,2 @@
+/** Administrative calls to running nodes: status, backup, verification and diagnostics. */
+package dev.lockstep.server.node.admin;

@@ -1,0 +1,402 @@
+package dev.lockstep.server.node.directory;
+
+import dev.lockstep.server.disk.Fsync;
+import dev.lockstep.server.disk.PrivateFiles;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.NodeStartException.Reason;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A node's data directory, for this process alone while it is open. It belongs to one node of one
+ * cluster for good: what it is stands in {@code node.properties}, written on the first start.
+ * Nothing in it is touched before that was compared.
+ */
+public final class DataDirectory implements AutoCloseable {
+  /** Layout of the directory; a node refuses a newer one. */
+  static final int FORMAT_VERSION = 1;
+
+  static final String IDENTITY_FILE = "node.properties";
+  static final String LOCK_FILE = "node.lock";
+  static final String LIBRARIES = "node.libraries";
+  private static final String NEW_IDENTITY_FILE = "node.properties.new";
+
+  /** What may be in a directory that is nobody's yet; the last is in each new ext4 volume. */
+  private static final Set<String> IN_EMPTY_ONES =
+      Set.of(LOCK_FILE, LIBRARIES, NEW_IDENTITY_FILE, "lost+found");
+
+  private final Path path;
+  private final FileChannel lockChannel;
+  private volatile Identity identity;
+
+  private DataDirectory(Path path, FileChannel lockChannel, Identity identity) {
+    this.path = path;
+    this.lockChannel = lockChannel;
+    this.identity = identity;
+  }
+
+  /**
+   * Opens the directory of a node, and makes it on the node's first start.
+   *
+   * @throws NodeStartException if it belongs to somebody else, is in use, or cannot be written
+   */
+  public static DataDirectory open(NodeConfig config) throws NodeStartException {
+    Path path = config.dataDirectory();
+    String cluster = config.cluster();
+    String node = config.node();
+    String database = config.database();
+    try {
+      createDirectories(path);
+      // Looked at before the lock, too: locking leaves a file behind, which strangers need not get.
+      checkIdentity(path, cluster, node);
+      checkDatabase(path, database);
+      FileChannel lock = lock(path);
+      try {
+        Identity identity = checkIdentity(path, cluster, node);
+        if (identity == null) {
+          identity = Identity.of(config);
+          writeIdentity(path, identity);
+        }
+        return new DataDirectory(path, lock, identity);
+      } catch (IOException | NodeStartException | RuntimeException e) {
+        lock.close();
+        throw e;
+      }
+    } catch (IOException e) {
+      throw new NodeStartException(
+          Reason.FAILED, "data directory " + path + " cannot be used: " + e, e);
+    }
+  }
+
+  /**
+   * Opens the directory of a node that does not run, whichever that is.
+   *
+   * @throws NodeStartException if it is not a node's, does not keep the database, or is in use
+   */
+  public static DataDirectory openStopped(Path path, String database) throws NodeStartException {
+    try {
+      if (!Files.exists(path.resolve(IDENTITY_FILE))
+          || !Files.isDirectory(path.resolve(database).resolve("log"))) {
+        throw new NodeStartException(
+            Reason.FOREIGN_DATA_DIRECTORY,
+            "data directory " + path + " is not that of a node with database " + database);
+      }
+      Identity identity = readIdentity(path);
+      return new DataDirectory(path, lock(path), identity);
+    } catch (IOException e) {
+      throw new NodeStartException(
+          Reason.FAILED, "data directory " + path + " cannot be used: " + e, e);
+    }
+  }
+
+  /**
+   * Opens a directory that is to become that of a new node: nobody takes it for one before {@link
+   * #become} is called.
+   *
+   * @throws NodeStartException if there is something in it, it is in use, or cannot be written
+   */
+  public static DataDirectory openNew(Path path) throws NodeStartException {
+    try {
+      createDirectories(path);
+      if (Files.exists(path.resolve(IDENTITY_FILE))) {
+        throw new NodeStartException(
+            Reason.FOREIGN_DATA_DIRECTORY,
+            "data directory " + path + " already belongs to a node; choose an empty one");
+      }
+      checkEmpty(path);
+      return new DataDirectory(path, lock(path), null);
+    } catch (IOException e) {
+      throw new NodeStartException(
+          Reason.FAILED, "data directory " + path + " cannot be used: " + e, e);
+    }
+  }
+
+  /**
+   * Whose a directory is.
+   *
+   * @return null if it is nobody's yet
+   * @throws NodeStartException if it cannot be read, or is of a newer format
+   */
+  public static Identity identityIn(Path path) throws NodeStartException {
+    try {
+      return Files.exists(path.resolve(IDENTITY_FILE)) ? readIdentity(path) : null;
+    } catch (IOException e) {
+      throw new NodeStartException(
+          Reason.FAILED, "data directory " + path + " cannot be used: " + e, e);
+    }
+  }
+
+  /** Where the process unpacks native libraries. */
+  public Path libraries() {
+    return path.resolve(LIBRARIES);
+  }
+
+  /** Where the database with this name keeps everything. */
+  public Path databaseOf(String database) {
+    return path.resolve(database);
+  }
+
+  /** The database that a node's directory keeps; null if it has none yet. */
+  public static String databaseIn(Path path) throws NodeStartException {
+    try (Stream<Path> entries = Files.list(path)) {
+      return entries
+          .filter(entry -> Files.exists(entry.resolve("members")))
+          .map(entry -> entry.getFileName().toString())
+          .findFirst()
+          .orElse(null);
+    } catch (IOException e) {
+      throw new NodeStartException(
+          Reason.FAILED, "data directory " + path + " cannot be used: " + e, e);
+    }
+  }
+
+  public Identity identity() {
+    return identity;
+  }
+
+  /** Makes the directory that of another identity, on the disk too when it returns. */
+  public void become(Identity changed) throws IOException {
+    writeIdentity(path, changed);
+    identity = changed;
+  }
+
+  /** Makes the directory nobody's again, if its node has not kept anything in it yet. */
+  public void disown(String database) throws IOException {
+    if (!Files.exists(databaseOf(database))) {
+      Files.deleteIfExists(path.resolve(IDENTITY_FILE));
+    }
+  }
+
+  /** Who the members of a database's cluster were when this node last heard of it. */
+  public static Path membersOf(Path path, String database) {
+    return path.resolve(database).resolve("members");
+  }
+
+  /** As {@link #membersOf(Path, String)}, of this directory. */
+  public Path membersOf(String database) {
+    return membersOf(path, database);
+  }
+
+  /** Where the database with this name keeps its state. */
+  public Path stateOf(String database) {
+    return path.resolve(database).resolve("state");
+  }
+
+  /** Where the database with this name keeps its log. */
+  public Path logOf(String database) {
+    return path.resolve(database).resolve("log");
+  }
+
+  /** Where a state is collected that comes from another node. */
+  public Path receivedOf(String database) {
+    return path.resolve(database).resolve("received");
+  }
+
+  /** Where states are kept that were replaced by another node's. */
+  public Path condemnedOf(String database) {
+    return path.resolve(database).resolve("condemned");
+  }
+
+  /** Where copies of the state are made that other nodes read. */
+  public Path copiesOf(String database) {
+    return path.resolve(database).resolve("copies");
+  }
+
+  /** Where files are until the archive's store has them. */
+  public Path spoolOf(String database) {
+    return path.resolve(database).resolve("spool");
+  }
+
+  /** The mark of a state that is to be replaced. */
+  public Path rebuildMarkOf(String database) {
+    return path.resolve(database).resolve("rebuild");
+  }
+
+  /** Lets other processes use the directory; idempotent. */
+  @Override
+  public void close() throws IOException {
+    lockChannel.close();
+  }
+
+  private static void createDirectories(Path path) throws IOException, NodeStartException {
+    try {
+      PrivateFiles.createDirectories(path);
+    } catch (FileAlreadyExistsException e) {
+      throw new NodeStartException(Reason.FAILED, "data directory " + path + " is a file", e);
+    }
+  }
+
+  private static FileChannel lock(Path path) throws IOException, NodeStartException {
+    FileChannel channel =
+        FileChannel.open(
+            path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    try {
+      // Released with the channel, or by the system when the process ends.
+      FileLock lock = channel.tryLock();
+      if (lock != null) {
+        return channel;
+      }
+    } catch (OverlappingFileLockException e) {
+      // Another node of this very process has it.
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
+    channel.close();
+    throw new NodeStartException(
+        Reason.DATA_DIRECTORY_IN_USE,
+        "data directory " + path + " is in use by another process: is the node running already?");
+  }
+
+  /**
+   * @return null if the directory has no identity yet, else the right one
+   */
+  private static Identity checkIdentity(Path path, String cluster, String node)
+      throws IOException, NodeStartException {
+    if (!Files.exists(path.resolve(IDENTITY_FILE))) {
+      checkEmpty(path);
+      return null;
+    }
+    Identity identity = readIdentity(path);
+    if (!cluster.equals(identity.cluster()) || !node.equals(identity.node())) {
+      throw foreign(
+          path,
+          "it belongs to node "
+              + identity.node()
+              + " of cluster "
+              + identity.cluster()
+              + ", not to node "
+              + node
+              + " of cluster "
+              + cluster);
+    }
+    return identity;
+  }
+
+  private static Identity readIdentity(Path path) throws IOException, NodeStartException {
+    Properties properties = new Properties();
+    try {
+      properties.load(new StringReader(Files.readString(path.resolve(IDENTITY_FILE))));
+      int format = formatOf(path, properties);
+      if (format > FORMAT_VERSION) {
+        throw foreign(
+            path,
+            "it is of format "
+                + format
+                + ", this Lockstep reads up to "
+                + FORMAT_VERSION
+                + ": it needs a newer one");
+      }
+      return Identity.read(properties);
+    } catch (IllegalArgumentException e) {
+      throw foreign(path, "its " + IDENTITY_FILE + " cannot be read: " + e.getMessage());
+    }
+  }
+
+  private static int formatOf(Path path, Properties identity) throws NodeStartException {
+    String format = identity.getProperty("format", "");
+    try {
+      int version = Integer.parseInt(format);
+      if (version > 0) {
+        return version;
+      }
+    } catch (NumberFormatException e) {
+      // Told below.
+    }
+    throw foreign(path, "its " + IDENTITY_FILE + " has no format version: '" + format + "'");
+  }
+
+  private static void checkEmpty(Path path) throws IOException, NodeStartException {
+    try (Stream<Path> entries = Files.list(path)) {
+      List<String> strangers =
+          entries
+              .map(entry -> entry.getFileName().toString())
+              .filter(name -> !IN_EMPTY_ONES.contains(name))
+              .sorted()
+              .limit(3)
+              .toList();
+      if (!strangers.isEmpty()) {
+        throw foreign(
+            path,
+            "it has no "
+                + IDENTITY_FILE
+                + ", but is not empty ("
+                + String.join(", ", strangers)
+                + ")");
+      }
+    }
+  }
+
+  /**
+   * A node keeps one database for now: under another name it would start empty, beside its data.
+   */
+  private static void checkDatabase(Path path, String database)
+      throws IOException, NodeStartException {
+    if (Files.exists(path.resolve(database))) {
+      return;
+    }
+    try (Stream<Path> entries = Files.list(path)) {
+      List<String> others =
+          entries
+              .filter(entry -> Files.isDirectory(entry.resolve("state")))
+              .map(entry -> entry.getFileName().toString())
+              .sorted()
+              .toList();
+      if (!others.isEmpty()) {
+        throw foreign(path, "it keeps database " + String.join(", ", others) + ", not " + database);
+      }
+    }
+  }
+
+  private static NodeStartException foreign(Path path, String why) {
+    return new NodeStartException(
+        Reason.FOREIGN_DATA_DIRECTORY, "data directory " + path + " is not this node's: " + why);
+  }
+
+  private static void writeIdentity(Path path, Identity identity) throws IOException {
+    Properties properties = new Properties();
+    properties.setProperty("format", String.valueOf(FORMAT_VERSION));
+    identity.write(properties);
+    StringWriter text = new StringWriter();
+    properties.store(text, "Whose data this directory holds. Do not change.");
+    replace(path.resolve(IDENTITY_FILE), path.resolve(NEW_IDENTITY_FILE), text.toString());
+  }
+
+  /**
+   * Writes a file whole or not at all, on the disk when it returns.
+   *
+   * @param written where it is written first, in the same directory
+   */
+  static void replace(Path file, Path written, String text) throws IOException {
+    try (FileChannel channel =
+        FileChannel.open(
+            written,
+            StandardOpenOption.CREATE,
+            StandardOpenOption.TRUNCATE_EXISTING,
+            StandardOpenOption.WRITE)) {
+      ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
+      while (bytes.hasRemaining()) {
+        channel.write(bytes);
+      }
+      channel.force(true);
+    }
+    Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+    Fsync.force(file.getParent());
+  }
+}

@@ -1,0 +1,75 @@
+package dev.lockstep.server.node.directory;
+
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.server.state.MemberList;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a node last knew of the members, in a file beside its state: it must know whom to talk to
+ * before the state is open, and also without one. A line for the list, then one for each member.
+ */
+public final class MembersFile {
+  private static final String NOTHING = "-";
+
+  private final Path file;
+
+  public MembersFile(Path file) {
+    this.file = file;
+  }
+
+  /**
+   * What the file says.
+   *
+   * @param seen whether the node itself was in a list that the cluster has agreed on
+   */
+  public record Content(MemberList list, boolean seen) {}
+
+  /**
+   * @return null if there is none yet
+   */
+  public Content read() throws IOException {
+    try {
+      List<String> lines = Files.readAllLines(file);
+      String[] head = lines.get(0).split(" ");
+      List<ClusterMember> members = new ArrayList<>();
+      for (String line : lines.subList(1, lines.size())) {
+        String[] parts = line.split(" ");
+        members.add(
+            new ClusterMember(
+                parts[0],
+                parts[1],
+                Integer.parseInt(parts[2]),
+                Integer.parseInt(parts[3]),
+                ClusterMember.Role.valueOf(parts[4]),
+                parts[5].equals(NOTHING) ? "" : parts[5]));
+      }
+      return new Content(
+          new MemberList(head[0], Long.parseLong(head[1]), members), Boolean.parseBoolean(head[2]));
+    } catch (NoSuchFileException e) {
+      return null;
+    } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
+      throw new IOException(file + " cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  /** On the disk when it returns. */
+  public void write(Content content) throws IOException {
+    MemberList list = content.list();
+    StringBuilder text = new StringBuilder();
+    text.append(list.clusterId()).append(' ').append(list.version()).append(' ');
+    text.append(content.seen()).append('\n');
+    for (ClusterMember member : list.members()) {
+      text.append(member.id()).append(' ').append(member.host()).append(' ');
+      text.append(member.raftPort()).append(' ').append(member.clientPort()).append(' ');
+      text.append(member.role()).append(' ');
+      text.append(member.incarnation().isEmpty() ? NOTHING : member.incarnation()).append('\n');
+    }
+    Files.createDirectories(file.getParent());
+    DataDirectory.replace(file, file.resolveSibling("members.new"), text.toString());
+  }
+}

@@ -1,0 +1,134 @@
+package dev.lockstep.server.node.membership;
+
+import dev.lockstep.server.log.ReplicatedLog;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.request.DatabaseClock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Compares this node's clock with those of the other members, on a thread of its own, {@code
+ * lockstep-clock-<database>}: often while it leads and writes get its time, and sometimes
+ * otherwise, to know better when it is elected. A clock that is doubtful is compared at once: a
+ * node may be elected a second after its start, and its read-only transactions have a time, too.
+ */
+public final class ClockSkewMonitor implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(ClockSkewMonitor.class);
+  private static final int LOOK_MILLIS = 1_000;
+  private static final long LEADER_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long FOLLOWER_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final int CLOSE_MILLIS = 2_000;
+
+  private final String node;
+  private final Members members;
+  private final ReplicatedLog log;
+  private final PeerStatuses statuses;
+  private final DatabaseClock clock;
+  private final LongSupplier appliedIndex;
+  private final Thread thread;
+  private final CountDownLatch closing = new CountDownLatch(1);
+
+  // Of the thread alone.
+  private long comparedNanos = System.nanoTime() - FOLLOWER_NANOS;
+  private long comparedIndex = -1;
+
+  /** 1 if the clock was ahead when it was compared last, -1 if it was behind, 0 if it was right. */
+  private int wrong;
+
+  public ClockSkewMonitor(
+      NodeConfig config,
+      Members members,
+      ReplicatedLog log,
+      PeerStatuses statuses,
+      DatabaseClock clock,
+      LongSupplier appliedIndex) {
+    this.node = config.node();
+    this.members = members;
+    this.log = log;
+    this.statuses = statuses;
+    this.clock = clock;
+    this.appliedIndex = appliedIndex;
+    this.thread = new Thread(this::run, "lockstep-clock-" + config.database());
+    thread.setDaemon(true);
+  }
+
+  public void start() {
+    thread.start();
+  }
+
+  private void run() {
+    try {
+      do {
+        look();
+      } while (!closing.await(LOOK_MILLIS, TimeUnit.MILLISECONDS));
+    } catch (InterruptedException e) {
+      // Closed while it waited for an answer.
+    }
+  }
+
+  private void look() {
+    try {
+      if (isDue()) {
+        compare();
+      }
+    } catch (RuntimeException | OutOfMemoryError e) {
+      LOG.error("the clocks could not be compared", e);
+    }
+  }
+
+  private boolean isDue() {
+    // A node alone has nobody to ask, and waits whether its clock comes back.
+    boolean doubtful = !members.isAlone() && clock.isDoubtful();
+    // To ask the others keeps all of them busy, so an idle leader with a right clock seldom does.
+    boolean matters = members.isAlone() || wrong != 0 || appliedIndex.getAsLong() != comparedIndex;
+    return isDue(log.status().leads() && matters, doubtful, System.nanoTime() - comparedNanos);
+  }
+
+  static boolean isDue(boolean leads, boolean doubtful, long nanosSince) {
+    return doubtful || nanosSince >= (leads ? LEADER_NANOS : FOLLOWER_NANOS);
+  }
+
+  private void compare() {
+    List<Long> ahead = new ArrayList<>();
+    comparedNanos = System.nanoTime();
+    comparedIndex = appliedIndex.getAsLong();
+    int count = members.others().size() + 1;
+    for (Map<String, String> status : statuses.ask().values()) {
+      String told = status.getOrDefault("clock.millis", "");
+      if (members.identity().clusterId().equals(status.get("cluster.id")) && !told.isEmpty()) {
+        // It was told within the last second.
+        ahead.add(Long.parseLong(told) - System.currentTimeMillis());
+      }
+    }
+    long wrongMillis = clock.compare(ahead, count, System.currentTimeMillis(), System.nanoTime());
+    int side = Long.signum(wrongMillis);
+    if (side != 0 && side != wrong && count == 1) {
+      LOG.error(
+          "the clock of {} has leapt {} days ahead: writes get its time if it stays there for 5"
+              + " minutes",
+          node,
+          TimeUnit.MILLISECONDS.toDays(wrongMillis));
+    } else if (side != 0 && side != wrong) {
+      LOG.error(
+          "the clock of {} is {} s {} the other members' clocks: writes get their time; use NTP",
+          node,
+          TimeUnit.MILLISECONDS.toSeconds(Math.abs(wrongMillis)),
+          wrongMillis > 0 ? "ahead of" : "behind");
+    }
+    wrong = side;
+  }
+
+  /** Ends the thread; one that waits for another node's answer ends by itself. Idempotent. */
+  @Override
+  public void close() throws InterruptedException {
+    closing.countDown();
+    thread.interrupt();
+    thread.join(CLOSE_MILLIS);
+  }
+}

@@ -1,0 +1,86 @@
+package dev.lockstep.server.node.membership;
+
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.request.MemberChangeException;
+import dev.lockstep.server.state.MemberList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has the cluster agree on a newer format when all members read it, while this node leads. Nothing
+ * is kept between two looks but who was waited for, so any leader goes on with it. For one thread,
+ * except {@link #waitsFor}.
+ */
+public final class FormatUpgrader {
+  private static final Logger LOG = LoggerFactory.getLogger(FormatUpgrader.class);
+
+  private final NodeConfig config;
+  private final String clusterId;
+  private final Replica replica;
+  private final MembershipProposer ledger;
+  private final PeerStatuses statuses;
+  private volatile List<String> waitsFor = List.of();
+
+  public FormatUpgrader(
+      NodeConfig config,
+      String clusterId,
+      Replica replica,
+      MembershipProposer ledger,
+      PeerStatuses statuses) {
+    this.config = config;
+    this.clusterId = clusterId;
+    this.replica = replica;
+    this.ledger = ledger;
+    this.statuses = statuses;
+  }
+
+  /** Who kept the cluster from a newer format at the last look, and why. */
+  String waitsFor() {
+    return String.join(", ", waitsFor);
+  }
+
+  /** Asks the members, if this node reads a newer format than the cluster has agreed on. */
+  void look() throws MemberChangeException {
+    int agreed = replica.format();
+    int newest = config.formatMax();
+    if (newest <= agreed) {
+      waitsFor = List.of();
+      return;
+    }
+    // Before the members are asked: one that is added meanwhile was not.
+    MemberList list = replica.members();
+    FormatPlan plan = FormatPlan.of(agreed, newest, list.members(), reads());
+    if (!plan.holding().equals(waitsFor)) {
+      waitsFor = plan.holding();
+      if (!waitsFor.isEmpty()) {
+        LOG.info("format {} waits for all members: {}", newest, waitsFor());
+      }
+    }
+    if (plan.format() > agreed) {
+      ledger.raise(plan.format(), list.version());
+    }
+  }
+
+  private Map<String, Integer> reads() {
+    Map<String, Integer> reads = new HashMap<>();
+    reads.put(config.node(), config.formatMax());
+    statuses
+        .ask()
+        .forEach(
+            (id, status) -> {
+              if (id.equals(status.get("node")) && clusterId.equals(status.get("cluster.id"))) {
+                reads.put(id, formatIn(status));
+              }
+            });
+    return reads;
+  }
+
+  /** The newest format that a node reads, by its status. */
+  static int formatIn(Map<String, String> status) {
+    return Integer.parseInt(status.getOrDefault("format", "1"));
+  }
+}

@@ -1,0 +1,216 @@
+package dev.lockstep.server.node.membership;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.ClusterMember.Role;
+import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.server.node.NodeConfig.Origin;
+import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.NodeStartException.Reason;
+import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.admin.LeaderCall;
+import dev.lockstep.server.node.directory.DataDirectory;
+import dev.lockstep.server.node.directory.Identity;
+import dev.lockstep.server.node.directory.MembersFile;
+import dev.lockstep.server.state.MemberList;
+import dev.lockstep.server.state.NewerFormatException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLHandshakeException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a node need not be told on its start, because others or its own directory know it. */
+public final class KnownCluster {
+  private static final Logger LOG = LoggerFactory.getLogger(KnownCluster.class);
+  private static final int ANSWER_MILLIS = 5_000;
+
+  /** Nodes that are started together are not there at the same moment. */
+  private static final long JOIN_MILLIS = 30_000;
+
+  private static final long PAUSE_MILLIS = 250;
+
+  private KnownCluster() {}
+
+  /**
+   * Learns from a member what a new node must know to join. Waits for half a minute until one is
+   * there.
+   *
+   * @param login how the node makes itself known to the others
+   * @param nodes addresses for clients of any members; each stands for all machines of its name
+   * @param self the new node, where the others reach it
+   * @param learner whether it is to have no vote
+   * @param waits whether an operator adds it, and not the node itself
+   * @throws NodeStartException if nobody answers, or the cluster has such a member already
+   */
+  public static NodeConfig join(
+      PeerLogin login,
+      List<InetSocketAddress> nodes,
+      Member self,
+      Path dataDirectory,
+      boolean learner,
+      boolean waits)
+      throws NodeStartException {
+    ServerMessage.Members known = ask(login, nodes);
+    List<Member> members = new ArrayList<>();
+    for (ClusterMember member : known.members()) {
+      if (member.id().equals(self.id())) {
+        throw new NodeStartException(
+            Reason.FAILED,
+            "cluster "
+                + known.cluster()
+                + " has a member "
+                + self.id()
+                + " at "
+                + MemberPlan.address(member)
+                + " already; if its data is lost, remove it first: lockstep member remove "
+                + self.id());
+      }
+      if (member.role() != Role.LEAVING) {
+        members.add(new Member(member.id(), member.host(), member.raftPort(), member.clientPort()));
+      }
+    }
+    members.add(self);
+    try {
+      return new NodeConfig(known.cluster(), self.id(), members, dataDirectory)
+          .withDatabase(known.database())
+          .withOrigin(new Origin(known.clusterId(), true, learner, waits, nodes));
+    } catch (IllegalArgumentException e) {
+      throw new NodeStartException(
+          Reason.FAILED, self.id() + " cannot join " + known.cluster() + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static ServerMessage.Members ask(PeerLogin login, List<InetSocketAddress> nodes)
+      throws NodeStartException {
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(JOIN_MILLIS);
+    boolean told = false;
+    while (true) {
+      List<String> failures = new ArrayList<>();
+      ServerMessage.Members known = ask(login, nodes, failures);
+      if (known != null) {
+        return known;
+      }
+      String why = "no member of a cluster answers: " + String.join("; ", failures);
+      if (System.nanoTime() - deadline >= 0) {
+        throw new NodeStartException(Reason.FAILED, why);
+      }
+      if (!told) {
+        LOG.info("{}; trying again for {} s", why, TimeUnit.MILLISECONDS.toSeconds(JOIN_MILLIS));
+        told = true;
+      }
+      try {
+        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new NodeStartException(Reason.FAILED, why, e);
+      }
+    }
+  }
+
+  /**
+   * Asks each once.
+   *
+   * @param failures what they answer is added here
+   * @return null if none can tell yet
+   * @throws NodeStartException if one refuses to tell
+   */
+  private static ServerMessage.Members ask(
+      PeerLogin login, List<InetSocketAddress> nodes, List<String> failures)
+      throws NodeStartException {
+    List<SSLHandshakeException> distrust = new ArrayList<>();
+    try {
+      for (InetSocketAddress node : LeaderCall.resolved(nodes)) {
+        try (AdminClient client = AdminClient.open(login, node, "", ANSWER_MILLIS).client()) {
+          ServerMessage.Members known =
+              client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers());
+          if (known.version() > 0) {
+            checkFormat(
+                known.cluster(),
+                client
+                    .ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus())
+                    .values());
+            return known;
+          }
+          failures.add(node + " is still creating its cluster");
+        } catch (AdminClient.RefusedException e) {
+          if (e.failure().kind() == FailureKind.STATEMENT) {
+            throw new NodeStartException(Reason.FAILED, "cannot join: " + e.getMessage(), e);
+          }
+          failures.add(e.getMessage());
+        } catch (SSLHandshakeException e) {
+          distrust.add(e);
+          failures.add(node.getHostString() + ":" + node.getPort() + ": " + e.getMessage());
+        } catch (IOException e) {
+          failures.add(node + ": " + e.getMessage());
+        }
+      }
+    } catch (IOException e) {
+      failures.add(e.getMessage());
+    }
+    if (!distrust.isEmpty() && distrust.size() == failures.size()) {
+      // Certificates do not change while one waits.
+      throw new NodeStartException(
+          Reason.FAILED, "cannot join: " + String.join("; ", failures), distrust.get(0));
+    }
+    return null;
+  }
+
+  private static void checkFormat(String cluster, Map<String, String> status)
+      throws NodeStartException {
+    try {
+      NewerFormatException.check(
+          "cluster " + cluster + ", of Lockstep " + status.get("version.lockstep") + ",",
+          Integer.parseInt(status.getOrDefault("format.agreed", "1")),
+          Command.FORMAT_VERSION);
+    } catch (NewerFormatException e) {
+      throw new NodeStartException(Reason.NEWER_FORMAT, "cannot join: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * What a node's directory says of it.
+   *
+   * @return null if the directory is no node's yet
+   * @throws NodeStartException if it cannot be read
+   */
+  public static NodeConfig stored(Path dataDirectory) throws NodeStartException {
+    Identity identity = DataDirectory.identityIn(dataDirectory);
+    String database = identity == null ? null : DataDirectory.databaseIn(dataDirectory);
+    if (database == null) {
+      return null;
+    }
+    try {
+      MembersFile.Content known =
+          new MembersFile(DataDirectory.membersOf(dataDirectory, database)).read();
+      if (known == null) {
+        return null;
+      }
+      MemberList list = known.list();
+      if (list.members().stream().noneMatch(member -> member.id().equals(identity.node()))) {
+        throw new NodeStartException(Reason.REMOVED, Members.removedText(identity));
+      }
+      return new NodeConfig(
+              identity.cluster(),
+              identity.node(),
+              list.members().stream()
+                  .map(m -> new Member(m.id(), m.host(), m.raftPort(), m.clientPort()))
+                  .toList(),
+              dataDirectory)
+          .withDatabase(database)
+          .withOrigin(new Origin(identity.clusterId(), identity.joined(), false, false, List.of()));
+    } catch (IOException e) {
+      throw new NodeStartException(Reason.FAILED, e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,399 @@
+package dev.lockstep.server.node.membership;
+
+import dev.lockstep.protocol.ClientMessage.ChangeMember;
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.ClusterMember.Role;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.log.LogFailure.Kind;
+import dev.lockstep.server.log.LogMembers;
+import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.log.ReplicatedLog;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.runtime.Node;
+import dev.lockstep.server.request.MemberChangeException;
+import dev.lockstep.server.request.Membership;
+import dev.lockstep.server.state.MemberList;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What operators and joining nodes ask to be changed: refused here if it makes no sense or would do
+ * harm, else written to the {@link MembershipProposer}. {@link MembershipReconciler} does the rest.
+ * Safe for use by several threads.
+ */
+public final class MemberChanges implements Membership {
+  private static final int CONNECT_MILLIS = 2_000;
+
+  private final NodeConfig config;
+  private final Members members;
+  private final ReplicatedLog log;
+  private final MembershipProposer ledger;
+  private final PeerStatuses statuses;
+
+  public MemberChanges(
+      NodeConfig config,
+      Members members,
+      ReplicatedLog log,
+      MembershipProposer ledger,
+      PeerStatuses statuses) {
+    this.config = config;
+    this.members = members;
+    this.log = log;
+    this.ledger = ledger;
+    this.statuses = statuses;
+  }
+
+  @Override
+  public long version() {
+    return members.list().version();
+  }
+
+  @Override
+  public List<Topology.Member> members() {
+    return members.forClients();
+  }
+
+  @Override
+  public ServerMessage.Members describe() {
+    LogStatus status = log.status();
+    return new ServerMessage.Members(
+        config.cluster(),
+        members.identity().clusterId(),
+        config.database(),
+        members.list().version(),
+        status.leader(),
+        status.leads() && members.isSettled(status.term()),
+        members.withOwnAddress());
+  }
+
+  @Override
+  public void change(ChangeMember request) throws MemberChangeException {
+    String clusterId = members.identity().clusterId();
+    if (!request.clusterId().isEmpty() && !request.clusterId().equals(clusterId)) {
+      throw new MemberChangeException(
+          "this is cluster "
+              + config.cluster()
+              + " with id "
+              + clusterId
+              + ", not that with id "
+              + request.clusterId());
+    }
+    ClusterMember member = request.member();
+    switch (request.change()) {
+      case ADD -> add(member);
+      case REMOVE -> ledger.write(clusterId, list -> remove(list, member.id(), request.force()));
+      case PROMOTE -> ledger.write(clusterId, list -> promote(list, member.id()));
+      case MOVE -> move(member);
+      case LEAD -> lead(member.id());
+    }
+  }
+
+  private void add(ClusterMember member) throws MemberChangeException {
+    checkAddress(member);
+    Map<String, String> status = statusThere(member);
+    ClusterMember answering = answering(member, status);
+    ledger.write(
+        members.identity().clusterId(),
+        list -> {
+          checkReads(member, status);
+          ClusterMember former = find(founded(list), member.id());
+          if (former != null) {
+            boolean same =
+                !answering.incarnation().isEmpty()
+                    && former.incarnation().equals(answering.incarnation())
+                    && former.role() != Role.LEAVING;
+            if (same) {
+              return null;
+            }
+            throw new MemberChangeException(
+                former.role() == Role.LEAVING
+                    ? member.id() + " is being removed; try again afterwards"
+                    : member.id()
+                        + " is already a member, with other data; if that data is lost, remove the"
+                        + " member first: lockstep member remove "
+                        + member.id());
+          }
+          checkFree(list, answering);
+          List<ClusterMember> more = new ArrayList<>(list.members());
+          more.add(answering);
+          checkUnique(more);
+          return more;
+        });
+  }
+
+  private void move(ClusterMember member) throws MemberChangeException {
+    checkAddress(member);
+    ClusterMember answering = answering(member, statusThere(member));
+    checkGone(required(founded(members.list()), member.id()), answering);
+    ledger.write(
+        members.identity().clusterId(),
+        list -> {
+          ClusterMember former = required(founded(list), member.id());
+          if (!former.incarnation().isEmpty()
+              && !former.incarnation().equals(answering.incarnation())) {
+            throw new MemberChangeException(
+                member.id() + " at " + member.host() + " has other data than the member " + former);
+          }
+          checkFree(list, answering);
+          ClusterMember moved = answering.withRole(former.role());
+          List<ClusterMember> changed = replaced(list, moved);
+          checkUnique(changed);
+          return moved.equals(former) ? null : changed;
+        });
+  }
+
+  private void checkFree(MemberList list, ClusterMember member) throws MemberChangeException {
+    if (MemberPlan.isAnothers(list.members(), counted(), member)) {
+      throw new MemberChangeException(
+          "the log still has another member at "
+              + MemberPlan.address(member)
+              + "; try again later, or give "
+              + member.id()
+              + " another port");
+    }
+  }
+
+  /** Whom the log counts with, which its leader knows. */
+  private LogMembers counted() throws MemberChangeException {
+    return log.members()
+        .orElseThrow(
+            () ->
+                new MemberChangeException(
+                    new LogFailure(Kind.NOT_LEADER, "this node does not lead any more")));
+  }
+
+  /** Two with a copy of the same data would take the place from each other for ever. */
+  private void checkGone(ClusterMember former, ClusterMember moved) throws MemberChangeException {
+    Map<String, String> there = statusOf(former);
+    boolean runs =
+        former.id().equals(there.get("node"))
+            && members.identity().clusterId().equals(there.get("cluster.id"))
+            && !there.get("start").equals(statusOf(moved).get("start"));
+    if (runs) {
+      throw new MemberChangeException(
+          former.id()
+              + " still runs at "
+              + former.host()
+              + ":"
+              + former.clientPort()
+              + ": stop it there first, and do not start it there again");
+    }
+  }
+
+  private Map<String, String> statusOf(ClusterMember member) {
+    return PeerStatuses.ask(
+            config.security().login(), member.id(), member.host(), member.clientPort())
+        .orElse(Map.of());
+  }
+
+  private static List<ClusterMember> promote(MemberList list, String id)
+      throws MemberChangeException {
+    ClusterMember member = required(founded(list), id);
+    return switch (member.role()) {
+      case VOTER -> null;
+      case LEARNER -> replaced(list, member.withRole(Role.VOTER));
+      case LEAVING -> throw new MemberChangeException(id + " is being removed");
+    };
+  }
+
+  private List<ClusterMember> remove(MemberList list, String id, boolean force)
+      throws MemberChangeException {
+    ClusterMember member = required(founded(list), id);
+    if (member.role() == Role.LEAVING) {
+      return null;
+    }
+    for (ClusterMember other : list.members()) {
+      if (other.role() == Role.LEAVING) {
+        throw new MemberChangeException(other.id() + " is being removed; try again afterwards");
+      }
+    }
+    if (member.role() == Role.VOTER) {
+      checkMajorityWithout(list, member, force);
+    }
+    return replaced(list, member.withRole(Role.LEAVING));
+  }
+
+  /** Those who are left must be able to agree without the one who leaves. */
+  private void checkMajorityWithout(MemberList list, ClusterMember leaving, boolean force)
+      throws MemberChangeException {
+    LogMembers present = counted();
+    List<ClusterMember> left =
+        list.members().stream()
+            .filter(member -> !member.id().equals(leaving.id()))
+            .filter(member -> present.voters().contains(MemberPlan.address(member)))
+            .toList();
+    if (left.isEmpty()) {
+      throw new MemberChangeException(
+          leaving.id() + " is the last voter: without it there is no cluster");
+    }
+    if (force) {
+      return;
+    }
+    Map<String, Map<String, String>> answers = statuses.ask();
+    List<String> silent =
+        left.stream()
+            .map(ClusterMember::id)
+            .filter(id -> !id.equals(config.node()) && !answers.containsKey(id))
+            .toList();
+    if (left.size() - silent.size() <= left.size() / 2) {
+      throw new MemberChangeException(
+          "without "
+              + leaving.id()
+              + " there would be no majority: "
+              + String.join(", ", silent)
+              + (silent.size() == 1 ? " does" : " do")
+              + " not answer; start or remove them first, or use --force if only a port for clients"
+              + " cannot be reached");
+    }
+  }
+
+  private void lead(String id) throws MemberChangeException {
+    MemberList list = members.list();
+    if (!id.isEmpty() && required(founded(list), id).role() != Role.VOTER) {
+      throw new MemberChangeException(id + " does not vote, so it cannot lead");
+    }
+    if (members.isAlone()) {
+      throw new MemberChangeException("there is no other node that could lead");
+    }
+    new LeadershipTransfer(log::transferLeadership, log::status).to(id);
+  }
+
+  private static MemberList founded(MemberList list) throws MemberChangeException {
+    if (list.version() == 0) {
+      throw new MemberChangeException(
+          new LogFailure(Kind.BUSY, "the cluster is still being created; try again"));
+    }
+    return list;
+  }
+
+  private static ClusterMember find(MemberList list, String id) {
+    return list.members().stream()
+        .filter(member -> member.id().equals(id))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static ClusterMember required(MemberList list, String id) throws MemberChangeException {
+    ClusterMember member = find(list, id);
+    if (member == null) {
+      throw new MemberChangeException(
+          "there is no member '"
+              + id
+              + "'; there are "
+              + String.join(", ", list.members().stream().map(ClusterMember::id).toList()));
+    }
+    return member;
+  }
+
+  private static List<ClusterMember> replaced(MemberList list, ClusterMember changed) {
+    return list.members().stream()
+        .map(member -> member.id().equals(changed.id()) ? changed : member)
+        .toList();
+  }
+
+  /** Throws if it is no address, or the id no name. */
+  private static void checkAddress(ClusterMember member) throws MemberChangeException {
+    try {
+      new NodeConfig.Member(member.id(), member.host(), member.raftPort(), member.clientPort());
+    } catch (IllegalArgumentException e) {
+      throw new MemberChangeException(e.getMessage());
+    }
+  }
+
+  private static void checkUnique(List<ClusterMember> list) throws MemberChangeException {
+    try {
+      NodeConfig.checkMembers(
+          list.stream()
+              .map(m -> new NodeConfig.Member(m.id(), m.host(), m.raftPort(), m.clientPort()))
+              .toList());
+    } catch (IllegalArgumentException e) {
+      throw new MemberChangeException(e.getMessage());
+    }
+  }
+
+  /** The log would stop a member that cannot read it. */
+  private void checkReads(ClusterMember member, Map<String, String> status)
+      throws MemberChangeException {
+    int reads = FormatUpgrader.formatIn(status);
+    if (reads < ledger.format()) {
+      throw new MemberChangeException(
+          member.id()
+              + " runs Lockstep "
+              + status.get("version.lockstep")
+              + ", which reads up to format "
+              + reads
+              + ", and the cluster has agreed on format "
+              + ledger.format()
+              + ": start it with the version of the other nodes, "
+              + Node.productVersion());
+    }
+  }
+
+  private Map<String, String> statusThere(ClusterMember member) throws MemberChangeException {
+    return PeerStatuses.ask(
+            config.security().login(), member.id(), member.host(), member.clientPort())
+        .orElseThrow(
+            () ->
+                new MemberChangeException(
+                    member.id()
+                        + " does not answer at "
+                        + member.host()
+                        + ":"
+                        + member.clientPort()
+                        + ", asked by "
+                        + config.node()
+                        + ": is it started, and reachable from here by this address?"));
+  }
+
+  /**
+   * Looks whether the node is where it says, seen from here: an address that is only good on its
+   * own machine is found out before the log counts with it.
+   *
+   * @param status what answers there says of itself
+   * @return the member, with its incarnation
+   */
+  private ClusterMember answering(ClusterMember member, Map<String, String> status)
+      throws MemberChangeException {
+    if (!member.id().equals(status.get("node"))
+        || !members.identity().clusterId().equals(status.get("cluster.id"))) {
+      throw new MemberChangeException(
+          "at "
+              + member.host()
+              + ":"
+              + member.clientPort()
+              + " answers node "
+              + status.get("node")
+              + " of cluster "
+              + status.get("cluster")
+              + " ("
+              + status.get("cluster.id")
+              + "), not "
+              + member.id());
+    }
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(member.host(), member.raftPort()), CONNECT_MILLIS);
+    } catch (IOException e) {
+      throw new MemberChangeException(
+          member.id()
+              + " does not answer at its port for other nodes, "
+              + member.host()
+              + ":"
+              + member.raftPort()
+              + ": "
+              + e.getMessage());
+    }
+    return new ClusterMember(
+        member.id(),
+        member.host(),
+        member.raftPort(),
+        member.clientPort(),
+        member.role(),
+        status.getOrDefault("incarnation", ""));
+  }
+}

@@ -1,0 +1,566 @@
+package dev.lockstep.server.node.membership;
+
+import dev.lockstep.protocol.ClientMessage.ChangeMember;
+import dev.lockstep.protocol.ClientMessage.ChangeMember.Change;
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.ClusterMember.Role;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.log.LogMembers;
+import dev.lockstep.server.log.LogMembers.Address;
+import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.log.ReplicatedLog;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.admin.LeaderCall;
+import dev.lockstep.server.node.directory.Identity;
+import dev.lockstep.server.request.MemberChangeException;
+import dev.lockstep.server.state.MemberList;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes what the cluster has agreed on come true, on a thread of its own. While this node leads:
+ * has the log count with the members of the list, step by step ({@link MemberPlan}). While it does
+ * not: tells the leader where it is, if the list does not say so, and finds out whether it was
+ * removed.
+ */
+public final class MembershipReconciler implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(MembershipReconciler.class);
+  private static final int LOOK_MILLIS = 100;
+
+  /** Of a follower that has a leader and is where the list says, unless something happens. */
+  private static final int REST_MILLIS = 1_000;
+
+  /** After something that did not work. */
+  private static final int PAUSE_MILLIS = 1_000;
+
+  private static final int ANSWER_MILLIS = 15_000;
+  private static final int CHANGE_SECONDS = 10;
+  private static final int CLOSE_MILLIS = 2_000;
+
+  /** Without a leader for so long a member asks whether it still is one. */
+  private static final long LEADERLESS_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  /** How often the leader asks what it does not know of the members. */
+  private static final long QUESTIONS_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  /** How often a member that the others may know with other data asks them. */
+  private static final long LOSS_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** Entries that a member may lack when it begins to vote. */
+  private static final long LAG_MAX = 1_000;
+
+  private static final String STRANGER =
+      " has the data of a former cluster with the same name and members, and takes no part: ";
+
+  private static final String EMPTY_IT =
+      "stop it, empty its data directory, and start it again with the same options";
+
+  private final NodeConfig config;
+  private final Members members;
+  private final ReplicatedLog log;
+  private final Replica replica;
+  private final MembershipProposer ledger;
+  private final FormatUpgrader formats;
+  private final PeerStatuses statuses;
+  private final Thread thread;
+  private final PollBackoff pace = new PollBackoff(LOOK_MILLIS);
+  private long leaderSeenNanos = System.nanoTime();
+  private long questionsNanos = System.nanoTime();
+  private long lossNanos = System.nanoTime() - LOSS_NANOS;
+
+  /** What the leader knows of those that do not vote yet, by id; replaced as a whole. */
+  private volatile Map<String, String> joining = Map.of();
+
+  /** Ids of those whose votes count, while this node leads; else the empty text. */
+  private volatile String voters = "";
+
+  /** What keeps this node from being where it should be; the empty text if nothing does. */
+  private volatile String trouble = "";
+
+  /** Why this node has stopped to take part, if it has lost its data; else the empty text. */
+  private volatile String loss = "";
+
+  public MembershipReconciler(
+      NodeConfig config,
+      Members members,
+      ReplicatedLog log,
+      Replica replica,
+      MembershipProposer ledger,
+      FormatUpgrader formats,
+      PeerStatuses statuses) {
+    this.config = config;
+    this.members = members;
+    this.log = log;
+    this.replica = replica;
+    this.ledger = ledger;
+    this.formats = formats;
+    this.statuses = statuses;
+    this.thread = new Thread(this::run, "lockstep-members-" + config.database());
+    thread.setDaemon(true);
+  }
+
+  public void start() {
+    replica.addListener(pace);
+    thread.start();
+  }
+
+  /** What it can say of itself, by name. */
+  public void describe(Map<String, String> values) {
+    values.put("members.version", String.valueOf(members.list().version()));
+    values.put(
+        "members.learners",
+        members.list().members().stream()
+            .filter(member -> member.role() == Role.LEARNER)
+            .map(ClusterMember::id)
+            .collect(Collectors.joining(",")));
+    if (log.status().leads()) {
+      values.put("members.voters", voters);
+      values.put(
+          "members.joining",
+          joining.entrySet().stream()
+              .map(member -> member.getKey() + "=" + member.getValue())
+              .collect(Collectors.joining(",")));
+    }
+    values.put(
+        "members.trouble",
+        members.removal().or(() -> olderCopy(values)).orElse(loss.isEmpty() ? trouble : loss));
+    values.put("format.waitsFor", log.status().leads() ? formats.waitsFor() : "");
+  }
+
+  /**
+   * @param values what the log says of itself
+   */
+  private static Optional<String> olderCopy(Map<String, String> values) {
+    return Optional.ofNullable(values.get("log.lost"))
+        .map(
+            had ->
+                "its data directory seems to be restored from a copy: the log ends at index "
+                    + values.get("log.last")
+                    + ", but this node had entries up to index "
+                    + had
+                    + ". It gets them from the other nodes, and cannot vote for a node without"
+                    + " them");
+  }
+
+  private void run() {
+    boolean goOn = pace.pause(LOOK_MILLIS);
+    while (goOn) {
+      try {
+        look();
+        trouble = "";
+        goOn = isAtRest() ? rest() : pace.pause(LOOK_MILLIS);
+      } catch (IOException | MemberChangeException e) {
+        if (!trouble.equals(e.getMessage())) {
+          LOG.warn("{}: {}", config.node(), e.getMessage());
+        }
+        trouble = String.valueOf(e.getMessage());
+        goOn = pace.pause(PAUSE_MILLIS);
+      } catch (RuntimeException | OutOfMemoryError e) {
+        LOG.error("the members of {} could not be looked after", config.cluster(), e);
+        goOn = pace.pause(PAUSE_MILLIS);
+      }
+    }
+  }
+
+  /** Whether nothing is left to do until the leader or the list changes. */
+  private boolean isAtRest() {
+    LogStatus status = log.status();
+    return members.unpublished().isEmpty()
+        && (status.leads() ? members.isSettled(status.term()) : !status.leader().isEmpty());
+  }
+
+  private boolean rest() {
+    long untilQuestions = questionsNanos + QUESTIONS_NANOS - System.nanoTime();
+    boolean goOn =
+        pace.rest(
+            log.status().leads() ? TimeUnit.NANOSECONDS.toMillis(untilQuestions) + 1 : REST_MILLIS);
+    // The loss of the leader ends a rest.
+    leaderSeenNanos = System.nanoTime();
+    return goOn;
+  }
+
+  private void look() throws IOException, MemberChangeException {
+    boolean leads = log.status().leads();
+    if (!leads && members.removal().isPresent()) {
+      replica.suspend(members.removal().get());
+    }
+    if (replica.fault().isPresent()) {
+      if (leads && members.removal().isPresent()) {
+        // It was elected after it had stopped serving: its vote was still needed.
+        carryOut(new MemberPlan.HandOver());
+      }
+      return;
+    }
+    if (leads) {
+      leaderSeenNanos = System.nanoTime();
+      lead();
+    } else {
+      follow();
+    }
+  }
+
+  private void lead() throws IOException, MemberChangeException {
+    if (corrected(replica.members()) != null) {
+      ledger.write(members.identity().clusterId(), this::corrected);
+      return;
+    }
+    members.settleAlone();
+    MemberList agreed = replica.members();
+    Optional<LogMembers> present = log.members();
+    if (present.isEmpty()) {
+      return;
+    }
+    Member self = config.self();
+    Map<String, String> waiting = new TreeMap<>();
+    Optional<MemberPlan> plan =
+        MemberPlan.next(
+            agreed.members(),
+            present.get(),
+            new Address(self.host(), self.raftPort()),
+            member -> isCaughtUp(member, agreed.version(), waiting));
+    joining = waiting;
+    voters =
+        agreed.members().stream()
+            .filter(member -> present.get().voters().contains(MemberPlan.address(member)))
+            .map(ClusterMember::id)
+            .collect(Collectors.joining(","));
+    if (plan.isPresent()) {
+      carryOut(plan.get());
+    } else if (!members.isSettled(log.status().term())
+        && MemberPlan.isSettled(agreed.members(), present.get())) {
+      // The log says whom it is changing to; that it has done so it says when asked for the same.
+      long term = log.status().term();
+      await(completion -> log.changeMembers(present.get(), completion));
+      members.settle(term, agreed.version());
+    } else if (System.nanoTime() - questionsNanos > QUESTIONS_NANOS) {
+      questionsNanos = System.nanoTime();
+      Optional<String> strangers = learnIncarnations(agreed);
+      formats.look();
+      if (strangers.isPresent()) {
+        throw new IOException(strangers.get());
+      }
+    }
+  }
+
+  /**
+   * Those who founded the cluster together do not know each other's.
+   *
+   * @return which of them has the data of another cluster, and what to do; empty if none does
+   */
+  private Optional<String> learnIncarnations(MemberList agreed) throws MemberChangeException {
+    Map<String, String> learnt = new HashMap<>();
+    Optional<String> stranger = Optional.empty();
+    for (ClusterMember member : agreed.members()) {
+      if (member.incarnation().isEmpty()) {
+        Map<String, String> status = statusOf(member);
+        if (member.id().equals(status.get("node"))
+            && members.identity().clusterId().equals(status.get("cluster.id"))) {
+          Optional<Boolean> kin = isKin(member);
+          if (kin.isPresent() && kin.get()) {
+            learnt.put(member.id(), status.getOrDefault("incarnation", ""));
+          } else if (kin.isPresent()) {
+            stranger = Optional.of(member.id() + STRANGER + EMPTY_IT);
+          }
+        }
+      }
+    }
+    if (!learnt.isEmpty()) {
+      ledger.write(
+          members.identity().clusterId(),
+          list ->
+              list.members().stream()
+                  .map(
+                      member ->
+                          member.incarnation().isEmpty() && learnt.containsKey(member.id())
+                              ? member.born(learnt.get(member.id()))
+                              : member)
+                  .toList());
+    }
+    return stranger;
+  }
+
+  /**
+   * @return empty if it does not answer now
+   */
+  private Optional<Boolean> isKin(ClusterMember member) {
+    try {
+      ServerMessage.Members said = members.ask(member.host(), member.clientPort());
+      return Optional.of(members.lineage().mayInclude(said.version(), said.members()));
+    } catch (IOException e) {
+      LOG.debug("{} did not send the list of members", member.id(), e);
+      return Optional.empty();
+    }
+  }
+
+  private Map<String, String> statusOf(ClusterMember member) {
+    return PeerStatuses.ask(
+            config.security().login(), member.id(), member.host(), member.clientPort())
+        .orElse(Map.of());
+  }
+
+  /**
+   * The list with what this node knows better: all of it before the cluster is founded, or when
+   * this node goes on alone; else where it is itself.
+   *
+   * @return null if the list is right
+   */
+  private List<ClusterMember> corrected(MemberList agreed) {
+    boolean founded = agreed.clusterId().equals(members.identity().clusterId());
+    Optional<ClusterMember> own = members.unpublished();
+    if (founded && own.isEmpty()) {
+      return null;
+    }
+    List<ClusterMember> known = founded ? agreed.members() : members.list().members();
+    boolean leaving =
+        known.stream().anyMatch(m -> m.id().equals(config.node()) && m.role() == Role.LEAVING);
+    if (own.isEmpty() || leaving) {
+      return founded ? null : known;
+    }
+    List<ClusterMember> changed = new ArrayList<>();
+    for (ClusterMember member : known) {
+      changed.add(member.id().equals(config.node()) ? own.get() : member);
+    }
+    return changed;
+  }
+
+  /**
+   * @param waiting how much a member has is added here, if it answers and lacks much
+   */
+  private boolean isCaughtUp(ClusterMember member, long version, Map<String, String> waiting) {
+    if (member.id().equals(config.node())) {
+      return true;
+    }
+    Map<String, String> status = statusOf(member);
+    long applied = Long.parseLong(status.getOrDefault("applied.index", "-1"));
+    boolean caughtUp =
+        members.identity().clusterId().equals(status.get("cluster.id"))
+            && status.getOrDefault("fault", "").isEmpty()
+            && applied >= Math.max(version, replica.appliedIndex() - LAG_MAX);
+    if (!caughtUp && !status.isEmpty()) {
+      waiting.put(
+          member.id(),
+          status.getOrDefault("snapshot.receivedBytes", "0")
+              + "/"
+              + status.getOrDefault("snapshot.expectedBytes", "0"));
+    }
+    return caughtUp;
+  }
+
+  private void carryOut(MemberPlan plan) throws MemberChangeException {
+    if (plan instanceof MemberPlan.Change change) {
+      LOG.info("the log of {} is getting the members {}", config.database(), change.members());
+      await(completion -> log.changeMembers(change.members(), completion));
+    } else if (plan instanceof MemberPlan.HandOver) {
+      LOG.info("{} is being removed and hands over the leadership", config.node());
+      await(completion -> log.transferLeadership("", completion));
+    } else if (plan instanceof MemberPlan.Forget forget) {
+      ledger.write(
+          members.identity().clusterId(),
+          list -> {
+            List<ClusterMember> left = new ArrayList<>(list.members());
+            left.removeAll(forget.members());
+            return left;
+          });
+    }
+  }
+
+  /** Something that the log does, and says when. */
+  private interface Action {
+    void begin(ReplicatedLog.Completion completion);
+  }
+
+  private static void await(Action action) throws MemberChangeException {
+    CompletableFuture<Optional<LogFailure>> end = new CompletableFuture<>();
+    action.begin(failure -> end.complete(Optional.ofNullable(failure)));
+    try {
+      Optional<LogFailure> failure = end.get(CHANGE_SECONDS, TimeUnit.SECONDS);
+      if (failure.isPresent()) {
+        throw new MemberChangeException(failure.get());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException e) {
+      throw new MemberChangeException(
+          "a change of the members is taking long: a majority of both the old and the new members"
+              + " must answer");
+    }
+  }
+
+  private void follow() throws IOException {
+    long now = System.nanoTime();
+    if (!log.status().leader().isEmpty()) {
+      leaderSeenNanos = now;
+      if (now - lossNanos > LOSS_NANOS) {
+        // Nobody may have answered when this node was started.
+        Optional<String> lost = members.loss();
+        if (lost.isPresent()) {
+          giveUp(lost.get());
+          return;
+        }
+        lossNanos = now;
+      }
+    }
+    boolean joins = members.identity().joined() && !members.isKnown();
+    Optional<ClusterMember> own = members.unpublished();
+    if (joins && config.origin().waits()) {
+      Member self = config.self();
+      throw new IOException(
+          "is waiting for: lockstep member add HOST:PORT "
+              + "%s=%s:%d:%d"
+                  .formatted(self.id(), self.host(), self.raftPort(), self.clientPort()));
+    }
+    if (own.isPresent() && (joins || members.list().version() > 0)) {
+      List<InetSocketAddress> nodes = new ArrayList<>();
+      members.others().forEach(m -> nodes.add(LeaderCall.address(m.host(), m.clientPort())));
+      nodes.addAll(config.origin().nodes());
+      if (nodes.isEmpty()) {
+        return;
+      }
+      try {
+        LeaderCall.ask(
+            config.security().login(),
+            nodes,
+            ServerMessage.Done.class,
+            new ChangeMember(
+                members.identity().clusterId(), joins ? Change.ADD : Change.MOVE, own.get(), false),
+            ANSWER_MILLIS);
+      } catch (AdminClient.RefusedException e) {
+        // It may have been removed while it was away.
+        askOthers();
+        throw e;
+      }
+      if (joins) {
+        // The log may take long to say it. A member that is removed before would ask to be added
+        // again, and again.
+        askOthers();
+      }
+      // The list comes through the log.
+      pace.pause(PAUSE_MILLIS);
+    } else if (now - leaderSeenNanos > LEADERLESS_NANOS) {
+      Optional<String> hidden =
+          LoopbackNameCheck.trouble(config, members.others(), InetAddress::getByName);
+      if (hidden.isPresent()) {
+        throw new IOException(hidden.get());
+      }
+      askOthers();
+      Optional<String> obstacle = BootstrapCheck.obstacle(members.list().members(), logs());
+      if (obstacle.isPresent()) {
+        throw new IOException(obstacle.get());
+      }
+      pace.pause(PAUSE_MILLIS);
+    }
+  }
+
+  /** Stops to serve, and to take part, for good. */
+  private void giveUp(String why) {
+    LOG.error("{}: {}", config.node(), why);
+    loss = why;
+    replica.suspend(why);
+    log.close();
+  }
+
+  /** Index of the last entry in the log of each member that answers, this one included. */
+  private Map<String, Long> logs() {
+    Map<String, Map<String, String>> all = new HashMap<>(statuses.ask());
+    Map<String, String> own = new HashMap<>(Map.of("cluster.id", members.identity().clusterId()));
+    log.describe(own);
+    all.put(config.node(), own);
+    Map<String, Long> last = new HashMap<>();
+    all.forEach(
+        (id, status) -> {
+          if (members.identity().clusterId().equals(status.get("cluster.id"))
+              && status.containsKey("log.last")) {
+            last.put(id, Long.parseLong(status.get("log.last")));
+          }
+        });
+    return last;
+  }
+
+  /** Whoever was removed while it was away is sent no entry that says so. */
+  private void askOthers() throws IOException {
+    for (Member other : members.others()) {
+      ServerMessage.Members said;
+      try {
+        said = members.ask(other.host(), other.clientPort());
+      } catch (IOException e) {
+        LOG.debug("{} did not send the list of members", other.id(), e);
+        continue;
+      }
+      if (!said.clusterId().equals(members.identity().clusterId())) {
+        throw new IOException(elsewhere(other, said));
+      }
+      if (!members.lineage().mayInclude(said.version(), said.members())) {
+        if (!said.leader().isEmpty()) {
+          giveUp(strangerText(members.identity(), said));
+          return;
+        }
+        continue;
+      }
+      members.membersChanged(new MemberList(said.clusterId(), said.version(), said.members()));
+    }
+  }
+
+  /**
+   * Why this node takes no part: the data of the others' cluster and its own have nothing in
+   * common. That is also so for the first leader of a cluster that was removed before it knew the
+   * others.
+   */
+  static String strangerText(Identity own, ServerMessage.Members said) {
+    if (said.members().stream().noneMatch(member -> member.id().equals(own.node()))) {
+      return Members.removedText(own);
+    }
+    return "the data of node "
+        + own.node()
+        + " is that of a former cluster with the same name and members as the one that "
+        + said.leader()
+        + " leads now: "
+        + EMPTY_IT;
+  }
+
+  /** Why another node is of another cluster than this one, and what to do. */
+  private String elsewhere(Member other, ServerMessage.Members said) {
+    if (!said.cluster().equals(config.cluster())) {
+      return "at %s:%d, where %s should be, is a node of cluster %s; check the addresses"
+          .formatted(other.host(), other.clientPort(), other.id(), said.cluster());
+    }
+    Map<String, String> own = new HashMap<>();
+    log.describe(own);
+    if ("0".equals(own.get("log.last"))
+        && said.members().stream().anyMatch(member -> member.id().equals(config.node()))) {
+      return "this node was first started with other --members than "
+          + other.id()
+          + ", and has no data yet: stop it, empty its data directory, and start it again with the"
+          + " same --members";
+    }
+    return other.id()
+        + " continued without this node as a new cluster with id "
+        + said.clusterId()
+        + "; to join it, start this node with an empty data directory and --join";
+  }
+
+  /** Ends the thread; one that waits for another node's answer ends by itself. Idempotent. */
+  @Override
+  public void close() throws InterruptedException {
+    pace.close();
+    thread.interrupt();
+    thread.join(CLOSE_MILLIS);
+  }
+}

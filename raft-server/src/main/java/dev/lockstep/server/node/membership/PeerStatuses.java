@@ -1,0 +1,148 @@
+package dev.lockstep.server.node.membership;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.OpenConnection;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.server.node.NodeSecurity;
+import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.request.NodeStatuses;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The statuses and clients of the other nodes, asked for at their client ports: all at once, each
+ * by a thread of its own, {@code lockstep-ask-<node>}, which lives for 3 s at most. Safe for use by
+ * several threads.
+ */
+public final class PeerStatuses implements NodeStatuses {
+  private static final Logger LOG = LoggerFactory.getLogger(PeerStatuses.class);
+  private static final int ANSWER_MILLIS = 1_000;
+
+  private final Members members;
+  private final NodeSecurity security;
+
+  public PeerStatuses(Members members, NodeSecurity security) {
+    this.members = members;
+    this.security = security;
+  }
+
+  /** Something that is asked of a node. */
+  private interface Question<T> {
+    T ask(AdminClient client) throws IOException;
+  }
+
+  @Override
+  public Map<String, Map<String, String>> ask() {
+    return askAll(PeerStatuses::status);
+  }
+
+  @Override
+  public Map<String, List<OpenConnection>> connections() {
+    return askAll(PeerStatuses::connections);
+  }
+
+  private <T> Map<String, T> askAll(Question<T> question) {
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ANSWER_MILLIS);
+    List<Member> others = members.others();
+    PeerLogin login = security.login();
+    List<CompletableFuture<T>> answers = new ArrayList<>(others.size());
+    for (Member member : others) {
+      CompletableFuture<T> answer = new CompletableFuture<>();
+      answers.add(answer);
+      Thread thread =
+          new Thread(
+              () ->
+                  answer.complete(
+                      ask(login, member.id(), member.host(), member.clientPort(), question)
+                          .orElse(null)),
+              "lockstep-ask-" + member.id());
+      thread.setDaemon(true);
+      thread.start();
+    }
+    Map<String, T> all = new LinkedHashMap<>();
+    for (int i = 0; i < others.size(); i++) {
+      T answer = await(answers.get(i), deadline);
+      if (answer != null) {
+        all.put(others.get(i).id(), answer);
+      }
+    }
+    return all;
+  }
+
+  @Override
+  public boolean end(String node, long connection, boolean whole) {
+    for (Member member : members.others()) {
+      if (!member.id().equals(node)) {
+        continue;
+      }
+      try (AdminClient client =
+          AdminClient.open(security.login(), member.host(), member.clientPort(), "", ANSWER_MILLIS)
+              .client()) {
+        client.ask(ServerMessage.Done.class, new ClientMessage.EndConnection(connection, whole));
+        return true;
+      } catch (IOException e) {
+        LOG.info("{} has not ended connection {}: {}", node, connection, e.getMessage());
+      }
+    }
+    return false;
+  }
+
+  private static <T> T await(CompletableFuture<T> answer, long deadline) {
+    try {
+      return answer.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return null;
+    } catch (ExecutionException | TimeoutException e) {
+      return null;
+    }
+  }
+
+  /** Asks one node how it is; empty if it does not answer. */
+  static Optional<Map<String, String>> ask(
+      PeerLogin login, String id, String host, int clientPort) {
+    return ask(login, id, host, clientPort, PeerStatuses::status);
+  }
+
+  private static <T> Optional<T> ask(
+      PeerLogin login, String id, String host, int clientPort, Question<T> question) {
+    try (AdminClient client =
+        AdminClient.open(login, host, clientPort, "", ANSWER_MILLIS).client()) {
+      return Optional.of(question.ask(client));
+    } catch (IOException | RuntimeException e) {
+      LOG.debug("{} does not say how it is", id, e);
+      return Optional.empty();
+    }
+  }
+
+  private static Map<String, String> status(AdminClient client) throws IOException {
+    return client.ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus()).values();
+  }
+
+  private static List<OpenConnection> connections(AdminClient client) throws IOException {
+    List<OpenConnection> all = new ArrayList<>();
+    List<OpenConnection> part;
+    long last = 0;
+    do {
+      part =
+          client
+              .ask(ServerMessage.Connections.class, new ClientMessage.GetConnections(last))
+              .connections();
+      all.addAll(part);
+      last = part.isEmpty() ? last : part.get(part.size() - 1).number();
+    } while (!part.isEmpty());
+    return all;
+  }
+}

@@ -1,0 +1,104 @@
+package dev.lockstep.server.node.membership;
+
+import dev.lockstep.server.apply.ReplicaListener;
+import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.state.MemberList;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The pauses of a thread that looks after something: short ones while things happen, and long ones
+ * on an idle node, which end when the leader or the members change. One thread pauses; any may stir
+ * or close.
+ */
+public class PollBackoff implements ReplicaListener {
+  /** What follows from an event may be seen only a moment after it is told. */
+  static final int BRISK_LOOKS = 10;
+
+  private final long briskMillis;
+
+  /** Short pauses that are left since the last event. */
+  private volatile int brisk = BRISK_LOOKS;
+
+  // Guarded by this.
+  private boolean closed;
+
+  public PollBackoff(long briskMillis) {
+    this.briskMillis = briskMillis;
+  }
+
+  /** Something has happened. Costs one read while the pauses are as short as can be. */
+  public final void stir() {
+    if (brisk < BRISK_LOOKS) {
+      synchronized (this) {
+        brisk = BRISK_LOOKS;
+        notifyAll();
+      }
+    }
+  }
+
+  /**
+   * Pauses until something happens, and only shortly if something has just happened.
+   *
+   * @return false if the thread is to end
+   */
+  public final synchronized boolean rest(long millisMax) {
+    if (brisk > 0) {
+      brisk = brisk - 1;
+      return pause(briskMillis);
+    }
+    return await(Math.max(briskMillis, millisMax), true);
+  }
+
+  /**
+   * Pauses whatever happens.
+   *
+   * @return false if the thread is to end
+   */
+  public final synchronized boolean pause(long millis) {
+    return await(millis, false);
+  }
+
+  private boolean await(long millis, boolean untilStirred) {
+    long left = TimeUnit.MILLISECONDS.toNanos(millis);
+    long end = System.nanoTime() + left;
+    try {
+      while (!closed && left > 0 && !(untilStirred && brisk > 0)) {
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+        left = end - System.nanoTime();
+      }
+      return !closed;
+    } catch (InterruptedException e) {
+      // Nobody interrupts the thread but its end, or the JVM's.
+      return false;
+    }
+  }
+
+  public final synchronized void close() {
+    closed = true;
+    notifyAll();
+  }
+
+  public final synchronized boolean isClosed() {
+    return closed;
+  }
+
+  @Override
+  public final void membersChanged(MemberList members) {
+    stir();
+  }
+
+  @Override
+  public final void leadershipGained(long term) {
+    stir();
+  }
+
+  @Override
+  public final void leadershipLost(LogStatus status) {
+    stir();
+  }
+
+  @Override
+  public final void leaderChanged(String leader, long term) {
+    stir();
+  }
+}

@@ -1,0 +1,67 @@
+package dev.lockstep.server.node.repair;
+
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.apply.ReplicaListener;
+import dev.lockstep.server.log.RepeatedTask;
+import dev.lockstep.server.log.ReplicatedLog;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Hands the leadership over whenever a member with a wrong state gets it: such a member leads
+ * nobody, but its log may be the one that must win. Safe for use by several threads.
+ */
+public final class CondemnedLeader implements ReplicaListener, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(CondemnedLeader.class);
+  private static final long LOOK_MILLIS = 250;
+
+  private final String node;
+  private final Replica replica;
+  private final ReplicatedLog log;
+  private final ScheduledExecutorService timer;
+
+  /** Null until the state is condemned. */
+  private Future<?> looks;
+
+  private boolean closed;
+
+  private CondemnedLeader(
+      String node, Replica replica, ReplicatedLog log, ScheduledExecutorService timer) {
+    this.node = node;
+    this.replica = replica;
+    this.log = log;
+    this.timer = timer;
+  }
+
+  public static CondemnedLeader watch(
+      String node, Replica replica, ReplicatedLog log, ScheduledExecutorService timer) {
+    CondemnedLeader watch = new CondemnedLeader(node, replica, log, timer);
+    replica.addListener(watch);
+    replica.condemnation().ifPresent(watch::condemned);
+    return watch;
+  }
+
+  @Override
+  public synchronized void condemned(String reason) {
+    if (looks == null && !closed) {
+      looks = RepeatedTask.schedule(timer, LOOK_MILLIS, "the look at who leads", this::look);
+    }
+  }
+
+  private void look() {
+    if (replica.condemnation().isPresent() && log.status().leads()) {
+      LOG.info("{} leads with a condemned state, and hands over", node);
+      log.transferLeadership("", failure -> {});
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    if (looks != null) {
+      looks.cancel(false);
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package dev.lockstep.server.node.repair;
+
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.command.Digest;
+import dev.lockstep.server.compare.CheckpointReport;
+import dev.lockstep.server.compare.ResultHistory;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.admin.Diagnosis;
+import dev.lockstep.server.node.repair.Divergence.Kind;
+import dev.lockstep.server.node.repair.Divergence.Led;
+import dev.lockstep.server.state.snapshot.CondemnedStates;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out from which index a diverged replica differs, and records it. Checkpoints that were
+ * alike give a range. If results differ, another node's {@link ResultHistory} narrows the range to
+ * one entry. For the thread of {@link DivergenceDetector}.
+ */
+public final class DivergenceSearch {
+  private static final Logger LOG = LoggerFactory.getLogger(DivergenceSearch.class);
+  private static final int ANSWER_MILLIS = 3_000;
+
+  private final NodeConfig config;
+  private final ResultHistory history;
+  private final LedTerms terms;
+  private final CondemnedStates condemned;
+
+  /** The last checkpoint at which this replica was like the majority; 0 for none. */
+  private long resultsAlikeIndex;
+
+  /** The first checkpoint of the last pass whose slices were all alike; 0 for none. */
+  private long contentAlikeIndex;
+
+  /** The first checkpoint of the present pass; 0 if a slice of it was not compared. */
+  private long passIndex;
+
+  /** Where the next slice of the present pass begins. */
+  private byte[] passPlace = new byte[0];
+
+  public DivergenceSearch(
+      NodeConfig config, Replica replica, LedTerms terms, CondemnedStates condemned) {
+    this.config = config;
+    this.history = replica.history();
+    this.terms = terms;
+    this.condemned = condemned;
+  }
+
+  /** This replica is like the majority at a checkpoint. May be told more than once. */
+  void alike(CheckpointReport report) {
+    if (report.index() == resultsAlikeIndex) {
+      return;
+    }
+    resultsAlikeIndex = report.index();
+    if (report.place().length == 0) {
+      passIndex = report.index();
+    } else if (!Arrays.equals(report.place(), passPlace)) {
+      passIndex = 0;
+    }
+    passPlace = report.next();
+    if (passPlace.length == 0) {
+      contentAlikeIndex = Math.max(contentAlikeIndex, passIndex);
+    }
+  }
+
+  /**
+   * This replica differs at a checkpoint.
+   *
+   * @param digests what the majority has there
+   */
+  void diverged(CheckpointReport report, String digests, List<Member> majority) {
+    Divergence divergence =
+        report.hasResultsOf(digests)
+            ? new Divergence(Kind.CONTENT, contentAlikeIndex + 1, report.index())
+            : new Divergence(Kind.RESULTS, resultsAlikeIndex + 1, report.index())
+                .narrowed(history.digests(), digestsOfOne(majority));
+    Led led =
+        terms.within(history.termFrom(divergence.first()), history.termFrom(divergence.last()));
+    LOG.error("node {} has diverged: {}", config.node(), divergence.inWords(led));
+    condemned.note(divergence.values(led));
+  }
+
+  /** Empty if none of the members tells its history, as those of earlier releases do not. */
+  private NavigableMap<Long, Digest> digestsOfOne(List<Member> members) {
+    for (Member member : members) {
+      try (AdminClient client =
+          AdminClient.open(
+                  config.security().login(), member.host(), member.clientPort(), "", ANSWER_MILLIS)
+              .client()) {
+        NavigableMap<Long, Digest> digests = Diagnosis.digestsIn(Diagnosis.ask(client));
+        if (!digests.isEmpty()) {
+          return digests;
+        }
+      } catch (IOException | IllegalArgumentException e) {
+        LOG.warn("{} did not tell its digests of results: {}", member.id(), e.getMessage());
+      }
+    }
+    return new TreeMap<>();
+  }
+}

@@ -1,0 +1,62 @@
+package dev.lockstep.server.node.repair;
+
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.apply.ReplicaListener;
+import dev.lockstep.server.log.LogStatus;
+import dev.lockstep.server.log.ReplicatedLog;
+import dev.lockstep.server.node.repair.Divergence.Led;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
+/** The terms in which this node has led since it was opened. Safe for use by several threads. */
+public final class LedTerms implements ReplicaListener {
+  private static final int TERMS_MAX = 1_000;
+
+  private final String node;
+  private final NavigableSet<Long> led = new TreeSet<>();
+
+  /** From this term on, {@link #led} is complete. */
+  private long knownFrom = Long.MAX_VALUE;
+
+  LedTerms(String node) {
+    this.node = node;
+  }
+
+  public static LedTerms watch(String node, Replica replica, ReplicatedLog log) {
+    LedTerms terms = new LedTerms(node);
+    replica.addListener(terms);
+    // The log runs already, and may have told of a leader.
+    LogStatus status = log.status();
+    terms.leaderChanged(status.leader(), status.term());
+    return terms;
+  }
+
+  @Override
+  public void leadershipGained(long term) {
+    leaderChanged(node, term);
+  }
+
+  @Override
+  public synchronized void leaderChanged(String leader, long term) {
+    if (leader.isEmpty()) {
+      return;
+    }
+    knownFrom = Math.min(knownFrom, term);
+    if (leader.equals(node) && led.add(term) && led.size() > TERMS_MAX) {
+      knownFrom = led.pollFirst() + 1;
+    }
+  }
+
+  /**
+   * Whether this node led in one of these terms.
+   *
+   * @param first 0 if it is not known
+   */
+  synchronized Led within(long first, long last) {
+    Long latest = led.floor(last);
+    if (latest == null || latest < first) {
+      return first >= knownFrom ? Led.NO : Led.UNKNOWN;
+    }
+    return first > 0 || latest == last ? Led.YES : Led.UNKNOWN;
+  }
+}

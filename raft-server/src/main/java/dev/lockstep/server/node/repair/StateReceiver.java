@@ -1,0 +1,238 @@
+package dev.lockstep.server.node.repair;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.disk.DiskFullException;
+import dev.lockstep.server.disk.TransferThrottle;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.admin.StateDownload;
+import dev.lockstep.server.node.membership.Members;
+import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.server.state.snapshot.CondemnedStates;
+import dev.lockstep.server.state.snapshot.StateCopy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fetches the state of another node. Used by one thread, except {@link #progress} and {@link
+ * #close}.
+ */
+public final class StateReceiver implements Rebuild.Source {
+  private static final Logger LOG = LoggerFactory.getLogger(StateReceiver.class);
+  private static final int ANSWER_MILLIS = 30_000;
+
+  private final NodeConfig config;
+  private final Members members;
+  private final Path directory;
+  private final StateOptions options;
+  private final RebuildSpaceCheck room;
+
+  /** Leaves disk and network to the clients. */
+  private final TransferThrottle pace;
+
+  private final SecureRandom random = new SecureRandom();
+  private volatile String progress = "";
+
+  /** The connection in use; guarded by this object, as is {@link #closed}. */
+  private AdminClient current;
+
+  private boolean closed;
+
+  /**
+   * @param directory where the state is collected; nothing else is in it
+   * @param log where the node keeps its log
+   */
+  public StateReceiver(
+      NodeConfig config,
+      Members members,
+      Path directory,
+      Path log,
+      StateOptions options,
+      CondemnedStates condemned) {
+    this.config = config;
+    this.members = members;
+    this.directory = directory;
+    this.options = options;
+    this.room = new RebuildSpaceCheck(directory, log, options.directory(), condemned);
+    this.pace = new TransferThrottle(config.snapshots().bytesPerSecond());
+  }
+
+  @Override
+  public String progress() {
+    return progress;
+  }
+
+  /**
+   * Fetches a state that is newer than everything this node has applied, or has a snapshot of: an
+   * entry is added to the log for that.
+   */
+  @Override
+  public StateCopy receive() throws IOException, SQLException {
+    try {
+      Entry entry = addEntry();
+      IOException failure = null;
+      for (Member member : sources(entry.leader())) {
+        try {
+          return receiveFrom(member, entry.index());
+        } catch (DiskFullException e) {
+          // Of this node itself: the others' states are no smaller.
+          throw e;
+        } catch (IOException e) {
+          LOG.warn("copying the state of {} failed: {}", member.id(), e.getMessage());
+          if (failure != null) {
+            e.addSuppressed(failure);
+          }
+          failure = e;
+        }
+      }
+      throw failure == null ? new IOException("there is no other node") : failure;
+    } finally {
+      progress = "";
+    }
+  }
+
+  private record Entry(String leader, long index) {}
+
+  /** Adds an entry to the log: a session that is opened and closed. */
+  private Entry addEntry() throws IOException {
+    IOException failure = null;
+    for (Member member : others()) {
+      try {
+        String leader = leaderBy(member);
+        for (Member candidate : others()) {
+          if (candidate.id().equals(leader)) {
+            return new Entry(leader, addEntryAt(candidate));
+          }
+        }
+        failure = new IOException("no other node leads");
+      } catch (IOException e) {
+        failure = e;
+      }
+    }
+    throw failure == null ? new IOException("there is no other node") : failure;
+  }
+
+  private String leaderBy(Member member) throws IOException {
+    AdminClient.Opened opened = open(member);
+    try (AdminClient client = opened.client()) {
+      return opened.welcome().topology().leader();
+    } finally {
+      use(null);
+    }
+  }
+
+  private long addEntryAt(Member leader) throws IOException {
+    try (AdminClient client = open(leader).client()) {
+      SessionId session = new SessionId(random.nextLong(), random.nextLong() | 1);
+      client.ask(ServerMessage.Done.class, new ClientMessage.OpenSession(session));
+      return client
+          .ask(ServerMessage.Done.class, new ClientMessage.CloseSession(session))
+          .appliedIndex();
+    } finally {
+      use(null);
+    }
+  }
+
+  /** The followers first: the leader has enough to do. */
+  private List<Member> sources(String leader) {
+    List<Member> sources = new ArrayList<>(others());
+    sources.sort((a, b) -> Boolean.compare(a.id().equals(leader), b.id().equals(leader)));
+    return sources;
+  }
+
+  private List<Member> others() {
+    return members.others();
+  }
+
+  private StateCopy receiveFrom(Member member, long indexMin) throws IOException, SQLException {
+    discard();
+    Files.createDirectories(directory);
+    progress = "waiting for a copy of the state of " + member.id();
+    try (AdminClient client = open(member).client()) {
+      AppliedState state =
+          new StateDownload(client, member.id(), pace, progressOf(member))
+              .run(StateCopy.fileIn(directory), indexMin);
+      progress = "checking the state of " + member.id();
+      return StateCopy.received(directory, options, state);
+    } finally {
+      use(null);
+    }
+  }
+
+  private StateDownload.Progress progressOf(Member member) {
+    return new StateDownload.Progress() {
+      @Override
+      public void begins(long totalBytes) throws IOException {
+        room.require(totalBytes);
+      }
+
+      @Override
+      public void received(long bytes, long totalBytes) {
+        progress = "received " + bytes + " of " + totalBytes + " bytes from " + member.id();
+      }
+    };
+  }
+
+  private AdminClient.Opened open(Member member) throws IOException {
+    AdminClient.Opened opened =
+        AdminClient.open(
+            config.security().login(),
+            member.host(),
+            member.clientPort(),
+            config.database(),
+            ANSWER_MILLIS);
+    use(opened.client());
+    return opened;
+  }
+
+  private void use(AdminClient client) throws IOException {
+    boolean unwanted;
+    synchronized (this) {
+      current = client;
+      unwanted = closed && client != null;
+    }
+    if (unwanted) {
+      client.close();
+      throw new IOException("the node stops");
+    }
+  }
+
+  /** Removes what was received. */
+  @Override
+  public void discard() {
+    try {
+      StateCopy.remove(directory);
+    } catch (IOException e) {
+      LOG.warn("{} was not removed", directory, e);
+    }
+  }
+
+  /** Ends what is going on; nothing is received any more. */
+  @Override
+  public void close() {
+    AdminClient open;
+    synchronized (this) {
+      closed = true;
+      open = current;
+      pace.end();
+    }
+    if (open != null) {
+      try {
+        open.close();
+      } catch (IOException e) {
+        LOG.debug("a connection did not close", e);
+      }
+    }
+  }
+}

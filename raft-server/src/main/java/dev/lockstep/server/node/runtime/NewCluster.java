@@ -1,0 +1,125 @@
+package dev.lockstep.server.node.runtime;
+
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.server.log.LogMembers;
+import dev.lockstep.server.log.LogOptions;
+import dev.lockstep.server.log.jraft.JRaftLog;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.directory.DataDirectory;
+import dev.lockstep.server.node.directory.Identity;
+import dev.lockstep.server.node.directory.MembersFile;
+import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.MemberList;
+import dev.lockstep.server.state.snapshot.NewState;
+import dev.lockstep.server.state.snapshot.StateCopy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the data directory of the first node of a new cluster, with the content of a database file.
+ * This node alone is the cluster, and so has a majority, until it takes in others: whatever else is
+ * started, with an empty directory or an old one, has no vote in it.
+ */
+public final class NewCluster {
+  private static final Logger LOG = LoggerFactory.getLogger(NewCluster.class);
+
+  private NewCluster() {}
+
+  /** Where the content comes from. */
+  public interface Content {
+    /**
+     * Writes a database file, with or without Lockstep's own tables.
+     *
+     * @param file must be made; other files beside it must be gone afterwards
+     */
+    void write(Path file) throws IOException, SQLException;
+  }
+
+  /**
+   * Makes the directory; on failure it is as empty as it was. After a crash it holds something, but
+   * no node starts in it.
+   *
+   * @param config of the node, which is its only member
+   * @return the state that the node will start with
+   * @throws NodeStartException if the directory cannot be used
+   */
+  public static AppliedState create(NodeConfig config, Content content)
+      throws NodeStartException, IOException, SQLException {
+    if (config.members().size() != 1) {
+      throw new IllegalArgumentException("a new cluster has one node, not " + config.members());
+    }
+    try (DataDirectory directory = DataDirectory.openNew(config.dataDirectory())) {
+      boolean complete = false;
+      try {
+        AppliedState state = fill(config, directory, content);
+        Identity identity = Identity.of(config.withOrigin(NodeConfig.Origin.founder()));
+        writeMember(config, directory, identity);
+        directory.become(identity);
+        complete = true;
+        return state;
+      } finally {
+        if (!complete) {
+          clear(directory.databaseOf(config.database()));
+        }
+      }
+    }
+  }
+
+  private static AppliedState fill(NodeConfig config, DataDirectory directory, Content content)
+      throws IOException, SQLException {
+    Path received = Files.createDirectories(directory.receivedOf(config.database()));
+    content.write(StateCopy.fileIn(received));
+    StateCopy copy = NewState.found(received, PartOptions.state(config, directory));
+    NodeConfig.Member self = config.self();
+    LogOptions log =
+        new LogOptions(
+            config.database(),
+            config.node(),
+            List.of(new LogOptions.Member(self.id(), self.host(), self.raftPort())),
+            directory.logOf(config.database()),
+            config.electionTimeoutMillis(),
+            config.snapshots(),
+            LogOptions.DEFAULT_PROPOSALS_MAX);
+    Files.createDirectories(log.directory());
+    AppliedState state = copy.state();
+    LogMembers alone =
+        new LogMembers(Set.of(new LogMembers.Address(self.host(), self.raftPort())), Set.of());
+    JRaftLog.replaceSnapshot(log, copy.directory(), state.index(), state.term(), alone);
+    StateCopy.remove(received);
+    return state;
+  }
+
+  /** So that the node can be started without being told anything but its directory. */
+  private static void writeMember(NodeConfig config, DataDirectory directory, Identity identity)
+      throws IOException {
+    Files.createDirectories(directory.stateOf(config.database()));
+    NodeConfig.Member self = config.self();
+    ClusterMember alone =
+        new ClusterMember(
+            self.id(),
+            self.host(),
+            self.raftPort(),
+            self.clientPort(),
+            ClusterMember.Role.VOTER,
+            identity.incarnation());
+    new MembersFile(directory.membersOf(config.database()))
+        .write(
+            new MembersFile.Content(
+                new MemberList(identity.clusterId(), 0, List.of(alone)), false));
+  }
+
+  private static void clear(Path database) {
+    try {
+      StateCopy.remove(database);
+    } catch (IOException e) {
+      LOG.warn("{} was not removed", database, e);
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package dev.lockstep.server.node.runtime;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.log.ReplicatedLog;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.NodeStartException.Reason;
+import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.directory.DataDirectory;
+import dev.lockstep.server.node.membership.KnownCluster;
+import dev.lockstep.server.state.ApplyingMark;
+import dev.lockstep.server.state.SkippedEntries;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has a node go on alone when a majority of the members is lost for good. What only the others had
+ * acknowledged is gone then, so a person must want it.
+ */
+public final class QuorumLossRecovery {
+  private static final Logger LOG = LoggerFactory.getLogger(QuorumLossRecovery.class);
+  private static final int ANSWER_MILLIS = 2_000;
+
+  private QuorumLossRecovery() {}
+
+  /**
+   * What a stopped node has.
+   *
+   * @param node its id
+   * @param appliedIndex last entry of the log in its state; the log may have more
+   * @param unfinishedIndex the entry that it was applying when its process ended; 0 if none
+   */
+  public record Survivor(
+      String node, String cluster, long appliedIndex, long appliedTerm, long unfinishedIndex) {}
+
+  /**
+   * Looks at a stopped node.
+   *
+   * @throws NodeStartException if the directory is not that of a stopped node
+   */
+  public static Survivor look(Path data) throws NodeStartException {
+    NodeConfig config = stored(data);
+    try (DataDirectory directory = DataDirectory.openStopped(data, config.database());
+        Replica replica = Replica.open(PartOptions.state(config, directory))) {
+      return new Survivor(
+          config.node(),
+          config.cluster(),
+          replica.applied().index(),
+          replica.applied().term(),
+          ApplyingMark.read(directory.stateOf(config.database())));
+    } catch (IOException | RuntimeException e) {
+      throw new NodeStartException(Reason.FAILED, e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Has a stopped node record an entry of the log as failed, without running it. All nodes must be
+   * told the same before any of them starts, or they differ.
+   *
+   * @throws NodeStartException if the directory is not that of a stopped node, or it has applied
+   *     the entry
+   */
+  public static void skipEntry(Path data, long index) throws NodeStartException {
+    Survivor survivor = look(data);
+    if (index <= survivor.appliedIndex()) {
+      throw new NodeStartException(
+          Reason.FAILED,
+          "node "
+              + survivor.node()
+              + " has applied the entry at index "
+              + index
+              + " already: it cannot be skipped any more");
+    }
+    NodeConfig config = stored(data);
+    try (DataDirectory directory = DataDirectory.openStopped(data, config.database())) {
+      SkippedEntries.add(directory.stateOf(config.database()), index);
+    } catch (IOException e) {
+      throw new NodeStartException(
+          Reason.FAILED, "data directory " + data + " cannot be written: " + e, e);
+    }
+  }
+
+  /**
+   * Makes a stopped node the only member of its cluster, which gets another id: the others, should
+   * they come back, do not belong to it, and are not heard. It takes effect when the node starts.
+   *
+   * @param login who asks the others
+   * @throws NodeStartException if the directory is not that of a stopped node, or the others have a
+   *     leader: then nothing is lost
+   */
+  public static void goOnAlone(PeerLogin login, Path data) throws NodeStartException {
+    NodeConfig config = stored(data);
+    for (Member member : config.members()) {
+      String leader = member.id().equals(config.node()) ? "" : leaderBy(login, member);
+      if (!leader.isEmpty()) {
+        throw new NodeStartException(
+            Reason.FAILED,
+            "nothing is lost: "
+                + member.id()
+                + " answers, and "
+                + leader
+                + " leads; start this node, and remove those that are gone: lockstep member"
+                + " remove");
+      }
+    }
+    try (DataDirectory directory = DataDirectory.openStopped(data, config.database())) {
+      directory.become(directory.identity().goingOnAlone());
+    } catch (IOException e) {
+      throw new NodeStartException(
+          Reason.FAILED, "data directory " + data + " cannot be written: " + e, e);
+    }
+  }
+
+  /** Takes a snapshot behind an entry that is skipped, so that no new member ever runs it. */
+  static void snapshotAfter(long skipped, Replica replica, ReplicatedLog log) {
+    replica.whenApplied(
+        skipped,
+        stopped -> {
+          if (stopped != null) {
+            return;
+          }
+          LOG.warn("the entry at index {} was skipped; a snapshot is taken", skipped);
+          log.snapshot(
+              failure -> {
+                if (failure != null) {
+                  LOG.warn("no snapshot was taken after the skipped entry: {}", failure.message());
+                }
+              });
+        });
+  }
+
+  private static NodeConfig stored(Path data) throws NodeStartException {
+    NodeConfig config = KnownCluster.stored(data);
+    if (config == null) {
+      throw new NodeStartException(
+          Reason.FOREIGN_DATA_DIRECTORY, "data directory " + data + " is not that of a node");
+    }
+    return config;
+  }
+
+  /** The empty text if the node does not answer, or knows no leader. */
+  private static String leaderBy(PeerLogin login, Member member) throws NodeStartException {
+    try (AdminClient client =
+        AdminClient.open(login, member.host(), member.clientPort(), "", ANSWER_MILLIS).client()) {
+      return client.ask(ServerMessage.Members.class, new ClientMessage.GetMembers()).leader();
+    } catch (AdminClient.RefusedException e) {
+      throw new NodeStartException(
+          Reason.FAILED, member.id() + " answers, but knows no leader: " + e.getMessage(), e);
+    } catch (IOException e) {
+      return "";
+    }
+  }
+}

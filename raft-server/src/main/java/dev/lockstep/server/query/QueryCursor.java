@@ -1,0 +1,416 @@
+package dev.lockstep.server.query;
+
+import dev.lockstep.protocol.Column;
+import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.server.execute.NativeRows;
+import dev.lockstep.server.execute.RowEncoder;
+import dev.lockstep.server.log.Blocking;
+import dev.lockstep.server.request.MemoryBudget;
+import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.connection.Stepping;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.statement.ColumnInfo;
+import dev.lockstep.sql.statement.ResultColumns;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The rows of a query, as far as they were not sent yet. Holds its reader until it is closed. For
+ * one thread at a time, besides one that {@linkplain #readAhead(int, RowBatch) reads ahead}.
+ */
+public final class QueryCursor implements OpenRows {
+  private static final Logger LOG = LoggerFactory.getLogger(QueryCursor.class);
+
+  /** A batch ends with the row that makes it as large as this. */
+  static final int BATCH_BYTES = 256 << 10;
+
+  /** Smaller batches take less time to read than to send, and are not read ahead. */
+  private static final int AHEAD_BYTES_MIN = 8 << 10;
+
+  /** The largest batch, one huge row: leaves room for the rest of the answer in its frame. */
+  private static final int BATCH_BYTES_MAX = Limits.FRAME_BYTES_MAX - (256 << 10);
+
+  /**
+   * How many rows may be copied out of SQLite at a time. How large one is, is known only when its
+   * values are in the heap; in a small one the largest rows of all workers would not have room.
+   */
+  private static final int COPIES_MAX =
+      (int) Math.max(1, Runtime.getRuntime().maxMemory() / 4 / Limits.ROW_BYTES_MAX);
+
+  /** Null where the heap has room for them. */
+  private static final Semaphore COPIES = COPIES_MAX < 7 ? new Semaphore(COPIES_MAX) : null;
+
+  private final ReaderPool.Lease lease;
+  private final SqliteReader reader;
+  private final PreparedStatement statement;
+  private final boolean ownsStatement;
+  private final long parameterBytes;
+  private final List<Column> columns;
+  private final String counted;
+  private long rowsLeft;
+  private boolean onRow;
+
+  /** Null until rows are read ahead. */
+  private ReadAhead ahead;
+
+  /** Guarded by this. */
+  private boolean closed;
+
+  /** Bytes of the largest row so far, which is taken for the size of those that follow. */
+  private long rowBytesMax;
+
+  /** What this has taken of {@link ReaderPool.Lease#openRows}. */
+  private long heldBytes;
+
+  /** Gives back the memory of its sorts; null if they have none to speak of. */
+  private Runnable onRelease;
+
+  private QueryCursor(
+      ReaderPool.Lease lease,
+      PreparedStatement statement,
+      boolean ownsStatement,
+      long parameterBytes,
+      List<Column> columns,
+      boolean onRow,
+      String counted,
+      long maxRows)
+      throws SQLException {
+    this.lease = lease;
+    this.counted = counted;
+    this.reader = lease.reader();
+    this.statement = statement;
+    this.ownsStatement = ownsStatement;
+    this.parameterBytes = parameterBytes;
+    this.columns = columns;
+    this.rowsLeft = maxRows == 0 ? Long.MAX_VALUE : maxRows;
+    this.onRow = onRow;
+    lease.retainCursor();
+  }
+
+  /**
+   * Executes the query inside the reader's snapshot.
+   *
+   * @param known its columns under the schema of that snapshot; null if they are to be asked for
+   * @param counted the text under which its rows are counted
+   * @param alone whether no other statement is prepared on the reader while the cursor lives, so
+   *     that one of the reader's kept statements serves
+   */
+  static QueryCursor open(
+      ReaderPool.Lease lease,
+      StatementCall call,
+      List<ColumnInfo> known,
+      String counted,
+      boolean alone,
+      long maxRows)
+      throws SQLException {
+    SqliteReader reader = lease.reader();
+    PreparedStatement statement =
+        alone ? reader.prepare(call.sql()) : reader.connection().prepareStatement(call.sql());
+    try {
+      Object[] parameters = call.parameterRows().get(0);
+      boolean onRow = Stepping.start(statement, parameters);
+      long bytes = RowEncoder.bytesOf(parameters);
+      List<Column> columns = columns(statement, known);
+      return new QueryCursor(lease, statement, !alone, bytes, columns, onRow, counted, maxRows);
+    } catch (SQLException | RuntimeException | Error e) {
+      Stepping.reset(statement);
+      if (!alone) {
+        statement.close();
+      }
+      throw e;
+    }
+  }
+
+  /** PRAGMAs show their columns only now. */
+  private static List<Column> columns(PreparedStatement statement, List<ColumnInfo> known)
+      throws SQLException {
+    List<ColumnInfo> infos = known;
+    if (infos == null || infos.size() != Stepping.columnCount(statement)) {
+      infos = ResultColumns.of(statement);
+    }
+    List<Column> columns = new ArrayList<>(infos.size());
+    for (ColumnInfo info : infos) {
+      columns.add(new Column(info.label(), info.table(), info.declaredType()));
+    }
+    return columns;
+  }
+
+  /** Whether the statement returns rows at all. */
+  boolean hasRows() {
+    return !columns.isEmpty();
+  }
+
+  /** The text under which its rows are counted. */
+  String counted() {
+    return counted;
+  }
+
+  List<Column> columns() {
+    return columns;
+  }
+
+  /**
+   * The next rows.
+   *
+   * @param count rows at most, 0 for as many as fit a batch
+   * @param memory accounts them
+   * @param whole whether the batch may not end early for want of memory
+   * @throws dev.lockstep.protocol.ProtocolException if a row is larger than a frame
+   * @throws RowsMemory.ShortException if there is no memory for them. If the batch need not be
+   *     whole, no row was taken: they can be asked for again
+   */
+  RowBatch next(int count, RowsMemory memory, boolean whole) throws SQLException {
+    RowBatch batch = ahead == null ? null : ahead.take(rowsMax(count), columns.size());
+    return batch != null
+        ? batch
+        : read(count, new WireWriter(1 << 10, BATCH_BYTES_MAX, memory), whole, () -> false);
+  }
+
+  private static int rowsMax(int count) {
+    return count == 0 ? Limits.ROWS_MAX : Math.min(count, Limits.ROWS_MAX);
+  }
+
+  private RowBatch read(int count, WireWriter out, boolean whole, BooleanSupplier enough)
+      throws SQLException {
+    int taken = NativeRows.with(statement, rows -> read(rows, rowsMax(count), out, whole, enough));
+    if (heldBytes > 0 || !whole) {
+      // The client has rows already, and cannot be refused any more.
+      long more = keptBytes() - heldBytes;
+      lease.openRows().take(more);
+      heldBytes += more;
+    }
+    return new RowBatch(taken, out.buffer(), 0, out.size());
+  }
+
+  private int read(NativeRows rows, int max, WireWriter out, boolean whole, BooleanSupplier enough)
+      throws SQLException {
+    int taken = 0;
+    while (onRow && taken < max && out.size() < BATCH_BYTES && !enough.getAsBoolean()) {
+      int end = out.size();
+      if (!encodeRow(rows, out, whole)) {
+        if (whole || taken == 0) {
+          throw new RowsMemory.ShortException();
+        }
+        out.truncate(end);
+        break;
+      }
+      rowBytesMax = Math.max(rowBytesMax, out.size() - end);
+      taken++;
+      rowsLeft--;
+      onRow = rowsLeft > 0 && rows.next();
+    }
+    return taken;
+  }
+
+  /**
+   * Reserves the reader for the batches after this one, where that is worth while.
+   *
+   * @return whether it did; then {@link #readAhead} must follow
+   */
+  boolean reserveAfter(RowBatch batch) {
+    // An interruption, by which the reading is given up, would hit other cursors too.
+    if (ahead != null && ahead.isReading() || !isWorthReadingOn(batch) || !lease.hasOneCursor()) {
+      return false;
+    }
+    if (ahead == null) {
+      ahead = new ReadAhead(lease.openRows());
+    }
+    lease.lendTo(ahead);
+    boolean permitted = lease.readsAhead().tryAcquire();
+    if (permitted && !ahead.begin()) {
+      lease.readsAhead().release();
+      return false;
+    }
+    return permitted;
+  }
+
+  private boolean isWorthReadingOn(RowBatch batch) {
+    return onRow && batch.byteCount() >= AHEAD_BYTES_MIN && rowBytesMax < BATCH_BYTES;
+  }
+
+  /**
+   * Reads batches like the one before until enough of them wait. Meanwhile another thread may close
+   * the cursor, or take those that are {@link #ready}.
+   */
+  void readAhead(int count, RowBatch before) {
+    try {
+      // Another worker takes this one's place: a row may never come, and closing needs a worker.
+      Blocking.run(() -> readAhead(count, before.byteCount() + before.byteCount() / 8));
+    } finally {
+      lease.readsAhead().release();
+    }
+  }
+
+  private void readAhead(int count, int bytes) {
+    boolean more = true;
+    while (more) {
+      RowsMemory memory = new RowsMemory(lease.openRows());
+      RowBatch rows = RowBatch.EMPTY;
+      Throwable failure = null;
+      try {
+        rows = read(count, new WireWriter(bytes, BATCH_BYTES_MAX, memory), false, ahead::isHurried);
+      } catch (RowsMemory.ShortException e) {
+        LOG.debug("no memory to read ahead: the next fetch reads for itself");
+      } catch (SQLException | RuntimeException | Error e) {
+        failure = e;
+      }
+      more = handOver(rows, memory, failure);
+    }
+  }
+
+  /** Returns whether the reading goes on. */
+  private synchronized boolean handOver(RowBatch rows, RowsMemory memory, Throwable failure) {
+    if (!closed && failure == null) {
+      return ahead.add(rows, memory, isWorthReadingOn(rows));
+    }
+    memory.close();
+    try {
+      if (closed) {
+        // Before the reader counts as free: until then the interruption is in force.
+        release();
+      }
+    } finally {
+      ahead.fail(failure);
+    }
+    return false;
+  }
+
+  /** The event that {@link #next} may be called. May pause for a moment. */
+  CompletableFuture<Void> ready() {
+    if (ahead == null) {
+      return CompletableFuture.completedFuture(null);
+    }
+    ahead.gather();
+    return ahead.ready();
+  }
+
+  /**
+   * Asks for the memory to stay open after the first batch.
+   *
+   * @throws RowsMemory.ShortException if other open results have it
+   */
+  void stayOpen() throws SQLException {
+    if (!onRow) {
+      return;
+    }
+    rowBytesMax = Math.max(rowBytesMax, bytesOfNextRow());
+    long wanted = keptBytes();
+    if (!lease.openRows().tryGrow(heldBytes, wanted)) {
+      throw new RowsMemory.ShortException();
+    }
+    heldBytes = wanted;
+  }
+
+  private long bytesOfNextRow() throws SQLException {
+    if (COPIES != null) {
+      COPIES.acquireUninterruptibly();
+    }
+    try {
+      return RowEncoder.bytesOfRow(statement, columns.size());
+    } catch (OutOfMemoryError e) {
+      throw new RowsMemory.ShortException();
+    } finally {
+      if (COPIES != null) {
+        COPIES.release();
+      }
+    }
+  }
+
+  /** What SQLite keeps until the next fetch: parameters and a row. Small ones are not counted. */
+  private long keptBytes() {
+    long bytes = parameterBytes + rowBytesMax;
+    return onRow && bytes > BATCH_BYTES ? bytes : 0;
+  }
+
+  /** Returns false if there is no memory for it; it can be encoded again then. */
+  private boolean encodeRow(NativeRows rows, WireWriter out, boolean whole) throws SQLException {
+    if (COPIES != null) {
+      COPIES.acquireUninterruptibly();
+    }
+    try {
+      rows.encode(columns.size(), out);
+      return true;
+    } catch (RowsMemory.ShortException | OutOfMemoryError e) {
+      return false;
+    } catch (SQLException e) {
+      // Perhaps it was SQLite that had none, and a read-only transaction must know.
+      if (!whole && SqlErrors.isNoMemory(e)) {
+        return false;
+      }
+      throw e;
+    } finally {
+      if (COPIES != null) {
+        COPIES.release();
+      }
+    }
+  }
+
+  /**
+   * @param action for when SQLite has let go of the rows; may be null
+   */
+  void onRelease(Runnable action) {
+    onRelease = action;
+  }
+
+  /** Whether all rows were taken. */
+  boolean exhausted() {
+    return (ahead == null || ahead.isEmpty()) && !onRow;
+  }
+
+  ReaderPool.Lease lease() {
+    return lease;
+  }
+
+  SqliteReader reader() {
+    return reader;
+  }
+
+  @Override
+  public void close() {
+    synchronized (this) {
+      if (closed) {
+        return;
+      }
+      closed = true;
+      if (ahead != null && ahead.isReading()) {
+        // Who reads will release it.
+        Reads.interrupt(reader);
+        return;
+      }
+    }
+    release();
+  }
+
+  private void release() {
+    try {
+      Stepping.reset(statement);
+      if (ownsStatement) {
+        statement.close();
+      } else if (parameterBytes > MemoryBudget.SMALL_BYTES) {
+        statement.clearParameters();
+      }
+    } catch (SQLException e) {
+      LOG.warn("a cursor did not close", e);
+      lease.spoil();
+    } finally {
+      if (ahead != null) {
+        ahead.clear();
+      }
+      if (onRelease != null) {
+        onRelease.run();
+      }
+      lease.openRows().release(heldBytes);
+      lease.releaseCursor();
+    }
+  }
+}

@@ -1,0 +1,404 @@
+package dev.lockstep.server.request;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.FailureKind;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.sql.connection.QueryMemory;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Keeps queries from taking the process beyond its limit of memory. It shares the room out before
+ * it is taken: SQLite gives a query no large value without one of the {@link Permits}, and a sort
+ * of such values asks for the memory of its last step. For whatever else grows, it looks at what
+ * the process has while queries run, and interrupts the youngest when that is too much. Of writes
+ * it watches only the trial on the leader: in the log they must have one result on all replicas.
+ * Safe for use by several threads.
+ */
+public final class QueryMemoryGuard {
+  static final Failure TOO_LARGE =
+      Failures.statement("53200", "the query needs more memory than this node has left");
+
+  static final Failure GIVES_WAY =
+      new Failure(FailureKind.BUSY, "53200", "other queries are using the memory of this node");
+
+  private static final long LOOK_MILLIS = 20;
+
+  /** A younger query has not taken much, and is likely to end by itself. */
+  private static final long LONG_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  /** Growth of the process, while a query runs, that says nothing against it. */
+  private static final long MODEST_BYTES = 16L << 20;
+
+  /** So that a few long queries do not keep all others from their values. */
+  private static final int MEDIUM_PERMITS_MIN = 4;
+
+  /** A row on its way through a sort: as values, as a record, in the sort, and out of it. */
+  private static final long COPIES = 4;
+
+  /** What a query has taken may be there for a moment after its end. */
+  private static final long AFTERMATH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /**
+   * How long queries with large values run one by one after several have exhausted the memory. All
+   * of those were ended, and if they were repeated together none might ever finish.
+   */
+  private static final long ONE_BY_ONE_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+  /** A write may always read one row of the greatest size, and store another. */
+  private static final long WRITE_ROOM_BYTES_MIN = 2L * QueryMemory.VALUE_BYTES_MAX;
+
+  private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** Null where memory cannot be watched. */
+  private final ProcessMemory memory;
+
+  // For the one look that runs at a time.
+  private final MemoryGauge gauge;
+
+  /** When a query was last seen during which the process has grown. */
+  private long hungryNanos;
+
+  /** When several queries have last exhausted the memory together. */
+  private long collidedNanos;
+
+  /** Whether nothing ran at the end of the last look: what has come since is not of queries. */
+  private boolean rested = true;
+
+  private final LongSupplier nanoTime;
+  private final Executor later;
+  private final Permits medium = new Permits(QueryMemory.MEDIUM_BYTES);
+  private final Permits large = new Permits(QueryMemory.VALUE_BYTES_MAX);
+
+  /** Of sorts that run, and of those whose rows are still being fetched. */
+  private final AtomicLong sortedBytes = new AtomicLong();
+
+  private volatile long sortedBytesMax;
+
+  /** The memory beside the heap, as of the last look. */
+  private volatile long roomBytes = Long.MAX_VALUE;
+
+  private final Set<Query> running = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean looking = new AtomicBoolean();
+
+  /** Whether a query has begun since the last look. */
+  private volatile boolean used;
+
+  /** That of the gauge. */
+  private volatile long grownBytes;
+
+  /** Whether a query has ended since the last look whose memory the allocator may keep. */
+  private final AtomicBoolean freed = new AtomicBoolean();
+
+  /** One that is running. For the thread that carries out its request. */
+  public final class Query implements QueryMemory {
+    private final Request request;
+    private Runnable interrupt = () -> {};
+
+    /** Of which it has one; null while its values are small. */
+    private Permits permits;
+
+    /** Its part of {@link #sortedBytes}. */
+    private long sortBytes;
+
+    // Set while it is not among those that run.
+    private volatile long beganNanos;
+    private volatile long grownBefore;
+
+    private Query(Request request) {
+      this.request = request;
+    }
+
+    /** As {@link Request#enter}, also for the time after a wait for a permit. */
+    public void enter(Runnable newInterrupt) throws RefusedException {
+      interrupt = newInterrupt;
+      request.enter(newInterrupt);
+    }
+
+    /** What it runs {@linkplain dev.lockstep.sql.connection.SqliteReader#within within}. */
+    public QueryMemory room() {
+      return memory == null ? UNCOUNTED : this;
+    }
+
+    @Override
+    public int valueBytesMax() {
+      return permits == null ? SMALL_BYTES : permits.valueBytesMax();
+    }
+
+    @Override
+    public boolean widen() {
+      Permits wanted = permits == null ? medium : large;
+      // Who waits holds nothing that others wait for, and would not help them by giving way.
+      end();
+      try {
+        if (!awaitPermit(wanted)) {
+          // Nothing runs, and an interruption would hit the other cursors of its transaction.
+          request.check();
+          request.outcome().end(GIVES_WAY);
+          return false;
+        }
+        run();
+        request.enter(interrupt);
+        return true;
+      } catch (RefusedException e) {
+        // The request remembers why it has ended.
+        return false;
+      }
+    }
+
+    private boolean awaitPermit(Permits wanted) throws RefusedException {
+      CompletableFuture<Boolean> admitted = wanted.take(nanoTime.getAsLong());
+      try {
+        keepLooking();
+        return request.await(admitted);
+      } finally {
+        // However the wait has ended: a permit that was given is the query's, and none comes later.
+        permits = !admitted.cancel(false) && admitted.join() ? wanted : null;
+      }
+    }
+
+    @Override
+    public boolean holdSort(long bytes) {
+      long more = bytes - sortBytes;
+      long all = sortedBytes.addAndGet(more);
+      if (more > 0 && all > sortedBytesMax) {
+        sortedBytes.addAndGet(-more);
+        request.outcome().end(bytes > sortedBytesMax ? TOO_LARGE : GIVES_WAY);
+        return false;
+      }
+      sortBytes = bytes;
+      return true;
+    }
+
+    /**
+     * Hands the memory of the last statement's sorts over to its cursor.
+     *
+     * @return gives it back, for any thread and once; null if there is none
+     */
+    public Runnable handOverSort() {
+      long bytes = sortBytes;
+      sortBytes = 0;
+      return bytes == 0 ? null : () -> sortedBytes.addAndGet(-bytes);
+    }
+
+    private void run() {
+      beganNanos = nanoTime.getAsLong();
+      grownBefore = grownBytes;
+      running.add(this);
+      keepLooking();
+    }
+
+    /** SQLite has stopped working for it. */
+    public void end() {
+      if (permits != null) {
+        holdSort(0);
+        permits.giveBack();
+        permits = null;
+      }
+      if (running.remove(this) && !isModest()) {
+        freed.set(true);
+        lookLater();
+      }
+    }
+
+    private boolean isModest() {
+      return grownBytes - grownBefore < MODEST_BYTES;
+    }
+
+    /** The driver cannot ask again for the rows of a cursor that was interrupted. */
+    private boolean isRepeatable() {
+      return !(request.message() instanceof ClientMessage.Fetch);
+    }
+  }
+
+  /**
+   * @param memory null if it cannot be watched
+   * @param later runs the next look when its time has come
+   */
+  QueryMemoryGuard(ProcessMemory memory, LongSupplier nanoTime, Executor later) {
+    this.memory = memory;
+    this.gauge =
+        memory == null
+            ? null
+            : new MemoryGauge(
+                memory.limitBytes(), memory.heapBytesMax(), memory.residentBytes().getAsLong());
+    this.nanoTime = nanoTime;
+    this.later = later;
+    this.hungryNanos = nanoTime.getAsLong() - AFTERMATH_NANOS;
+    this.collidedNanos = nanoTime.getAsLong() - ONE_BY_ONE_NANOS;
+    if (gauge != null) {
+      shareOut(false);
+    }
+  }
+
+  static QueryMemoryGuard ofThisProcess(ScheduledExecutorService timer) {
+    return new QueryMemoryGuard(
+        ProcessMemory.ofThisProcess().orElse(null),
+        System::nanoTime,
+        look -> timer.schedule(look, LOOK_MILLIS, TimeUnit.MILLISECONDS));
+  }
+
+  /**
+   * Begins a query, which may be ended with 53200. The caller says afterwards by {@link
+   * Query#enter} how it is interrupted.
+   *
+   * @return what the caller must end
+   */
+  public Query begin(Request request) {
+    Query query = new Query(request);
+    if (memory == null) {
+      return query;
+    }
+    try {
+      query.run();
+      return query;
+    } catch (RuntimeException | Error e) {
+      running.remove(query);
+      throw e;
+    }
+  }
+
+  /**
+   * How large the values of a statement on the writer may be, so that all fit the room together.
+   * SQLite cannot be interrupted within one row, so watching the process would come too late.
+   *
+   * @param largeValues how many it may hold at once, beside the row that it writes
+   */
+  public int valueBytesMax(int largeValues) {
+    long room = Math.max(roomBytes, WRITE_ROOM_BYTES_MIN);
+    return (int) Math.min(QueryMemory.VALUE_BYTES_MAX, room / (largeValues + 1));
+  }
+
+  /** An eighth of the room is for medium values, three for large ones, and half for sorts. */
+  private void shareOut(boolean oneByOne) {
+    roomBytes = gauge.roomBytes();
+    long eighth = roomBytes / 8;
+    long mediumCount = Math.max(MEDIUM_PERMITS_MIN, eighth / (COPIES * medium.valueBytesMax()));
+    long largeCount = oneByOne ? 1 : Math.max(1, 3 * eighth / (COPIES * large.valueBytesMax()));
+    boolean exhausted = gauge.level() == MemoryGauge.Level.EXHAUSTED;
+    medium.setCount(exhausted ? 0 : mediumCount);
+    large.setCount(exhausted ? 0 : largeCount);
+    sortedBytesMax = 4 * eighth;
+  }
+
+  private void refuseSince(long nanos) {
+    medium.refuseSince(nanos);
+    large.refuseSince(nanos);
+  }
+
+  private void keepLooking() {
+    if (!used) {
+      used = true;
+    }
+    lookLater();
+  }
+
+  private void lookLater() {
+    if (looking.get() || !looking.compareAndSet(false, true)) {
+      return;
+    }
+    boolean scheduled = false;
+    try {
+      later.execute(this::look);
+      scheduled = true;
+    } catch (RejectedExecutionException e) {
+      // The node has stopped.
+      refuseSince(nanoTime.getAsLong());
+    } finally {
+      if (!scheduled) {
+        looking.set(false);
+      }
+    }
+  }
+
+  private void look() {
+    boolean wasUsed = used;
+    used = false;
+    try {
+      judge(nanoTime.getAsLong());
+    } finally {
+      rested = running.isEmpty();
+      looking.set(false);
+      if (wasUsed
+          || freed.get()
+          || !running.isEmpty()
+          || medium.hasWaiters()
+          || large.hasWaiters()) {
+        lookLater();
+      }
+    }
+  }
+
+  private void judge(long now) {
+    // One may begin anew meanwhile, and a sort needs keys that stand still.
+    record Aged(Query query, long nanos) {}
+    List<Query> oldestFirst =
+        running.stream()
+            .map(query -> new Aged(query, now - query.beganNanos))
+            .filter(aged -> aged.nanos() >= LONG_NANOS)
+            .sorted(Comparator.comparingLong(Aged::nanos).reversed())
+            .map(Aged::query)
+            .toList();
+    measure(oldestFirst, now);
+    MemoryGauge.Level level = gauge.level();
+    if (level == MemoryGauge.Level.EXHAUSTED && oldestFirst.size() > 1) {
+      collidedNanos = now;
+    }
+    shareOut(now - collidedNanos < ONE_BY_ONE_NANOS);
+    refuseSince(now - WAIT_NANOS);
+    if (level != MemoryGauge.Level.AMPLE) {
+      oldestFirst.forEach(query -> query.request.outcome().interruptAgain());
+    }
+    if (level == MemoryGauge.Level.CROWDED) {
+      endYoungest(oldestFirst);
+    } else if (level == MemoryGauge.Level.EXHAUSTED) {
+      endAll(oldestFirst);
+    }
+    // What is kept would pass for the node's own, and leave less and less room.
+    if (freed.getAndSet(false) && gauge.isSwollen() && !memory.trim().getAsBoolean()) {
+      freed.set(true);
+    }
+  }
+
+  private void measure(List<Query> longOnes, long now) {
+    long resident = memory.residentBytes().getAsLong();
+    if (resident < 0) {
+      return;
+    }
+    boolean quiet = (rested || longOnes.isEmpty()) && now - hungryNanos >= AFTERMATH_NANOS;
+    gauge.measured(resident, quiet);
+    grownBytes = gauge.grownBytes();
+    if (!longOnes.stream().allMatch(Query::isModest)) {
+      hungryNanos = now;
+    }
+  }
+
+  /** Never the oldest, so that one of them comes to its end. */
+  private static void endYoungest(List<Query> oldestFirst) {
+    for (int i = oldestFirst.size() - 1; i > 0; i--) {
+      Query query = oldestFirst.get(i);
+      if (query.isRepeatable() && !query.request.outcome().over()) {
+        query.request.outcome().end(GIVES_WAY);
+        return;
+      }
+    }
+  }
+
+  private static void endAll(List<Query> queries) {
+    for (Query query : queries) {
+      // One that has had the room to itself would fail again.
+      boolean again = queries.size() > 1 && query.isRepeatable();
+      query.request.outcome().end(again ? GIVES_WAY : TOO_LARGE);
+    }
+  }
+}

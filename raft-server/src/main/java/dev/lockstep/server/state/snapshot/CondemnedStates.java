@@ -1,0 +1,221 @@
+package dev.lockstep.server.state.snapshot;
+
+import dev.lockstep.server.disk.DiskFullException;
+import dev.lockstep.server.disk.DiskSpace;
+import dev.lockstep.server.disk.FileOperations;
+import dev.lockstep.server.state.StateDirectory;
+import dev.lockstep.sql.connection.SqliteReader;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the last two states that a node has replaced by another node's, for an operator to examine.
+ * Each is a generation of the state that was moved into a numbered directory, with a note of what
+ * is known about it. A move needs no room and is atomic, so after a crash the generation is in one
+ * place or the other.
+ *
+ * <p>Nothing is held in memory: an operator may delete a directory at any time. One thread at a
+ * time changes the files; {@link #describe} is for any thread.
+ */
+public final class CondemnedStates {
+  private static final Logger LOG = LoggerFactory.getLogger(CondemnedStates.class);
+
+  static final int KEPT_MAX = 2;
+
+  /** The note beside a state's file. Its keys are those of the node's status. */
+  static final String NOTE = "note.properties";
+
+  private static final long UNREADABLE = -1;
+
+  private final Path directory;
+  private final Path state;
+  private final FileOperations disk;
+
+  /**
+   * @param directory where the states are kept
+   * @param state the directory of the generations in use
+   */
+  public CondemnedStates(Path directory, Path state, FileOperations disk) {
+    this.directory = directory;
+    this.state = state;
+    this.disk = disk;
+  }
+
+  /** Adds to the note of the state that is in use. A note that cannot be written is logged. */
+  public void note(Map<String, String> values) {
+    try {
+      Path generation = last(StateDirectory.numberedIn(state));
+      Properties note = new Properties();
+      note.putAll(noteOf(generation));
+      note.putAll(values);
+      StringWriter text = new StringWriter();
+      note.store(text, "What is known about the condemned state in this directory");
+      Path written = Files.writeString(generation.resolve(NOTE + ".new"), text.toString());
+      disk.force(written);
+      disk.rename(written, generation.resolve(NOTE));
+      disk.force(generation);
+    } catch (IOException e) {
+      LOG.warn("the note about the condemned state was not written: {}", values, e);
+    }
+  }
+
+  /**
+   * Takes the condemned state out of use, and keeps it if the disk allows. Afterwards the next
+   * replica opens an empty state. No replica may be open. Can be repeated after a crash.
+   */
+  public void setAside(String reason) throws IOException {
+    if (!Files.exists(state)) {
+      return;
+    }
+    List<Path> generations = StateDirectory.numberedIn(state);
+    if (!generations.isEmpty()) {
+      // First, or a former generation would count as the state after a crash.
+      for (Path former : generations.subList(0, generations.size() - 1)) {
+        disk.deleteTree(former);
+      }
+      disk.force(state);
+      keep(last(generations), reason);
+    }
+    disk.deleteTree(state);
+    disk.force(state.getParent());
+  }
+
+  private void keep(Path generation, String reason) {
+    long index = appliedIndexOf(generation.resolve(StateDirectory.FILE));
+    if (index == 0) {
+      // The empty state with which a node waits for another node's.
+      return;
+    }
+    note(
+        index == UNREADABLE
+            ? Map.of("condemned.reason", reason)
+            : Map.of("condemned.reason", reason, "condemned.index", String.valueOf(index)));
+    try {
+      Files.createDirectories(directory);
+      disk.force(directory.getParent());
+      List<Path> kept = StateDirectory.numberedIn(directory);
+      long number = kept.isEmpty() ? 1 : StateDirectory.numberOf(last(kept)) + 1;
+      for (Path old : kept.subList(0, Math.max(0, kept.size() - KEPT_MAX + 1))) {
+        LOG.warn("the condemned state in {} is deleted for a newer one", old);
+        disk.deleteTree(old);
+      }
+      Path target = directory.resolve(String.valueOf(number));
+      disk.rename(generation, target);
+      disk.force(directory);
+      LOG.warn("the condemned state is kept in {}; delete it when you have examined it", target);
+    } catch (IOException e) {
+      LOG.error("the condemned state cannot be kept in {}", directory, e);
+    }
+  }
+
+  private static long appliedIndexOf(Path file) {
+    if (!Files.exists(file)) {
+      // A crash has interrupted the deletion of this generation.
+      return 0;
+    }
+    try (SqliteReader reader = SqliteReader.open(file);
+        Statement statement = reader.connection().createStatement();
+        ResultSet row = statement.executeQuery("SELECT applied_index FROM sqlite_lockstep_state")) {
+      return row.next() ? row.getLong(1) : UNREADABLE;
+    } catch (SQLException e) {
+      LOG.warn("the condemned state in {} cannot be read: {}", file, e.getMessage());
+      return UNREADABLE;
+    }
+  }
+
+  /**
+   * Deletes kept states, the oldest first, until the disk has room for the node's new state.
+   * Deletes none if that would not be enough, and never a note.
+   */
+  public void makeRoom(long bytes) throws IOException {
+    List<Path> kept = StateDirectory.numberedIn(directory);
+    long keptBytes = 0;
+    for (Path one : kept) {
+      keptBytes += bytesOf(one);
+    }
+    if (keptBytes == 0 || !hasRoom(bytes - keptBytes)) {
+      return;
+    }
+    for (Path one : kept) {
+      if (!hasRoom(bytes)) {
+        LOG.warn("the condemned state in {} is deleted: the new state needs its room", one);
+        for (Path file : databaseFilesOf(one)) {
+          disk.delete(file);
+        }
+      }
+    }
+  }
+
+  private boolean hasRoom(long bytes) throws IOException {
+    try {
+      DiskSpace.require(disk, directory, bytes, "the new state");
+      return true;
+    } catch (DiskFullException e) {
+      return false;
+    }
+  }
+
+  /** Adds the newest note to a node's status, with the state's file if that is still there. */
+  public void describe(Map<String, String> values) {
+    try {
+      List<Path> kept = StateDirectory.numberedIn(directory);
+      long bytes = kept.stream().mapToLong(CondemnedStates::bytesOf).sum();
+      values.put("condemned.bytes", String.valueOf(bytes));
+      List<Path> generations = StateDirectory.numberedIn(state);
+      if (!generations.isEmpty() && Files.exists(last(generations).resolve(NOTE))) {
+        // This state is not replaced yet.
+        values.putAll(noteOf(last(generations)));
+      } else if (!kept.isEmpty()) {
+        Path file = last(kept).resolve(StateDirectory.FILE);
+        values.put("condemned.directory", last(kept).toString());
+        values.put("condemned.file", Files.exists(file) ? file.toString() : "");
+        values.putAll(noteOf(last(kept)));
+      }
+    } catch (IOException e) {
+      LOG.debug("the condemned states in {} cannot be listed", directory, e);
+    }
+  }
+
+  private static Map<String, String> noteOf(Path generation) {
+    Map<String, String> values = new TreeMap<>();
+    try {
+      Properties note = new Properties();
+      note.load(new StringReader(Files.readString(generation.resolve(NOTE))));
+      note.stringPropertyNames().forEach(name -> values.put(name, note.getProperty(name)));
+    } catch (IOException | IllegalArgumentException e) {
+      LOG.debug("{} has no note", generation, e);
+    }
+    return values;
+  }
+
+  private static long bytesOf(Path generation) {
+    return databaseFilesOf(generation).stream().mapToLong(file -> file.toFile().length()).sum();
+  }
+
+  /** The database comes first: without its WAL it would pass for an earlier state. */
+  private static List<Path> databaseFilesOf(Path generation) {
+    return List.of(
+        generation.resolve(StateDirectory.FILE),
+        generation.resolve(StateDirectory.FILE + "-wal"),
+        generation.resolve(StateDirectory.FILE + "-shm"));
+  }
+
+  private static Path last(List<Path> directories) throws IOException {
+    if (directories.isEmpty()) {
+      throw new IOException("there is no state");
+    }
+    return directories.get(directories.size() - 1);
+  }
+}

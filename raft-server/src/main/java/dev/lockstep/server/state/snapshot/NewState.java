@@ -1,0 +1,111 @@
+package dev.lockstep.server.state.snapshot;
+
+import dev.lockstep.server.command.Digest;
+import dev.lockstep.server.disk.FileOperations;
+import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.NewerFormatException;
+import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.server.state.StateException;
+import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.sql.connection.SqliteWriter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+
+/**
+ * Makes a database file the first state of a new cluster. What belonged to a former cluster is not
+ * taken over: its members, the sessions of its clients and their locks.
+ */
+public final class NewState {
+  /**
+   * The term of the state, whatever the former cluster's was: a new cluster's terms begin with 1.
+   */
+  private static final long FIRST_TERM = 1;
+
+  private static final List<String> NOT_TAKEN_OVER =
+      List.of("sqlite_lockstep_session", "sqlite_lockstep_lock", "sqlite_lockstep_member");
+
+  private NewState() {}
+
+  /**
+   * Changes the file, which nobody else uses, and gives it the form of a snapshot.
+   *
+   * @param directory holds the file under the name of {@link StateCopy#fileIn} and nothing else
+   * @throws NewerFormatException if it is a state that a newer version has made
+   */
+  public static StateCopy found(Path directory, StateOptions options)
+      throws IOException, SQLException {
+    Path file = StateCopy.fileIn(directory);
+    if (isState(file)) {
+      rename(file, options);
+    } else {
+      StateConnection.create(file, options.clusterId(), options.database());
+      try (StateConnection connection = StateConnection.open(file, options)) {
+        String table = connection.referringToShadowTable();
+        if (table != null) {
+          throw new StateException(
+              "table "
+                  + table
+                  + " refers to one behind a virtual table; that makes the virtual table fail");
+        }
+        // A snapshot is of an entry, and the first one has index 1.
+        connection.writeApplied(new AppliedState(1, FIRST_TERM, 0, Digest.ZERO));
+      }
+    }
+    return StateCopy.complete(directory, options, new FileOperations());
+  }
+
+  private static void rename(Path file, StateOptions options) throws SQLException {
+    try (SqliteWriter writer = SqliteWriter.open(file);
+        Statement statement = writer.connection().createStatement()) {
+      checkFormat(statement, options);
+      statement.execute("BEGIN IMMEDIATE");
+      for (String table : NOT_TAKEN_OVER) {
+        if (hasTable(statement, table)) {
+          statement.execute("DELETE FROM " + table);
+        }
+      }
+      try (PreparedStatement row =
+          writer
+              .connection()
+              .prepareStatement(
+                  "UPDATE sqlite_lockstep_state SET cluster = ?, name = ?,"
+                      + " cluster_id = '', members_index = 0,"
+                      + " applied_index = max(applied_index, 1), applied_term = ?")) {
+        row.setString(1, options.clusterId());
+        row.setString(2, options.database());
+        row.setLong(3, FIRST_TERM);
+        row.execute();
+      }
+      statement.execute("COMMIT");
+    }
+  }
+
+  private static void checkFormat(Statement statement, StateOptions options) throws SQLException {
+    try (ResultSet row = statement.executeQuery("SELECT format FROM sqlite_lockstep_state")) {
+      if (row.next()) {
+        NewerFormatException.check("the state in it", row.getInt(1), options.formatMax());
+      }
+    }
+  }
+
+  /** Whether the file has Lockstep's tables, and not the user's alone. */
+  public static boolean isState(Path file) throws SQLException {
+    try (java.sql.Connection connection =
+            java.sql.DriverManager.getConnection("jdbc:sqlite:" + file);
+        Statement statement = connection.createStatement()) {
+      return hasTable(statement, "sqlite_lockstep_state");
+    }
+  }
+
+  private static boolean hasTable(Statement statement, String name) throws SQLException {
+    try (ResultSet table =
+        statement.executeQuery("SELECT 1 FROM sqlite_schema WHERE name = '" + name + "'")) {
+      return table.next();
+    }
+  }
+}

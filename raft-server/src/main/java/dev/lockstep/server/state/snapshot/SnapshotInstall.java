@@ -1,0 +1,81 @@
+package dev.lockstep.server.state.snapshot;
+
+import dev.lockstep.server.disk.FileOperations;
+import dev.lockstep.server.disk.TransferThrottle;
+import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.server.state.StateDirectory;
+import dev.lockstep.server.state.StateException;
+import dev.lockstep.server.state.StateOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+
+/** Makes the state of a snapshot the next generation of the state's files. */
+public final class SnapshotInstall {
+  private final StateOptions options;
+  private final FileOperations disk;
+  private final SnapshotManifest manifest;
+  private final TransferThrottle pace;
+
+  public SnapshotInstall(
+      StateOptions options, FileOperations disk, SnapshotManifest manifest, TransferThrottle pace) {
+    this.options = options;
+    this.disk = disk;
+    this.manifest = manifest;
+    this.pace = pace;
+  }
+
+  /**
+   * Compares what the snapshot says of itself with what is expected.
+   *
+   * @param index the last entry that the log says the snapshot holds; its own may be smaller,
+   *     because the state machine does not see the engine's entries
+   */
+  public void check(long index, long term) {
+    check();
+    AppliedState state = manifest.state();
+    if (state.index() > index || state.term() > term) {
+      throw new StateException(
+          "the snapshot holds index "
+              + state.index()
+              + " of term "
+              + state.term()
+              + ", the log says index "
+              + index
+              + " of term "
+              + term);
+    }
+  }
+
+  /** Whether it is of this database. */
+  public void check() {
+    expect("cluster", manifest.clusterId(), options.clusterId());
+    expect("database", manifest.database(), options.database());
+  }
+
+  private static void expect(String what, String found, String expected) {
+    if (!found.equals(expected)) {
+      throw new StateException(
+          "the snapshot belongs to " + what + " " + found + ", not to " + what + " " + expected);
+    }
+  }
+
+  /** Copies the snapshot; the state changes only if the copy is whole and is what it should be. */
+  public void run(Path snapshot, StateDirectory directory) throws IOException {
+    directory.install(
+        target -> {
+          disk.copy(snapshot.resolve(StateDirectory.FILE), target, pace);
+          manifest.content().check(target);
+          try (StateConnection connection = StateConnection.open(target, options)) {
+            AppliedState found = connection.readApplied();
+            if (!found.equals(manifest.state())) {
+              throw new StateException(
+                  "the snapshot's file holds " + found + ", its manifest says " + manifest.state());
+            }
+          } catch (SQLException e) {
+            throw new StateException("the snapshot's file cannot be read: " + e.getMessage(), e);
+          }
+        });
+  }
+}

@@ -1,0 +1,639 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.CommandResult.Cause;
+import dev.lockstep.server.command.CommandResult.Failed;
+import dev.lockstep.server.command.Digest;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.server.execute.RowSink;
+import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.server.lock.LockManager;
+import dev.lockstep.server.lock.LockRequest;
+import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.server.transaction.TransactionState.Phase;
+import dev.lockstep.sql.connection.QueryMemory;
+import dev.lockstep.sql.rows.KeyRange;
+import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.statement.RowLock;
+import java.sql.SQLException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/**
+ * A transaction on the leader, before its commit is applied. A query that needs none of the
+ * transaction's own writes runs on a snapshot ({@link ReadView}); any other step runs on the writer
+ * ({@link StepExecutor}).
+ *
+ * <p>Each request of the client stands between {@link #beginRequest} and {@link #endRequest}. Steps
+ * and the commit block on SQLite, but not on locks: they throw {@link LockWaitException}. {@link
+ * #cancel}, {@link #rollback} and {@link #committed} are for any thread; the other methods for one
+ * thread at a time.
+ */
+public final class ActiveTransaction {
+  /** The answer to a step for which open transactions leave no memory. It may be tried again. */
+  public static final Failed NO_ROOM = ExecutedSteps.NO_ROOM;
+
+  private static final StepResult CANCELLED =
+      new StepResult(new Failed(Cause.STATEMENT, "57014", "the statement was cancelled"), null);
+
+  /** A snapshot that is not used for so long is given back, if snapshots are scarce. */
+  private static final long SNAPSHOT_IDLE_MILLIS = 1_000;
+
+  private final TransactionContext context;
+  private final TransactionStart start;
+  private final TransactionLimits limits;
+  private final TransactionState state;
+  private final ExecutedSteps steps;
+  private final TransactionLocks locks;
+  private final LongWork longWork;
+  private final ReadView view;
+  private final WriterSession session;
+  private final SequenceReservations numbers;
+  private final StepExecutor executor;
+  private final Committer committer;
+
+  /** For the rows of the next step; null if it has no results of any size. */
+  private Supplier<RowSink> sinks;
+
+  private QueryMemory room = QueryMemory.UNCOUNTED;
+  private StepCost cost = StepCost.NONE;
+
+  /** Whether a read index was applied between its beginning and its first step. */
+  private boolean fresh;
+
+  private volatile boolean confinedToSnapshot;
+  private volatile boolean inRequest;
+
+  /** What the registry does for one transaction. */
+  interface Host {
+    /** Takes so many bytes in all of the node's memory for steps; false if others hold too much. */
+    boolean takeRoom(long id, long bytes);
+
+    void ended(long id);
+  }
+
+  ActiveTransaction(
+      TransactionContext context,
+      Host host,
+      long id,
+      TransactionStart start,
+      TransactionLimits limits,
+      long budgetMillis) {
+    this.context = context;
+    this.start = start;
+    this.limits = limits;
+    this.state = new TransactionState(context.nanoTime, () -> release(host));
+    this.steps = new ExecutedSteps(limits, bytes -> host.takeRoom(id, bytes));
+    this.locks = new TransactionLocks(context, id, start.mode());
+    this.longWork = new LongWork(context, start.session(), state, locks, budgetMillis);
+    this.view = new ReadView(context, start, state, steps, locks);
+    this.session = new WriterSession(context, start, state, steps, locks, longWork);
+    this.numbers = new SequenceReservations(steps, session, longWork);
+    this.executor = new StepExecutor(context, steps, locks, session, numbers, limits);
+    this.committer = new Committer(context, start, state, steps, locks, longWork, session);
+  }
+
+  private void release(Host host) {
+    host.ended(locks.owner().id());
+    context.keys.release(locks.owner());
+    locks.close();
+    interrupt();
+    view.dropSnapshot();
+    context.writer.abandon(session);
+    committer.forget();
+    if (!inRequest) {
+      steps.drop();
+    }
+  }
+
+  // ---- requests
+
+  /** A request of the client begins. {@link #endRequest} must follow, also if this throws. */
+  public void beginRequest() throws TransactionLostException {
+    inRequest = true;
+    state.beginRequest();
+    locks.owner().setBusy();
+  }
+
+  /** The request is over, whatever came of it. Idempotent; never blocks. */
+  public void endRequest() {
+    cost = StepCost.NONE;
+    locks.setResuming(false);
+    state.endRequest();
+    if (state.phase() == Phase.IDLE) {
+      locks.setIdle();
+    }
+    inRequest = false;
+    if (state.isOver()) {
+      steps.drop();
+      // It may have drawn keys after its end.
+      context.keys.release(locks.owner());
+    }
+  }
+
+  /** The steps of this request were taken at another leader, and get their locks at once. */
+  public void resume() {
+    locks.setResuming(true);
+  }
+
+  /**
+   * A wait for a lock has ended.
+   *
+   * @throws RowLockedException if the client is to ask for the row again
+   */
+  public void waited(LockRequest.Outcome outcome)
+      throws TransactionLostException, RowLockedException {
+    state.check();
+    locks.owner().setBusy();
+    if (outcome == LockRequest.Outcome.ASK_AGAIN) {
+      throw new RowLockedException(true);
+    }
+    if (outcome == LockRequest.Outcome.DEADLOCK) {
+      throw state.lose(
+          new TransactionLostException(
+              "40P01", "deadlock: two transactions wait for rows that the other one has locked"));
+    }
+  }
+
+  /** Waits for a read index to be applied. */
+  public interface ReadIndex<E extends Exception> {
+    /** Returns whether that has taken time. */
+    boolean await() throws E;
+  }
+
+  /** To be called before a step. A first query sees all that was committed when it came. */
+  public <E extends Exception> void refresh(List<StatementCommand> step, ReadIndex<E> readIndex)
+      throws E {
+    if (!fresh && steps.count() == 0 && StepRanges.arePlainQueries(step)) {
+      state.setWaitType(TransactionCounters.READ_INDEX);
+      try {
+        if (readIndex.await()) {
+          context.counters.countWait(TransactionCounters.READ_INDEX);
+        }
+      } finally {
+        state.setWaitType(null);
+      }
+      view.dropSnapshot();
+      fresh = true;
+    }
+  }
+
+  /** Says what the statements of the next step may take. */
+  public void expect(StepCost next) {
+    cost = next;
+    committer.note(next);
+    if (next.mayHang()) {
+      longWork.noteMayHang();
+    }
+  }
+
+  /** The client allows so much time for a request: so long others may have to wait for it. */
+  public void allow(int millis) {
+    longWork.budget().allow(millis);
+  }
+
+  /**
+   * Lets a step of one statement return more than fits an answer, unless a lower limit is set. Its
+   * result then has the columns only. To be called before the first step.
+   *
+   * @param sinkOfStep where the rows go, by the number of the step; asked once in each such step.
+   *     Where it gives null, the step fails as too large
+   */
+  public void allowAnySize(IntFunction<RowSink> sinkOfStep) {
+    if (limits.resultBytesMax() == TransactionLimits.RESULT_BYTES_MAX) {
+      sinks = () -> sinkOfStep.apply(steps.count());
+    }
+  }
+
+  /** The memory that its queries on a snapshot may take from now on. */
+  public void setRoom(QueryMemory newRoom) {
+    room = newRoom;
+  }
+
+  public QueryMemory room() {
+    return room;
+  }
+
+  // ---- steps
+
+  /**
+   * Runs the statements of a step: all take effect, or none and the result says why; then the
+   * transaction goes on without them.
+   *
+   * @throws TransactionLostException if what the transaction has read has changed, its time is
+   *     over, or this node does not lead any more
+   */
+  public StepResult step(List<StatementCommand> statements)
+      throws TransactionLostException, LockWaitException {
+    return step(statements, false, this::runAnywhere);
+  }
+
+  /** As {@link #step}, of a query that is a step only if it fails. */
+  public StepResult stepIfFailing(List<StatementCommand> query)
+      throws TransactionLostException, LockWaitException {
+    return step(query, true, this::runAnywhere);
+  }
+
+  /** As {@link #step}, of an INSERT whose keys the leader draws. */
+  public StepResult step(KeyedStep insert) throws TransactionLostException, LockWaitException {
+    return step(
+        insert.atItsLargest(),
+        false,
+        step -> {
+          StepRanges withoutKeys = rangesOf(insert.withoutKeys());
+          return onWriter(step, () -> executor.runKeyed(step, insert, withoutKeys));
+        });
+  }
+
+  /**
+   * As {@link #step}, of a query with FOR UPDATE.
+   *
+   * @throws RowLockedException if another transaction has a row; then this is no step
+   */
+  public StepResult stepLocking(StatementCommand query, RowLock lock, RowChoice choice)
+      throws TransactionLostException, LockWaitException, RowLockedException {
+    RowLockedException[] taken = new RowLockedException[1];
+    StepResult result =
+        step(
+            List.of(query),
+            false,
+            step -> {
+              LockingStep locking = new LockingStep(context, steps, locks, session, executor, lock);
+              NewStep small =
+                  new NewStep(step.ranges(), step.bytes(), false, new LargeResult(null), cost);
+              LockingStep.End end = onWriter(step, () -> locking.run(small, choice));
+              taken[0] = end.taken();
+              if (end.taken() == null && end.result().seen() != null) {
+                steps.noteLocking();
+              }
+              return end.result();
+            });
+    if (taken[0] != null) {
+      throw taken[0];
+    }
+    return result;
+  }
+
+  /** The last step was a query that replicas may answer differently; see {@link LeaderSteps}. */
+  public void keepLastStepFromReplicas() {
+    committer.leaderSteps().add(steps.count() - 1);
+  }
+
+  private interface Runner {
+    StepResult run(NewStep step)
+        throws TransactionLostException, LockWaitException, Interrupted, SQLException;
+  }
+
+  private StepResult step(List<StatementCommand> statements, boolean ifFailing, Runner runner)
+      throws TransactionLostException, LockWaitException {
+    state.check();
+    locks.admit(statements.get(0).call().sql());
+    int bytes;
+    try {
+      bytes = ExecutedSteps.bytesOf(new Step(statements, Digest.ZERO));
+    } catch (ProtocolException e) {
+      return new StepResult(
+          ExecutedSteps.tooLarge("the request is too large: " + e.getMessage()), null);
+    }
+    Failed refusal = steps.admit(bytes);
+    if (refusal != null) {
+      return new StepResult(refusal, null);
+    }
+    try {
+      return runner.run(
+          new NewStep(rangesOf(statements), bytes, ifFailing, new LargeResult(sinks), cost));
+    } catch (Interrupted e) {
+      state.check();
+      return CANCELLED;
+    } catch (SQLException e) {
+      throw state.lose(TransactionLostException.of(ReplicaFault.of(e)));
+    }
+  }
+
+  private StepRanges rangesOf(List<StatementCommand> statements) throws SQLException {
+    // The analyzer knows the committed schema only.
+    return StepRanges.of(
+        statements, steps.definesSchema() ? sql -> StatementRanges.OPAQUE : context::rangesOf);
+  }
+
+  private StepResult runAnywhere(NewStep step)
+      throws TransactionLostException, LockWaitException, Interrupted {
+    if (StepRanges.arePlainQueries(step.statements()) && (steps.onlyPlainReads() || isShort())) {
+      List<KeyRange> reads = step.ranges().reads();
+      StepResult result =
+          steps.neededBy(reads, steps.count(), Set.of()).isEmpty()
+              ? view.run(step, reads, limits, room)
+              : null;
+      if (result != null) {
+        return result;
+      }
+    }
+    return onWriter(step, () -> executor.run(step));
+  }
+
+  /** Whether ranges can tell which of its steps another one needs. */
+  private boolean isShort() {
+    session.becomeLongIfCostly();
+    if (numbers.takesAnyAsRow()
+        || !start.foreignKeys()
+        || locks.profile().needsFullReplay()
+        || (steps.wrote() && session.hasOldSchema())) {
+      session.becomeLong();
+    }
+    return !session.isLong();
+  }
+
+  private <T> T onWriter(NewStep step, WriterSession.Work<T> work)
+      throws TransactionLostException, LockWaitException, Interrupted {
+    if (isShort() && step.ranges().hasHiddenEffects()) {
+      session.becomeLong();
+    }
+    try {
+      return session.run(step.statements(), work);
+    } catch (TransactionLostException e) {
+      if (step.ranges().writes() && e.sqlState().equals("40001")) {
+        // The next attempt should take an update lock on what this one has lost.
+        locks.learnFromLoss(step.ranges().coarseChanges());
+      }
+      throw e;
+    } finally {
+      if (session.isLong() || view.isFrozen()) {
+        view.dropSnapshot();
+      }
+    }
+  }
+
+  /**
+   * Runs a query whose answer may differ from node to node, such as page numbers, after the writes
+   * so far. It is no step: the commit does not depend on it.
+   */
+  public CommandResult ask(List<StatementCommand> query)
+      throws TransactionLostException, LockWaitException {
+    locks.admit(query.get(0).call().sql());
+    try {
+      return inOwnState(
+          query, () -> context.writer.runner().runStep(query, session.script().aside()));
+    } catch (Interrupted e) {
+      return CANCELLED.result();
+    }
+  }
+
+  /** Does work on the writer where it sees all that the transaction has written. */
+  <T> T inOwnState(List<StatementCommand> statements, WriterSession.Work<T> work)
+      throws TransactionLostException, LockWaitException, Interrupted {
+    state.check();
+    return session.run(
+        statements,
+        () -> {
+          if (steps.onlyPlainReads()) {
+            session.beginAnew();
+          } else {
+            session.validate();
+            session.replay(steps.neededBy(List.of(KeyRange.EVERYTHING), steps.count(), Set.of()));
+          }
+          return work.run();
+        });
+  }
+
+  /** The schema as the transaction sees it. */
+  public TransactionSchema schema() {
+    return new TransactionSchema(this, context.writer);
+  }
+
+  /** Runs all further steps on its snapshot. The caller lets only plain queries follow. */
+  public void confineToSnapshot() {
+    confinedToSnapshot = true;
+    view.freeze();
+  }
+
+  public boolean isConfinedToSnapshot() {
+    return confinedToSnapshot;
+  }
+
+  /** Whether these statements and all steps before them are plain queries. */
+  public boolean mayGoToSnapshot(List<StatementCommand> statements) {
+    return steps.onlyPlainReads() && StepRanges.arePlainQueries(statements);
+  }
+
+  public SequenceReservations numbers() {
+    return numbers;
+  }
+
+  /** Whether it runs all its steps on the writer. */
+  public boolean isLong() {
+    return session.isLong();
+  }
+
+  /** Whether one of its statements was DDL. */
+  public boolean definesSchema() {
+    return steps.definesSchema();
+  }
+
+  /** Bytes of the rows that a statement may return. */
+  public int resultBytesMax() {
+    return limits.resultBytesMax();
+  }
+
+  /** The client reads on in a result, so the transaction is not idle. For any thread. */
+  public void used() {
+    state.touch();
+  }
+
+  /** Interrupts a running step, which then fails with SQLSTATE 57014. */
+  public void cancel() {
+    state.cancel();
+    interrupt();
+  }
+
+  private void interrupt() {
+    longWork.release();
+    context.writer.lock().interrupt(longWork);
+    view.interrupt();
+  }
+
+  // ---- the end
+
+  /** Whether the commit needs an entry of the log, and so a session. */
+  public boolean hasWritten() {
+    return !steps.onlyPlainReads();
+  }
+
+  /**
+   * Whether all that it has read is of one state that was current after it began. If not, and it
+   * has not {@link #hasWritten}, the caller of {@link #commit} first waits for a read index.
+   */
+  public boolean hasReadOneState() {
+    return !hasWritten() && (fresh || steps.count() == 0);
+  }
+
+  /** Whether other transactions wait for its locks. */
+  public boolean isWaitedFor() {
+    return locks.areWaitedFor();
+  }
+
+  /**
+   * Commits. A transaction that has not {@link #hasWritten} is over by this call. For another one
+   * its command is proposed; the caller calls {@link #committed} when the proposal has ended,
+   * whatever came of it.
+   *
+   * @param committing the session that commits; the one the transaction began with, unless that was
+   *     {@link SessionId#NONE}
+   * @return whether a command was made and given to the proposer
+   */
+  public boolean commit(SessionId committing, long sequence, Proposer proposer)
+      throws TransactionLostException, LockWaitException {
+    state.check();
+    try {
+      if (!hasWritten()) {
+        view.certify(hasReadOneState(), room);
+        state.end(null);
+        return false;
+      }
+      if (!start.session().isNone() && !committing.equals(start.session())) {
+        throw state.lose(
+            new TransactionLostException(
+                "25000", "the transaction began with another session than it is committed with"));
+      }
+      view.dropSnapshot();
+      committer.commit(committing, sequence, proposer);
+      return true;
+    } catch (Interrupted e) {
+      state.check();
+      throw state.lose(new TransactionLostException("57014", "the commit was cancelled"));
+    } catch (SQLException e) {
+      throw state.lose(TransactionLostException.of(ReplicaFault.of(e)));
+    }
+  }
+
+  /** The command for the commit was applied, or failed: the transaction is over. Idempotent. */
+  public void committed() {
+    state.end(null);
+  }
+
+  /** Certification has refused its commit; to be called before {@link #committed}. */
+  public void refused() {
+    committer.refused();
+  }
+
+  /** Gives the transaction up, whatever its state. Idempotent; never blocks. */
+  public void rollback() {
+    state.end(null);
+  }
+
+  // ---- for the registry and for trials
+
+  /** Runs an autocommit write as the only step, with the log held. It takes no lock on rows. */
+  CommandResult tryOut(List<StatementCommand> write)
+      throws TransactionLostException, LockWaitException {
+    locks.admit(write.get(0).call().sql());
+    session.becomeLong();
+    try {
+      committer.holdLog(write);
+      NewStep step =
+          new NewStep(
+              StepRanges.of(write, sql -> StatementRanges.OPAQUE),
+              0,
+              false,
+              new LargeResult(null),
+              cost);
+      return session.run(
+          write,
+          () -> {
+            committer.beginTrial();
+            session.validate();
+            return executor.runLocked(step, step.ranges(), List.of(), new BitSet(0)).result();
+          });
+    } catch (Interrupted e) {
+      state.check();
+      return CANCELLED.result();
+    } catch (SQLException e) {
+      throw state.lose(TransactionLostException.of(ReplicaFault.of(e)));
+    }
+  }
+
+  long operations() {
+    return steps.operations();
+  }
+
+  TransactionState state() {
+    return state;
+  }
+
+  LongWork longWork() {
+    return longWork;
+  }
+
+  Committer committer() {
+    return committer;
+  }
+
+  /** Ends the transaction if its time is over, and looks after what it keeps from others. */
+  void sweep(long now) {
+    LockManager.Wait wait = context.locks.waitOf(locks.owner());
+    Phase phase = state.phase();
+    if (phase == Phase.COMMITTING) {
+      return;
+    }
+    if (wait != null && isOver(now, wait.sinceNanos(), limits.turnMillisMax())) {
+      state.end(
+          new TransactionLostException(
+              "55P03",
+              "the transaction waited for its turn for more than "
+                  + limits.turnMillisMax()
+                  + " ms: other transactions take too long"));
+    } else if (phase == Phase.IDLE && isOver(now, state.activeNanos(), limits.idleMillisMax())) {
+      state.end(
+          new TransactionLostException(
+              "25P03", "the transaction was idle for more than " + limits.idleMillisMax() + " ms"));
+    } else if (isOver(now, state.beganNanos(), limits.totalMillisMax())) {
+      state.end(
+          new TransactionLostException(
+              "25P04", "the transaction took more than " + limits.totalMillisMax() + " ms"));
+    } else if (!confinedToSnapshot
+        && context.readers.areScarce()
+        && isOver(now, state.activeNanos(), SNAPSHOT_IDLE_MILLIS)) {
+      view.dropSnapshot();
+    }
+    longWork.look();
+  }
+
+  private static boolean isOver(long now, long since, long millisMax) {
+    return now - since > TimeUnit.MILLISECONDS.toNanos(millisMax);
+  }
+
+  TransactionView view(long now) {
+    LockManager.Wait wait = context.locks.waitOf(locks.owner());
+    String waitType = wait != null ? wait.mode().waitType() : state.waitType();
+    Phase phase = state.phase();
+    String name =
+        phase == Phase.COMMITTING
+            ? "committing"
+            : waitType != null
+                ? "waiting"
+                : locks.owner().wasRevoked()
+                    ? "lent"
+                    : phase == Phase.IDLE && steps.count() == 0 ? "new" : "active";
+    return new TransactionView(
+        start.session(),
+        start.mode().name().toLowerCase(Locale.ROOT),
+        name,
+        TimeUnit.NANOSECONDS.toMillis(now - state.beganNanos()),
+        phase == Phase.IDLE ? TimeUnit.NANOSECONDS.toMillis(now - state.activeNanos()) : 0,
+        steps.count(),
+        hasWritten(),
+        locks.owner().id(),
+        wait == null ? null : wait.blockerId(),
+        wait == null ? null : wait.resource(),
+        waitType);
+  }
+}

@@ -1,0 +1,303 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.CommandResult.Cause;
+import dev.lockstep.server.command.CommandResult.Failed;
+import dev.lockstep.server.command.TransactionCommand.Step;
+import dev.lockstep.server.execute.ScriptContext;
+import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.sql.rows.KeyRange;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongPredicate;
+
+/**
+ * The steps of an open transaction: what kind they are, how they depend on each other, and whether
+ * there is room for another. The thread that works on the transaction adds them; any thread may ask
+ * what kind and how many.
+ */
+final class ExecutedSteps {
+  /** The answer to a step for which open transactions leave no memory. It may be tried again. */
+  static final Failed NO_ROOM =
+      new Failed(
+          Cause.STATEMENT,
+          "53200",
+          "open transactions keep too many large statements in memory at the moment");
+
+  /** A script up to this size is not counted with those of others. */
+  private static final int SMALL_BYTES = 16 << 10;
+
+  /** Memory is taken for so much more than a step needs, not for each of them. */
+  private static final int ROOM_BYTES = 64 << 10;
+
+  private final TransactionLimits limits;
+  private final LongPredicate takeRoom;
+
+  private volatile List<ExecutedStep> steps = new ArrayList<>();
+  private volatile int count;
+  private int bytes;
+
+  /** What the steps may come to before more memory is taken for them. */
+  private long roomBytes = SMALL_BYTES;
+
+  private volatile boolean wrote;
+  private volatile boolean onlyPlainReads = true;
+  private volatile boolean definesSchema;
+  private final Set<String> appendedTables = new HashSet<>(0);
+  private int nextStatement;
+  private long validAt;
+  private long processorNanos;
+  private long operations;
+
+  /**
+   * @param takeRoom takes so many bytes in all of the node's memory for steps, if it has them
+   */
+  ExecutedSteps(TransactionLimits limits, LongPredicate takeRoom) {
+    this.limits = limits;
+    this.takeRoom = takeRoom;
+  }
+
+  /**
+   * What a step takes in the log.
+   *
+   * @throws dev.lockstep.protocol.ProtocolException if it is larger than an entry
+   */
+  static int bytesOf(Step step) {
+    return WireWriter.sizeOf(step::encode, Command.BYTES_MAX);
+  }
+
+  static Failed tooLarge(String message) {
+    return new Failed(Cause.STATEMENT, "54000", message);
+  }
+
+  /** Makes room for another step; returns why there is none, or null. */
+  Failed admit(int stepBytes) {
+    if (steps.size() >= limits.stepsMax()) {
+      return tooLarge(
+          "a transaction has at most " + limits.stepsMax() + " requests: commit, or use batches");
+    }
+    if (stepBytes > limits.scriptBytesMax() - bytes) {
+      return tooLarge(
+          "the statements of a transaction take at most " + limits.scriptBytesMax() + " bytes");
+    }
+    long needed = (long) bytes + stepBytes;
+    if (needed > roomBytes) {
+      if (!takeRoom.test(needed + ROOM_BYTES)) {
+        return NO_ROOM;
+      }
+      roomBytes = needed + ROOM_BYTES;
+    }
+    return null;
+  }
+
+  /**
+   * @param statementsRun how many statements the script has run with this step
+   * @param cpuNanos the processor time that the step has taken
+   */
+  void add(ExecutedStep taken, int stepBytes, int statementsRun, long cpuNanos) {
+    steps.add(taken);
+    count = steps.size();
+    bytes += stepBytes;
+    nextStatement = statementsRun;
+    processorNanos += cpuNanos;
+    operations += taken.operations;
+    definesSchema |= ScriptContext.containsDefinition(taken.step.statements());
+    onlyPlainReads &= taken.isPlainQuery;
+    if (taken.writes()) {
+      wrote = true;
+      appendedTables.addAll(taken.ranges.appendedTables());
+    }
+  }
+
+  /**
+   * The steps that must run before another one: the writes with a change in its ranges, and all
+   * that those need.
+   *
+   * @param before how many steps come before it
+   * @param wholeTables tables of which it needs all writes
+   */
+  BitSet neededBy(List<KeyRange> reads, int before, Set<String> wholeTables) {
+    BitSet needs = new BitSet(0);
+    if (!wrote) {
+      return needs;
+    }
+    // A read of everything also sees changes(), which a write sets even if it changes no row.
+    boolean all = reads.contains(KeyRange.EVERYTHING);
+    for (int i = 0; i < before; i++) {
+      ExecutedStep earlier = steps.get(i);
+      if (all ? earlier.writes() : earlier.isSeenBy(reads) || earlier.changesTable(wholeTables)) {
+        needs.set(i);
+        needs.or(earlier.needs);
+      }
+    }
+    addForChosenRowids(needs, before);
+    return needs;
+  }
+
+  /** A rowid that SQLite chooses depends on all earlier writes to its table. */
+  private void addForChosenRowids(BitSet needs, int before) {
+    Set<String> tables = new HashSet<>(0);
+    while (!needs.isEmpty() && !appendedTables.isEmpty()) {
+      int known = tables.size();
+      needs.stream()
+          .forEach(i -> steps.get(i).changes.forEach(change -> tables.add(change.table())));
+      tables.retainAll(appendedTables);
+      if (tables.size() == known) {
+        return;
+      }
+      for (int i = 0; i < before; i++) {
+        if (steps.get(i).changesTable(tables)) {
+          needs.set(i);
+          needs.or(steps.get(i).needs);
+        }
+      }
+    }
+  }
+
+  /**
+   * The rowids that SQLite has chosen for steps, as far as another step may see them.
+   *
+   * @param needs the steps that it needs; null for all
+   */
+  List<KeyRange> tableEnds(BitSet needs, List<KeyRange> reads) {
+    List<KeyRange> ends = new ArrayList<>(0);
+    for (int i = 0; !appendedTables.isEmpty() && i < steps.size(); i++) {
+      if ((needs == null || needs.get(i)) && KeyRange.anyOverlap(steps.get(i).tableEnds, reads)) {
+        ends.addAll(steps.get(i).tableEnds);
+      }
+    }
+    return ends;
+  }
+
+  /** Whether SQLite may have chosen a rowid in this table for one of the steps. */
+  boolean hasAppendedTo(String table) {
+    return appendedTables.contains(table);
+  }
+
+  /**
+   * What others must not change if a step is to show the same: its reads, and the tables in which
+   * it may have seen a rowid that SQLite has chosen. That rowid follows the table's last row.
+   */
+  List<KeyRange> dependenciesOf(ExecutedStep step) {
+    if (appendedTables.isEmpty()) {
+      return step.reads;
+    }
+    List<KeyRange> ends = new ArrayList<>(0);
+    step.needs.stream().forEach(i -> ends.addAll(steps.get(i).tableEnds));
+    if (!step.tableEnds.isEmpty() && step.ranges.exposesRowids()) {
+      ends.addAll(step.tableEnds);
+    }
+    ends.replaceAll(KeyRange::withAnyRowid);
+    ends.addAll(step.reads);
+    return ends;
+  }
+
+  /** Whether one of these changes may make a step show something else. */
+  boolean areHitBy(List<KeyRange> changes) {
+    for (int i = 0; !changes.isEmpty() && i < steps.size(); i++) {
+      if (KeyRange.anyOverlap(dependenciesOf(steps.get(i)), changes)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** What all steps have changed. */
+  List<KeyRange> changes() {
+    List<KeyRange> changes = new ArrayList<>();
+    steps.forEach(step -> changes.addAll(step.changes));
+    return changes;
+  }
+
+  /** The latest applied index at which all steps are known to show what they have shown. */
+  long validAt() {
+    return validAt;
+  }
+
+  void setValidAt(long index) {
+    validAt = Math.max(validAt, index);
+  }
+
+  /** A step runs at this index, and nobody has tested it against later changes. */
+  void limitValidAt(long index) {
+    validAt = Math.min(validAt, index);
+  }
+
+  /** The number of the next statement in the script. */
+  int nextStatement() {
+    return nextStatement;
+  }
+
+  /** The processor time of their first runs. */
+  long processorNanos() {
+    return processorNanos;
+  }
+
+  /** SQLite's operations of those that have run on the writer. */
+  long operations() {
+    return operations;
+  }
+
+  /** A step has run again, and taken so many operations. */
+  void ranAgain(ExecutedStep step, long stepOperations) {
+    operations += stepOperations - step.operations;
+    step.operations = stepOperations;
+  }
+
+  /** A query has locked rows, so the commit goes through the log. */
+  void noteLocking() {
+    onlyPlainReads = false;
+  }
+
+  /** Gives their memory back. */
+  void drop() {
+    steps = new ArrayList<>();
+  }
+
+  List<ExecutedStep> list() {
+    return steps;
+  }
+
+  int count() {
+    return count;
+  }
+
+  int bytes() {
+    return bytes;
+  }
+
+  /** Whether one has tried to change something. */
+  boolean wrote() {
+    return wrote;
+  }
+
+  /** Whether all could run on a snapshot. */
+  boolean onlyPlainReads() {
+    return onlyPlainReads;
+  }
+
+  boolean definesSchema() {
+    return definesSchema;
+  }
+
+  /**
+   * The greatest key that the leader has drawn for the steps in a table; 0 if they have not written
+   * there, and -1 if they have written there in another way.
+   */
+  long greatestDrawnKey(String table) {
+    long greatest = 0;
+    for (ExecutedStep step : steps) {
+      if (step.changesTable(Set.of(table))) {
+        if (!table.equals(step.keyedTable)) {
+          return -1;
+        }
+        greatest = Math.max(greatest, step.lastKey);
+      }
+    }
+    return greatest;
+  }
+}

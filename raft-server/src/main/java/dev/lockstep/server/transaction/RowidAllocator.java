@@ -1,0 +1,116 @@
+package dev.lockstep.server.transaction;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * The generated keys that open transactions were given, so that nobody else gets them. A
+ * transaction that is alone gets the key that SQLite would choose. Safe for use by several threads.
+ */
+public final class RowidAllocator {
+  /** Greater keys are left to SQLite: a receipt has no room for them. */
+  public static final int KEY_BITS = 40;
+
+  /** So long after they have met a transaction, autocommit inserts go on drawing keys. */
+  private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private static final class Counter {
+    /** The greatest key of each open transaction. */
+    final Map<Object, Long> open = new HashMap<>();
+
+    /** That of an autocommit insert, which may still be on its way; 0 if there was none. */
+    long proposed;
+
+    /** When an autocommit insert last came while a transaction had keys. */
+    long metNanos;
+
+    long greatest(Object except) {
+      long greatest = proposed;
+      for (Map.Entry<Object, Long> each : open.entrySet()) {
+        greatest = each.getKey() == except ? greatest : Math.max(greatest, each.getValue());
+      }
+      return greatest;
+    }
+  }
+
+  private final Map<String, Counter> counters = new ConcurrentHashMap<>();
+  private final LongSupplier nanoTime;
+
+  RowidAllocator(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
+  /** Whether SQLite may choose all keys at the moment. */
+  public boolean isEmpty() {
+    return counters.isEmpty();
+  }
+
+  /** Whether inserts into the table should draw their keys. */
+  public boolean has(String table) {
+    return counters.containsKey(table);
+  }
+
+  /**
+   * Draws keys for a step.
+   *
+   * @param stored the greatest key in the table, with the earlier steps of the transaction
+   * @return the first of them; 0 if they are left to SQLite
+   */
+  synchronized long draw(Object transaction, String table, long stored, int count) {
+    Counter counter = counters.get(table);
+    long last = counter == null ? stored : Math.max(stored, counter.greatest(transaction));
+    if (last < 0 || last >= (1L << KEY_BITS) - count) {
+      return 0;
+    }
+    keep(transaction, table, last + count);
+    return last + 1;
+  }
+
+  /** A transaction has keys up to this one. */
+  synchronized void keep(Object transaction, String table, long key) {
+    Counter counter = counters.computeIfAbsent(table, first -> new Counter());
+    counter.open.merge(transaction, key, Math::max);
+    if (counter.proposed > 0) {
+      counter.proposed = Math.max(counter.proposed, key);
+    }
+  }
+
+  /** Draws keys for an autocommit insert; returns the first, or 0 if they are left to SQLite. */
+  public synchronized long draw(String table, int count) {
+    Counter counter = counters.get(table);
+    if (counter == null) {
+      return 0;
+    }
+    if (!counter.open.isEmpty()) {
+      counter.metNanos = nanoTime.getAsLong();
+    }
+    counter.proposed = counter.greatest(null) + count;
+    return counter.proposed - count + 1;
+  }
+
+  /** Its keys are stored now, or free. */
+  synchronized void release(Object transaction) {
+    counters
+        .values()
+        .removeIf(
+            counter ->
+                counter.open.remove(transaction) != null
+                    && counter.open.isEmpty()
+                    && counter.proposed == 0);
+  }
+
+  /** Called now and then. */
+  synchronized void expire(long now) {
+    counters
+        .values()
+        .removeIf(counter -> counter.open.isEmpty() && now - counter.metNanos > LINGER_NANOS);
+  }
+
+  /** A table may be another one of the same name now. */
+  public synchronized void schemaChanged() {
+    counters.values().removeIf(counter -> counter.open.isEmpty());
+  }
+}

@@ -1,0 +1,79 @@
+package dev.lockstep.server.transaction;
+
+import dev.lockstep.server.apply.WriterAccess;
+import dev.lockstep.server.execute.Interrupted;
+import dev.lockstep.sql.analysis.SchemaDescriber;
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.statement.DescribedStatement;
+import java.sql.SQLException;
+import java.util.List;
+
+/** The schema as a transaction sees it, with its own DDL. For the thread that works on it. */
+public final class TransactionSchema {
+  private final WriterAccess access;
+  private final ActiveTransaction transaction;
+
+  TransactionSchema(ActiveTransaction transaction, WriterAccess access) {
+    this.access = access;
+    this.transaction = transaction;
+  }
+
+  /**
+   * What a text's statements do. Blocks like a step.
+   *
+   * @throws StatementException if a statement is wrong or refused; the transaction goes on
+   * @throws SQLException a fault of this node
+   */
+  public Analysis analyze(StatementAnalyzer analyzer, String sql)
+      throws TransactionLostException, LockWaitException, StatementException, SQLException {
+    return transaction.definesSchema()
+        ? inside(writer -> analyzer.analyzeWith(writer, sql))
+        : analyzer.analyze(sql);
+  }
+
+  /** The types of one statement of a text, as {@link #analyze} tells what it does. */
+  public DescribedStatement describe(StatementAnalyzer analyzer, String sql, int number)
+      throws TransactionLostException, LockWaitException, StatementException, SQLException {
+    if (!transaction.definesSchema()) {
+      return analyzer.describe(sql, number);
+    }
+    // The writer is not held while types are found.
+    try (SchemaDescriber describer = inside(writer -> analyzer.describerWith(writer, sql))) {
+      return describer.describe(number);
+    }
+  }
+
+  /** What is asked of the schema that the transaction has made. */
+  private interface Question<T> {
+    T ask(SqliteWriter writer) throws StatementException, SQLException;
+  }
+
+  private <T> T inside(Question<T> question)
+      throws TransactionLostException, LockWaitException, StatementException, SQLException {
+    StatementException[] refused = new StatementException[1];
+    T answer;
+    try {
+      answer =
+          transaction.inOwnState(
+              List.of(),
+              () -> {
+                try {
+                  return question.ask(access.connection().writer());
+                } catch (StatementException e) {
+                  refused[0] = e;
+                  return null;
+                }
+              });
+    } catch (Interrupted e) {
+      throw new StatementException(new SqlError("57014", 0, "the statement was cancelled"));
+    }
+    if (refused[0] != null) {
+      throw refused[0];
+    }
+    return answer;
+  }
+}

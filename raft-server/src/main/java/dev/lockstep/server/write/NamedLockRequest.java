@@ -1,0 +1,184 @@
+package dev.lockstep.server.write;
+
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.CommandResult.LockBusy;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * A request that takes or releases a named lock. While another session has the lock, it is tried
+ * again and again under the same sequence, of which the last try has effect only; no thread waits,
+ * and nothing is in the log meanwhile. A try that was proposed is waited for, whatever ends the
+ * request: it may have taken the lock, and then that is the answer. Safe for use by several
+ * threads.
+ */
+final class NamedLockRequest implements PendingWrite.Proposer {
+  static final Failure TAKES_LONG =
+      Failures.statement(
+          "54001", "a statement that uses a named lock must not take long: ask for the lock alone");
+
+  private final ServedDatabase database;
+  private final Proposals proposals;
+  private final NamedLockWaiters waits;
+  private final Request request;
+
+  /** Decides about a try that did not get into the log. */
+  private final PendingWrite.Proposer refusals;
+
+  /** The command, given whether it waits. */
+  private final Function<Boolean, byte[]> command;
+
+  private final long begun = System.nanoTime();
+
+  /** The lock that is waited for; null before the first try. */
+  private String name;
+
+  private boolean trying;
+
+  /** Whether to try again as soon as the try in progress has failed. */
+  private boolean again;
+
+  /** Whether the time is over, so that the next try is the last. */
+  private boolean last;
+
+  private Future<?> deadline;
+
+  NamedLockRequest(
+      ServedDatabase database,
+      Proposals proposals,
+      NamedLockWaiters waits,
+      Request request,
+      PendingWrite.Proposer refusals,
+      Function<Boolean, byte[]> command) {
+    this.database = database;
+    this.proposals = proposals;
+    this.waits = waits;
+    this.request = request;
+    this.refusals = refusals;
+    this.command = command;
+  }
+
+  /**
+   * Tries to take the lock.
+   *
+   * @return false if the request is over
+   */
+  boolean tryAgain() {
+    boolean waiting;
+    synchronized (this) {
+      if (trying) {
+        again = true;
+        return true;
+      }
+      trying = true;
+      again = false;
+      waiting = !last;
+    }
+    // What ends the request now, ends it when the try is decided.
+    if (!request.outcome().claim()) {
+      over();
+      return false;
+    }
+    Failure unavailable = database.unavailable();
+    if (unavailable != null) {
+      notDone(request, unavailable);
+      return false;
+    }
+    byte[] entry;
+    try {
+      entry = command.apply(waiting);
+    } catch (ProtocolException e) {
+      notDone(request, Failures.entryTooLarge(e.getMessage()));
+      return false;
+    }
+    return proposals.propose(request, entry, this);
+  }
+
+  @Override
+  public ServerMessage ended(ServerMessage answer) {
+    over();
+    return answer;
+  }
+
+  @Override
+  public void notDone(Request refused, Failure why) {
+    over();
+    refusals.notDone(refused, why);
+  }
+
+  /** Another session has the lock; or the statement does more than to ask for it. */
+  @Override
+  public void returned(Request tried, CommandResult why) {
+    if (!(why instanceof LockBusy busy)) {
+      notDone(tried, TAKES_LONG);
+      return;
+    }
+    Failure ended = request.outcome().takeBack(this::end);
+    if (ended != null) {
+      end(ended);
+      return;
+    }
+    boolean first;
+    boolean next;
+    synchronized (this) {
+      first = name == null;
+      name = busy.name();
+      trying = false;
+      next = again || last;
+    }
+    if (first) {
+      waits.add(busy.name(), this);
+      endAfter(busy.waitMillis());
+    }
+    if (next) {
+      tryAgain();
+    }
+  }
+
+  private void endAfter(long waitMillis) {
+    long left = waitMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
+    try {
+      Future<?> timer =
+          database.timer().schedule(this::lastTry, Math.max(0, left), TimeUnit.MILLISECONDS);
+      synchronized (this) {
+        deadline = timer;
+      }
+    } catch (RejectedExecutionException stopped) {
+      // The node has stopped; its connections are closed.
+    }
+  }
+
+  private void lastTry() {
+    synchronized (this) {
+      last = true;
+    }
+    tryAgain();
+  }
+
+  private void end(Failure why) {
+    over();
+    request.outcome().decide(why);
+  }
+
+  /** Gives back what the waiting has taken. */
+  private void over() {
+    String waitedFor;
+    synchronized (this) {
+      waitedFor = name;
+      if (deadline != null) {
+        deadline.cancel(false);
+      }
+    }
+    if (waitedFor != null) {
+      waits.remove(waitedFor, this);
+    }
+  }
+}

@@ -1,0 +1,224 @@
+package dev.lockstep.server.write;
+
+import dev.lockstep.protocol.Column;
+import dev.lockstep.protocol.NumberRange;
+import dev.lockstep.protocol.RowBatch;
+import dev.lockstep.protocol.RowReader;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.protocol.Values;
+import dev.lockstep.protocol.WireWriter;
+import dev.lockstep.server.command.CloseSession;
+import dev.lockstep.server.command.Command;
+import dev.lockstep.server.command.CommandProposal;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.ExecuteCommand;
+import dev.lockstep.server.command.OpenSession;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.command.StatementCommand.Kind;
+import dev.lockstep.server.command.StatementCommand.Rows;
+import dev.lockstep.server.execute.SchemaStamp;
+import dev.lockstep.server.log.LogFailure;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.program.StatementCost;
+import dev.lockstep.sql.standard.SequenceUpdate;
+import dev.lockstep.sql.statement.Analysis;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * Takes numbers of sequences for open transactions, by a write that is no part of them. So a number
+ * is durable before anybody sees it. The write has a session of its own and is never asked for
+ * again: if its answer is lost, the sequence has a gap. Safe for use by several threads.
+ */
+public final class SequenceAllocator {
+  /** The trigger digest of writes to sequences without triggers, made while the log is held. */
+  private static final int ANY_TRIGGERS = 0;
+
+  private final ServedDatabase database;
+  private final SequenceCache stock;
+
+  SequenceAllocator(ServedDatabase database, SequenceCache stock) {
+    this.database = database;
+    this.stock = stock;
+  }
+
+  /**
+   * What came of a draw.
+   *
+   * @param failure null unless the log has failed
+   */
+  private record Outcome(List<NumberRange> ranges, LogFailure failure) {}
+
+  /** Takes so many numbers if they are set aside already; else returns null. Does not block. */
+  public NumberRange drawAtOnce(String sequence, long count) {
+    return stock.take(sequence, count);
+  }
+
+  /**
+   * Takes so many numbers, and waits until the log has that.
+   *
+   * @return null if it is no sequence, has not so many left, or has triggers that may take long
+   */
+  public NumberRange draw(Request request, String sequence, long count) throws RefusedException {
+    database.requireLeader();
+    SchemaStamp schema = database.replica().access().schema();
+    if (!isPlainlyShort(sequence, schema)) {
+      return null;
+    }
+    long term = database.log().status().term();
+    CompletableFuture<Outcome> drawn = new CompletableFuture<>();
+    stock.take(
+        sequence,
+        count,
+        range -> drawn.complete(new Outcome(List.of(range), null)),
+        () -> {
+          var unused = take(term, Map.of(sequence, count), schema.triggerDigest(), drawn::complete);
+        });
+    Outcome outcome = request.await(drawn);
+    if (outcome.failure() == null) {
+      return outcome.ranges().isEmpty() ? null : outcome.ranges().get(0);
+    }
+    // Nothing of the transaction is in doubt: the client asks again.
+    throw new RefusedException(
+        outcome.failure().kind().outcomeUnknown()
+            ? Failures.notLeader(database.topology())
+            : Failures.of(outcome.failure(), database.topology()));
+  }
+
+  /** A draw gets no dry run, and nobody can end it once the log has it. */
+  private boolean isPlainlyShort(String sequence, SchemaStamp schema) throws RefusedException {
+    try {
+      Analysis analysis = database.analyzer().analyze(SequenceUpdate.ofRange(sequence));
+      StatementCost cost = analysis.statements().get(0).cost();
+      return analysis.schemaVersion() == schema.version()
+          && cost.loops() == StatementCost.Loops.NONE
+          && cost.pairwiseCalls() == null;
+    } catch (StatementException e) {
+      return false;
+    } catch (SQLException e) {
+      database.replica().readFailed(e);
+      throw new RefusedException(
+          Failures.unavailable("the analysis failed on this node: " + e.getMessage()));
+    }
+  }
+
+  /** The answer to a query that has got this number. */
+  public ServerMessage answer(SequenceUpdate.Query query, long number) {
+    WireWriter row = new WireWriter();
+    Values.writeInteger(row, number);
+    StatementResult.RowSet rows =
+        new StatementResult.RowSet(
+            false,
+            List.of(new Column(query.label(), "", "")),
+            new RowBatch(1, row.buffer(), 0, row.size()),
+            0);
+    return new ServerMessage.Executed(
+        database.replica().appliedIndex(),
+        false,
+        List.of(new StatementResult(new long[] {1}, rows)));
+  }
+
+  /**
+   * Proposes to take so many numbers of each sequence. The future has those that were taken, once
+   * no entry for it is left: that would wait for a long step, and all reads with it.
+   */
+  CompletableFuture<List<NumberRange>> take(long term, Map<String, Long> counts) {
+    CompletableFuture<List<NumberRange>> taken = new CompletableFuture<>();
+    return take(term, counts, ANY_TRIGGERS, outcome -> taken.complete(outcome.ranges()))
+        .thenCompose(ended -> taken);
+  }
+
+  private CompletableFuture<?> take(
+      long term, Map<String, Long> counts, int triggerDigest, Consumer<Outcome> done) {
+    List<Map.Entry<String, Long>> wanted = List.copyOf(counts.entrySet());
+    return write(
+        term,
+        triggerDigest,
+        wanted.stream()
+            .map(each -> update(SequenceUpdate.ofRange(each.getKey()), each.getValue()))
+            .toList(),
+        result -> done.accept(new Outcome(rangesOf(wanted, result), null)),
+        failure -> done.accept(new Outcome(List.of(), failure)));
+  }
+
+  private static List<NumberRange> rangesOf(
+      List<Map.Entry<String, Long>> wanted, CommandResult result) {
+    if (!(result instanceof CommandResult.Executed executed)) {
+      return List.of();
+    }
+    List<NumberRange> ranges = new ArrayList<>();
+    for (int i = 0; i < wanted.size(); i++) {
+      RowReader row = new RowReader(executed.results().get(i).rows().batch(), 2);
+      if (row.next()
+          && row.value(0) instanceof Long first
+          && row.value(1) instanceof Long increment) {
+        Map.Entry<String, Long> each = wanted.get(i);
+        ranges.add(new NumberRange(each.getKey(), first, increment, each.getValue()));
+      }
+    }
+    return ranges;
+  }
+
+  /** Proposes to give back the last numbers that were taken. If that fails, they are a gap. */
+  CompletableFuture<?> giveBack(long term, List<NumberRange> unused) {
+    return write(
+        term,
+        ANY_TRIGGERS,
+        unused.stream()
+            .map(
+                range ->
+                    update(
+                        SequenceUpdate.ofReturn(range.sequence()),
+                        range.first(),
+                        range.number(range.count()),
+                        range.increment()))
+            .toList(),
+        result -> {},
+        failure -> {});
+  }
+
+  private static StatementCommand update(String sql, Object... parameters) {
+    StatementCall call = new StatementCall(sql, List.<Object[]>of(parameters));
+    return new StatementCommand(call, Kind.CHANGE, Rows.RESULT, 0);
+  }
+
+  /** Returns the event that its entries have ended. The last may be refused before the others. */
+  private CompletableFuture<?> write(
+      long term,
+      int triggerDigest,
+      List<StatementCommand> updates,
+      Consumer<CommandResult> applied,
+      Consumer<LogFailure> failed) {
+    SessionId session = SessionId.random();
+    String name = database.name();
+    long now = database.clockMillis();
+    Command write =
+        new ExecuteCommand(name, session, 1, now, database.nextSeed(), false, updates)
+            .withTriggerDigest(triggerDigest);
+    propose(term, new OpenSession(name, session, now), result -> {}, failure -> {});
+    CompletableFuture<Object> written = new CompletableFuture<>();
+    CompletableFuture<Object> closed = new CompletableFuture<>();
+    propose(term, write, applied.andThen(written::complete), failed.andThen(written::complete));
+    propose(term, new CloseSession(name, session, now), closed::complete, closed::complete);
+    return CompletableFuture.allOf(written, closed);
+  }
+
+  private void propose(
+      long term, Command command, Consumer<CommandResult> applied, Consumer<LogFailure> failed) {
+    database
+        .log()
+        .propose(
+            term, CommandProposal.of(command, (result, index) -> applied.accept(result), failed));
+  }
+}

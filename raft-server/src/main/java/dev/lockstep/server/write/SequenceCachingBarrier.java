@@ -1,0 +1,187 @@
+package dev.lockstep.server.write;
+
+import dev.lockstep.protocol.NumberRange;
+import dev.lockstep.protocol.SessionId;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.ScriptContext;
+import dev.lockstep.server.log.Blocking;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.transaction.LogHold;
+import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.standard.SequenceUpdate;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds the log for transactions, and has a {@link SequenceCache} meanwhile. The first entry of a
+ * hold takes the numbers, and its last one gives back those that nobody has got. Between the two
+ * the log has at most the holder's commit, which leaves these sequences alone. Safe for use by
+ * several threads.
+ */
+final class SequenceCachingBarrier implements LogHold.Source {
+  private static final Logger LOG = LoggerFactory.getLogger(SequenceCachingBarrier.class);
+
+  /** After so long a request that has ended leaves its numbers a gap: the disk may be full. */
+  private static final long TAKE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private final ServedDatabase database;
+  private final WriteBarrier holds;
+  private final SequenceCache stock;
+  private final SequenceAllocator draws;
+
+  SequenceCachingBarrier(
+      ServedDatabase database, WriteBarrier holds, SequenceCache stock, SequenceAllocator draws) {
+    this.database = database;
+    this.holds = holds;
+    this.stock = stock;
+    this.draws = draws;
+  }
+
+  @Override
+  public LogHold hold(SessionId session, String sql, BooleanSupplier wanted, Runnable look) {
+    if (!stock.expect()) {
+      return null;
+    }
+    long term = database.log().status().term();
+    WriteBarrier.Hold hold = null;
+    try {
+      hold = holds.hold(session, sql, wanted, look);
+    } finally {
+      if (hold == null) {
+        stock.close();
+      }
+    }
+    return hold == null ? null : new Stocked(hold, term);
+  }
+
+  /** Those of the sequences that the statements may use as tables; all, if they have DDL. */
+  private Set<String> usedBy(List<StatementCommand> statements, Set<String> sequences) {
+    if (sequences.isEmpty() || ScriptContext.containsDefinition(statements)) {
+      return sequences;
+    }
+    SequenceUses uses = new SequenceUses(database.analyzer());
+    Set<String> texts = new HashSet<>();
+    Set<String> used = new HashSet<>();
+    try {
+      for (StatementCommand statement : statements) {
+        String sql = statement.call().sql();
+        if (texts.add(sql)) {
+          sequences.stream().filter(uses.ofStep(sql)).forEach(used::add);
+        }
+      }
+      return used;
+    } catch (SQLException e) {
+      LOG.warn("it is not known which sequences a transaction uses", e);
+      return sequences;
+    }
+  }
+
+  private Set<String> sequences() {
+    try (SqliteReader reader = SqliteReader.open(database.replica().currentFile())) {
+      return SequenceUpdate.sequencesIn(reader.connection(), SequenceCache.SEQUENCES_MAX);
+    } catch (SQLException e) {
+      LOG.warn("the names of the sequences were not read", e);
+      return Set.of();
+    }
+  }
+
+  /** One hold, which has the stock until it has given it back. */
+  private final class Stocked implements LogHold {
+    private final WriteBarrier.Hold hold;
+
+    /** All its entries are for this term, so that no other leader's come between them. */
+    private final long term;
+
+    /** Guarded by the hold's monitor. */
+    private boolean hasStock = true;
+
+    /** The outcome of giving it back; guarded alike. */
+    private CompletableFuture<?> givenBack = CompletableFuture.completedFuture(null);
+
+    /** The sequences that it has moved, until that is undone. Of the thread that works. */
+    private Set<String> moved = Set.of();
+
+    Stocked(WriteBarrier.Hold hold, long term) {
+      this.hold = hold;
+      this.term = term;
+      hold.endWith(this::giveBack);
+    }
+
+    @Override
+    public void setNumbersAside(List<StatementCommand> statements, BooleanSupplier wanted) {
+      List<NumberRange> ranges = List.of();
+      try {
+        Set<String> sequences = sequences();
+        Set<String> used = usedBy(statements, sequences);
+        Map<String, Long> counts = new LinkedHashMap<>();
+        sequences.stream()
+            .filter(sequence -> !used.contains(sequence))
+            .forEach(sequence -> counts.put(sequence, stock.countFor(sequence)));
+        if (!counts.isEmpty()) {
+          moved = counts.keySet();
+          CompletableFuture<List<NumberRange>> taken = hold.passing(() -> draws.take(term, counts));
+          // Only numbers that are known can be given back, so a cancel waits for them.
+          long begun = System.nanoTime();
+          ranges =
+              hold.await(
+                      taken, () -> wanted.getAsBoolean() || System.nanoTime() - begun < TAKE_NANOS)
+                  .orElse(List.of());
+        }
+      } finally {
+        synchronized (hold) {
+          if (hasStock) {
+            stock.fill(term, ranges);
+          }
+        }
+      }
+    }
+
+    @Override
+    public void expect(List<StatementCommand> statements, BooleanSupplier wanted) {
+      if (!usedBy(statements, moved).isEmpty()) {
+        CompletableFuture<?> outcome = hold.passing(this::giveBack);
+        Blocking.run(() -> hold.await(outcome, wanted));
+        moved = outcome.isDone() ? Set.of() : moved;
+      }
+    }
+
+    /** With the hold's monitor, by a thread whose proposals pass. Idempotent. */
+    private CompletableFuture<?> giveBack() {
+      List<NumberRange> unused = hasStock ? stock.close() : List.of();
+      hasStock = false;
+      if (!unused.isEmpty()) {
+        givenBack = draws.giveBack(term, unused);
+      }
+      return givenBack;
+    }
+
+    @Override
+    public boolean isWaitedFor() {
+      return hold.isWaitedFor();
+    }
+
+    @Override
+    public boolean isClosed() {
+      return hold.isClosed();
+    }
+
+    @Override
+    public boolean pass(BooleanSupplier proposal) {
+      return hold.pass(proposal);
+    }
+
+    @Override
+    public void close() {
+      hold.close();
+    }
+  }
+}

@@ -1,0 +1,215 @@
+package dev.lockstep.server.cli.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.server.cli.admin.ClusterReport.Member;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What an operator is told of a cluster. */
+final class ClusterReportTest {
+  private static final Member LEADER = member("n1", "role", "LEADER");
+  private static final Member FOLLOWER = member("n2", "role", "FOLLOWER");
+  private static final Member GONE = new Member("n3", "db3:7400", Map.of(), "Connection refused");
+
+  @Test
+  void healthyClusterHasNoProblems() {
+    ClusterReport report = report(LEADER, FOLLOWER, member("n3", "role", "FOLLOWER"));
+
+    assertThat(report.problems()).isEmpty();
+    assertThat(report.summary())
+        .isEqualTo("Cluster demo, database shop: takes writes, n1 leads; one node may fail");
+  }
+
+  @Test
+  void lostNodeIsNamedWithWhatToDo() {
+    ClusterReport report = report(LEADER, FOLLOWER, GONE);
+
+    assertThat(report.takesWrites()).isTrue();
+    assertThat(report.summary()).endsWith("no node may fail");
+    assertThat(report.problems())
+        .singleElement()
+        .asString()
+        .startsWith("n3 does not answer at db3:7400: Connection refused.");
+  }
+
+  @Test
+  void nodeThatRefusesToAnswerIsNotTakenForOneThatIsGone() {
+    Member starting =
+        new Member("n3", "db3:7400", Map.of(ClusterReport.RUNS, "true"), "it knows no users yet");
+
+    assertThat(report(LEADER, FOLLOWER, starting).problems())
+        .singleElement()
+        .asString()
+        .startsWith("n3 runs, but its status is not available: it knows no users yet.");
+  }
+
+  @Test
+  void withoutMajorityNothingIsWritten() {
+    ClusterReport report = report(FOLLOWER, GONE, new Member("n1", "db1:7400", Map.of(), "gone"));
+
+    assertThat(report.summary()).endsWith("takes no writes");
+    assertThat(report.problems().get(0)).startsWith("Only 1 of 3 nodes serve, and writes need 2.");
+  }
+
+  @Test
+  void learnerHasNoVote() {
+    Member leader = member("n1", "role", "LEADER", "members.learners", "n2,n3");
+
+    ClusterReport report = report(leader, FOLLOWER, GONE);
+
+    assertThat(report.takesWrites()).isTrue();
+    assertThat(report.spare()).isZero();
+  }
+
+  @Test
+  void whoeverJoinsIsNeitherCountedNorMissed() {
+    String joining = "n2=12500000/226000000,n3=0/0";
+    Member leader =
+        member("n1", "role", "LEADER", "members.voters", "n1", "members.joining", joining);
+    Member n2 = new Member("n2", "db2:7400", Map.of(), "this node does not know any users yet");
+
+    ClusterReport report = report(leader, n2, member("n3", "applied.index", "0"));
+
+    assertThat(report.summary())
+        .endsWith("takes writes, n1 leads; no node may fail; n2 joins: 12 of 226 MB; n3 joins");
+    assertThat(report.problems()).isEmpty();
+    assertThat(ClusterReportText.forPeople(report))
+        .anyMatch(line -> line.startsWith("  n2 ") && line.endsWith("  joins"))
+        .anyMatch(line -> line.startsWith("  n3 ") && line.contains("  joins  "));
+  }
+
+  @Test
+  void aNodeJoinsThoughItHasNotAnsweredTheLeaderInTime() {
+    Member leader = member("n1", "role", "LEADER", "members.voters", "n1");
+    Member n2 =
+        member("n2", "snapshot.receivedBytes", "12500000", "snapshot.expectedBytes", "226000000");
+
+    assertThat(report(leader, n2).summary()).endsWith("n2 joins: 12 of 226 MB");
+  }
+
+  @Test
+  void missingLeaderIsToldIfThereIsAMajority() {
+    assertThat(report(FOLLOWER, member("n1", "role", "CANDIDATE")).problems())
+        .singleElement()
+        .asString()
+        .startsWith("There is no leader.");
+  }
+
+  @Test
+  void eachTroubleOfANodeIsTold() {
+    assertTold("fault", "the file is damaged", "n2 is out of service: the file is damaged");
+    assertTold("rebuild", "31 %", "n2 is copying the state of another node: 31 %");
+    assertTold("disk.full", "3 MiB left", "The disk of n2 is full: 3 MiB left");
+    assertTold("snapshot.failure", "no room", "n2 cannot take snapshots");
+    assertTold("archive.failure", "no such disk", "n2 does not archive: no such disk. Until");
+    assertTold("archive.lagMillis", "61000", "n2 does not archive: it is 61 s behind.");
+    assertTold("applied.index", "1", "n2 is 19,999 log entries behind");
+    assertTold("version.lockstep", "0.2.0", "The nodes run different versions: 0.1.0 with");
+    assertTold("members.trouble", "n9 is unknown", "n2: n9 is unknown");
+  }
+
+  @Test
+  void clockThatIsWrongIsNamedAndNotTheRightOnes() {
+    assertThat(
+            report(clocks("n1", 0, 90_000), clocks("n2", 90_000, 0), clocks("n3", 0, 0)).problems())
+        .containsExactly("The clock of n2 is 90 s ahead of the others'. Use NTP.");
+    assertThat(report(clocks("n1", 0, 0), clocks("n2", -2_500, 2_500)).problems())
+        .containsExactly("The clocks of n1 and n2 differ by 2500 ms. Use NTP on both.");
+  }
+
+  @Test
+  void clockOfANodeAloneIsComparedWithThatOfWhoAsks() {
+    assertThat(ClockReport.problems(List.of(clocks("n1", 90_000, 0)))).isEmpty();
+    assertThat(ClockReport.problems(List.of(clocks("n1", 31_536_001_000L, 0))))
+        .containsExactly("The clock of n1 is 365 days ahead of this machine's. Use NTP on both.");
+  }
+
+  @Test
+  void timeOfTheDatabaseThatIsAheadOfAllClocksIsToldWithTheWayBack() {
+    long year = 31_536_001_000L;
+
+    assertThat(report(clocks("n1", 0, year), clocks("n2", 5, year - 5)).problems())
+        .singleElement()
+        .asString()
+        .startsWith("The time of the database is 365 days ahead of all clocks")
+        .endsWith("'lockstep reset-clock HOST:PORT' puts it right.");
+  }
+
+  /**
+   * @param aheadMillis of whoever asks
+   * @param databaseAheadMillis time of the database before the node's
+   */
+  private static Member clocks(String id, long aheadMillis, long databaseAheadMillis) {
+    return member(
+        id,
+        "role",
+        id.equals("n1") ? "LEADER" : "FOLLOWER",
+        ClockReport.OFFSET,
+        String.valueOf(aheadMillis),
+        "clock.aheadMillis",
+        String.valueOf(databaseAheadMillis));
+  }
+
+  @Test
+  void whoeverHoldsANewerFormatBackIsNamed() {
+    Member leader = member("n1", "role", "LEADER", "format", "2", "format.agreed", "1");
+    Member old = member("n2", "role", "FOLLOWER", "format", "1", "format.agreed", "1");
+    Member upgraded = member("n2", "role", "FOLLOWER", "format", "2", "format.agreed", "1");
+
+    assertThat(report(leader, old, GONE).problems())
+        .contains(
+            "Features of format 2 are not available, and the cluster stays at format 1, until all"
+                + " nodes can read it: n2 runs 0.1.0, n3 does not answer. Upgrade and start them,"
+                + " or remove them.");
+    // It is raised within seconds.
+    assertThat(report(leader, upgraded).problems()).isEmpty();
+  }
+
+  private static void assertTold(String name, String value, String problem) {
+    ClusterReport report = report(LEADER, member("n2", "role", "FOLLOWER", name, value));
+
+    assertThat(report.problems()).anyMatch(told -> told.startsWith(problem));
+  }
+
+  @Test
+  void tableAndJsonSayTheSame() {
+    ClusterReport report = report(LEADER, member("n2", "fault", "a \"fault\"\n"), GONE);
+
+    assertThat(ClusterReportText.forPeople(report))
+        .contains(
+            "  NODE  ADDRESS        IS              APPLIED  BEHIND  CLIENTS    UP",
+            "  n1    db-of-n1:7400  leader           20,000       0        3  26 h",
+            "  n2    db-of-n2:7400  OUT OF SERVICE   20,000       0        3  26 h",
+            "  n3    db3:7400       NO ANSWER");
+    assertThat(ClusterReportText.json(report))
+        .startsWith(
+            "{\"takesWrites\":false,\"leader\":\"n1\",\"nodesThatMayFail\":0,\"problems\":[\"")
+        .contains("\"fault\":\"a \\\"fault\\\"\\u000a\"")
+        .contains("\"answers\":false,\"failure\":\"Connection refused\"}");
+  }
+
+  private static ClusterReport report(Member... members) {
+    return new ClusterReport(List.of(members));
+  }
+
+  private static Member member(String id, String... more) {
+    Map<String, String> values =
+        new HashMap<>(
+            Map.of(
+                "cluster", "demo",
+                "database", "shop",
+                "term", "7",
+                "applied.index", "20000",
+                "connections", "3",
+                "uptime.seconds", "93600",
+                "version.lockstep", "0.1.0",
+                "version.sqlite", "3.54.1"));
+    for (int i = 0; i < more.length; i += 2) {
+      values.put(more[i], more[i + 1]);
+    }
+    return new Member(id, "db-of-" + id + ":7400", values, "");
+  }
+}

@@ -1,0 +1,35 @@
+package dev.lockstep.server.node.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.ClusterMember.Role;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.node.directory.Identity;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class MembershipReconcilerTest {
+  private static final Identity OWN =
+      new Identity("shops", "n3", "7d0c", List.of(), "c", false, false);
+
+  private static ServerMessage.Members said(String... ids) {
+    List<ClusterMember> members =
+        Stream.of(ids)
+            .map(id -> new ClusterMember(id, "db", 7410, 7400, Role.VOTER, "other " + id))
+            .toList();
+    return new ServerMessage.Members("shops", "7d0c", "shop", 9, "n1", true, members);
+  }
+
+  @Test
+  void whoeverIsNoMemberAnyMoreIsToldSo() {
+    assertThat(MembershipReconciler.strangerText(OWN, said("n1", "n2"))).contains("n3 was removed");
+  }
+
+  @Test
+  void dataOfAFormerClusterAreCalledThat() {
+    assertThat(MembershipReconciler.strangerText(OWN, said("n1", "n2", "n3")))
+        .contains("former cluster");
+  }
+}

@@ -1,0 +1,34 @@
+package dev.lockstep.server.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.server.apply.LeaderAndFollower;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class RowidAllocatorTest {
+  @TempDir Path directory;
+
+  @Test
+  void keysAreThoseOfSqliteAgainSoonAfterAnAutocommitInsertHasMetATransaction() {
+    try (LeaderAndFollower cluster = new LeaderAndFollower(directory)) {
+      RowidAllocator keys = cluster.registry().keys();
+      List<Long> drawn = new ArrayList<>();
+      for (int i = 0; i < 4; i++) {
+        Object transaction = new Object();
+        drawn.add(keys.draw(transaction, "t", 0, 1));
+        if (i == 0) {
+          drawn.add(keys.draw("t", 1));
+        }
+        keys.release(transaction);
+        cluster.pass(4_000);
+        keys.expire(cluster.leader.parts.clock.nanoTime());
+      }
+
+      assertThat(drawn).containsExactly(1L, 2L, 3L, 4L, 1L);
+    }
+  }
+}

@@ -1,0 +1,322 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.function.NextValueFunction;
+import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.program.VirtualTables;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.Privilege;
+import dev.lockstep.sql.statement.RequiredRights;
+import dev.lockstep.sql.system.SystemRead;
+import dev.lockstep.sql.system.SystemSchema;
+import dev.lockstep.sql.system.SystemTable;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.StatementShape;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds out which tables and views a statement itself names, whatever it hides them in: by
+ * compiling it on an empty database where each view is a table, and where there are no triggers and
+ * no foreign keys. What these do is the affair of whoever defined them, as in PostgreSQL what views
+ * do is their owner's. Valid for one state of the schema; for one thread at a time.
+ */
+final class AccessSchema implements AutoCloseable {
+  /** Readable by everybody: what there is, and the greatest keys so far. */
+  private static final Set<String> FREE = Set.of("sqlite_schema", "sqlite_sequence");
+
+  /** Tables that SQLite's modules have without a definition, and that tell of their arguments. */
+  private static final List<String> HARMLESS = List.of("json_each", "json_tree", "generate_series");
+
+  /** PRAGMAs that tell of rows, and the one that writes. */
+  private static final Set<String> TELLING =
+      Set.of("foreign_key_check", "integrity_check", "quick_check", "optimize");
+
+  /** Where the file of the database lies on a node. */
+  private static final String FILE = "SELECT file FROM temp.pragma_database_list";
+
+  private final Connection source;
+  private final SchemaCopy copy;
+  private final Map<Integer, String> namesByRoot = new HashMap<>();
+  private Map<String, String> namesByAddress;
+
+  private AccessSchema(Connection source, SchemaCopy copy) throws SQLException {
+    this.source = source;
+    this.copy = copy;
+    try (Statement statement = copy.connection().createStatement();
+        ResultSet row =
+            statement.executeQuery(
+                "SELECT rootpage, tbl_name FROM sqlite_schema WHERE rootpage > 0")) {
+      while (row.next()) {
+        namesByRoot.put(row.getInt(1), SqlNames.lower(row.getString(2)));
+      }
+    }
+    namesByRoot.put(1, "sqlite_schema");
+  }
+
+  /**
+   * @param source has the schema, and keeps it as long as this is used
+   */
+  static AccessSchema of(Connection source) throws SQLException {
+    SchemaCopy copy = SchemaCopy.ofTables(source, viewsAsTables(source));
+    try {
+      copy.execute("PRAGMA foreign_keys = OFF");
+      return new AccessSchema(source, copy);
+    } catch (SQLException | RuntimeException | Error e) {
+      try (copy) {
+        throw e;
+      }
+    }
+  }
+
+  private static List<String> viewsAsTables(Connection source) throws SQLException {
+    List<String> tables = new ArrayList<>();
+    try (Statement statement = source.createStatement();
+        ResultSet views =
+            statement.executeQuery("SELECT name FROM sqlite_schema WHERE type = 'view'");
+        PreparedStatement columns =
+            source.prepareStatement("SELECT name FROM temp.pragma_table_xinfo(?)")) {
+      while (views.next()) {
+        columns.setString(1, views.getString(1));
+        List<String> names = new ArrayList<>();
+        try (ResultSet column = columns.executeQuery()) {
+          while (column.next()) {
+            names.add(SqlNames.quoted(column.getString(1)));
+          }
+        } catch (SQLException e) {
+          // A view on a table that is gone can be read by nobody.
+          if (!SqlErrors.classify(e).isStatementError()) {
+            throw e;
+          }
+        }
+        if (!names.isEmpty()) {
+          tables.add(
+              "CREATE TABLE "
+                  + SqlNames.quoted(views.getString(1))
+                  + "("
+                  + String.join(", ", names)
+                  + ")");
+        }
+      }
+    }
+    return tables;
+  }
+
+  RequiredRights required(AnalyzedStatement statement) throws SQLException {
+    if (statement.access() != null) {
+      return RequiredRights.SUPERUSER;
+    }
+    if (statement.systemRead() != null) {
+      return ofSystem(statement);
+    }
+    if (statement.explanation() != null) {
+      AnalyzedStatement explained = statement.explanation().statement();
+      return explained == null ? RequiredRights.NOTHING : required(explained);
+    }
+    return required(StatementShape.of(statement.sql()), statement.kind());
+  }
+
+  private RequiredRights required(StatementShape shape, StatementKind kind) throws SQLException {
+    return switch (kind) {
+      case QUERY, DML -> ofProgram(shape);
+      case DDL, MAINTENANCE, PRAGMA_WRITE -> RequiredRights.CREATE;
+      case SAVEPOINT_CONTROL, TRANSACTION_CONTROL -> RequiredRights.NOTHING;
+      case PRAGMA_READ -> {
+        String name = SqlNames.lower(shape.text(shape.isSymbol(2, '.') ? 3 : 1));
+        yield TELLING.contains(name) ? RequiredRights.CREATE : RequiredRights.NOTHING;
+      }
+      case EXPLAIN -> {
+        int first = shape.word(1).equals("QUERY") ? 3 : 1;
+        if (first >= shape.tokens().size()) {
+          yield RequiredRights.SUPERUSER;
+        }
+        StatementShape explained =
+            StatementShape.of(shape.sql().substring(shape.tokens().get(first).start()));
+        yield explained.kind() == StatementKind.EXPLAIN
+            ? RequiredRights.SUPERUSER
+            : required(explained, explained.kind());
+      }
+      case ACCESS -> RequiredRights.SUPERUSER;
+    };
+  }
+
+  /** On a copy of its own: others would take the names of system tables for those of their own. */
+  private RequiredRights ofSystem(AnalyzedStatement statement) throws SQLException {
+    SystemRead read = statement.systemRead();
+    if (read.forAdministrators() || !read.tables().stream().allMatch(SystemTable::isPublic)) {
+      return RequiredRights.SUPERUSER;
+    }
+    try (AccessSchema schema = AccessSchema.of(source)) {
+      SystemSchema.attach(schema.copy.connection(), null);
+      return schema.required(StatementShape.of(statement.sql()), statement.kind());
+    }
+  }
+
+  private RequiredRights ofProgram(StatementShape shape) throws SQLException {
+    Program program;
+    try {
+      program = Program.explain(copy.connection(), shape.sql());
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+      // A table that the open transaction has made: whoever may do that may do this.
+      return RequiredRights.CREATE;
+    }
+    if (program.usesTemp()) {
+      return RequiredRights.SUPERUSER;
+    }
+    Map<String, Integer> tables = new HashMap<>();
+    for (int root : program.readRoots()) {
+      add(tables, nameOf(root), Privilege.SELECT.bit());
+    }
+    int changes = changes(shape);
+    boolean alone = program.writtenRoots().size() == 1;
+    for (int root : program.writtenRoots()) {
+      String name = nameOf(root);
+      // Each INSERT into a table with AUTOINCREMENT writes it.
+      if (alone || !name.equals("sqlite_sequence")) {
+        tables.merge(name, changes, (a, b) -> a | b);
+      }
+    }
+    // A default's numbers are the affair of whoever declared it, and stand in no statement.
+    Set<String> sequences = NextValueFunction.calledBy(shape);
+    if (sequences == null || tellsFile(copy.connection(), program)) {
+      return RequiredRights.SUPERUSER;
+    }
+    for (String sequence : sequences) {
+      tables.merge(sequence, Privilege.UPDATE.bit() | Privilege.SELECT.bit(), (a, b) -> a | b);
+    }
+    for (String address : program.virtualTables()) {
+      String name = nameOf(address);
+      if (name == null) {
+        return RequiredRights.SUPERUSER;
+      }
+      if (!name.isEmpty()) {
+        add(tables, name, Privilege.SELECT.bit());
+      }
+    }
+    for (String address : program.writtenVirtualTables()) {
+      String name = nameOf(address);
+      if (name == null || name.isEmpty()) {
+        return RequiredRights.SUPERUSER;
+      }
+      tables.merge(name, changes, (a, b) -> a | b);
+    }
+    return new RequiredRights(tables, 0);
+  }
+
+  private static void add(Map<String, Integer> tables, String name, int right) {
+    if (!FREE.contains(name)) {
+      tables.merge(name, right, (a, b) -> a | b);
+    }
+  }
+
+  /** What the statement does to its table. Whoever updates and deletes finds out what is there. */
+  private static int changes(StatementShape shape) {
+    String verb = shape.word(shape.verb());
+    boolean replaces =
+        verb.equals("REPLACE")
+            || (shape.word(shape.verb() + 1).equals("OR")
+                && shape.word(shape.verb() + 2).equals("REPLACE"));
+    int rights = replaces ? Privilege.DELETE.bit() : 0;
+    switch (verb) {
+      case "UPDATE" -> rights |= Privilege.UPDATE.bit() | Privilege.SELECT.bit();
+      case "DELETE" -> rights |= Privilege.DELETE.bit() | Privilege.SELECT.bit();
+      default -> rights |= Privilege.INSERT.bit();
+    }
+    for (int i = shape.verb(); i < shape.tokens().size(); i++) {
+      if (shape.word(i).equals("RETURNING")) {
+        rights |= Privilege.SELECT.bit();
+      } else if (shape.word(i).equals("DO") && shape.word(i + 1).equals("UPDATE")) {
+        rights |= Privilege.UPDATE.bit() | Privilege.SELECT.bit();
+      }
+    }
+    return rights;
+  }
+
+  private String nameOf(int root) {
+    String name = namesByRoot.get(root);
+    if (name == null) {
+      throw new IllegalStateException("no table has root page " + root);
+    }
+    return name;
+  }
+
+  /** Empty for tables that everybody may read; null if it is not known. */
+  private String nameOf(String address) throws SQLException {
+    if (namesByAddress == null) {
+      namesByAddress = findVirtualTables(copy.connection());
+    }
+    return namesByAddress.get(address);
+  }
+
+  /** Whether it reads a path of the node's, which PRAGMA database_list does not tell. */
+  static boolean tellsFile(Connection connection, Program program) throws SQLException {
+    return !program.virtualTables().isEmpty()
+        && !Collections.disjoint(
+            program.virtualColumns(), Program.explain(connection, FILE).virtualColumns());
+  }
+
+  /**
+   * Tables of SQLite's modules by their addresses: the database's with their names in lower case,
+   * and those that everybody may read, with the empty text.
+   */
+  static Map<String, String> findVirtualTables(Connection connection) throws SQLException {
+    Map<String, String> found = new HashMap<>();
+    for (String name : HARMLESS) {
+      find(connection, VirtualTables.BUILT_IN + name, "", found);
+    }
+    for (String pragma : names(connection, "SELECT name FROM temp.pragma_pragma_list")) {
+      if (!TELLING.contains(pragma)) {
+        find(connection, VirtualTables.BUILT_IN + "pragma_" + pragma, "", found);
+      }
+    }
+    for (String name :
+        names(connection, "SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage = 0")) {
+      find(connection, "main." + SqlNames.quoted(name), SqlNames.lower(name), found);
+    }
+    return found;
+  }
+
+  private static void find(
+      Connection connection, String table, String name, Map<String, String> found)
+      throws SQLException {
+    try {
+      Program.explain(connection, "SELECT 1 FROM " + table)
+          .virtualTables()
+          .forEach(address -> found.put(address, name));
+    } catch (SQLException e) {
+      // Not every PRAGMA is a table.
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+    }
+  }
+
+  private static List<String> names(Connection connection, String sql) throws SQLException {
+    List<String> names = new ArrayList<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(sql)) {
+      while (row.next()) {
+        names.add(row.getString(1));
+      }
+    }
+    return names;
+  }
+
+  @Override
+  public void close() throws SQLException {
+    copy.close();
+  }
+}

@@ -1,0 +1,150 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.program.TableUse;
+import dev.lockstep.sql.rows.RowAccess;
+import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.statement.RequiredRights;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Answers about one schema version. When the young half is full, the old half is forgotten and the
+ * young one becomes old; an answer found in the old half is young again. So what is in use stays,
+ * without a lock for readers.
+ *
+ * <p>Safe for use by any number of threads.
+ */
+final class AnalysisCache {
+  /** Limits of each half: answers, and characters of their texts. */
+  static final int ANSWERS_MAX = 8_192;
+
+  static final long CHARACTERS_MAX = 16L << 20;
+
+  /** Of a statement whose rights are kept beside others. */
+  private static final int REQUIRED_CHARACTERS_MAX = 16 << 10;
+
+  private static final int ROW_ACCESSES_MAX = 512;
+  private static final int TABLE_USES_MAX = 512;
+
+  /** What one term of a statement's ranges counts for, in characters. */
+  private static final int TERM_CHARACTERS = 64;
+
+  private static final class Half {
+    final ConcurrentHashMap<String, Analysis> answers = new ConcurrentHashMap<>();
+    final ConcurrentHashMap<String, StatementRanges> ranges = new ConcurrentHashMap<>();
+    final AtomicLong characters = new AtomicLong();
+  }
+
+  private record Halves(Half young, Half old) {}
+
+  private final int schemaVersion;
+  private final ConcurrentHashMap<String, RequiredRights> required = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<String, RowAccess> rowAccesses = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<String, TableUse> tableUses = new ConcurrentHashMap<>();
+  private final DescriptionCache descriptions = new DescriptionCache();
+  private final AtomicReference<Halves> halves =
+      new AtomicReference<>(new Halves(new Half(), new Half()));
+
+  AnalysisCache(int schemaVersion) {
+    this.schemaVersion = schemaVersion;
+  }
+
+  int schemaVersion() {
+    return schemaVersion;
+  }
+
+  DescriptionCache descriptions() {
+    return descriptions;
+  }
+
+  /** What a single statement requires, or null if that is not known. */
+  RequiredRights required(String statement) {
+    return required.get(statement);
+  }
+
+  void putRequired(String statement, RequiredRights rights) {
+    // Found anew in a moment; the texts are those of the answers, mostly.
+    if (required.size() >= ANSWERS_MAX || statement.length() > REQUIRED_CHARACTERS_MAX) {
+      required.clear();
+    }
+    required.put(statement, rights);
+  }
+
+  /** The keys and numbers that a single statement takes, or null if that is not known. */
+  RowAccess rowAccess(String statement) {
+    return rowAccesses.get(statement);
+  }
+
+  void putRowAccess(String statement, RowAccess access) {
+    if (rowAccesses.size() >= ROW_ACCESSES_MAX) {
+      rowAccesses.clear();
+    }
+    rowAccesses.put(statement, access);
+  }
+
+  /** The tables that a single statement uses, or null if that is not known. */
+  TableUse tableUse(String statement) {
+    return tableUses.get(statement);
+  }
+
+  void putTableUse(String statement, TableUse use) {
+    if (tableUses.size() >= TABLE_USES_MAX) {
+      tableUses.clear();
+    }
+    tableUses.put(statement, use);
+  }
+
+  Analysis get(String text) {
+    Halves present = halves.get();
+    Analysis analysis = present.young.answers.get(text);
+    if (analysis != null) {
+      return analysis;
+    }
+    analysis = present.old.answers.get(text);
+    if (analysis != null) {
+      put(text, analysis);
+    }
+    return analysis;
+  }
+
+  void put(String text, Analysis analysis) {
+    Halves present = halves.get();
+    Half young = present.young;
+    if (young.answers.put(text, analysis) == null
+        && (young.characters.addAndGet(text.length()) > CHARACTERS_MAX
+            || young.answers.size() > ANSWERS_MAX)) {
+      halves.compareAndSet(present, new Halves(new Half(), young));
+    }
+  }
+
+  /** The ranges of a single statement, or null if they are not known. */
+  StatementRanges ranges(String statement) {
+    Halves present = halves.get();
+    StatementRanges ranges = present.young.ranges.get(statement);
+    if (ranges == null) {
+      ranges = present.old.ranges.get(statement);
+      if (ranges != null) {
+        putRanges(statement, ranges);
+      }
+    }
+    return ranges;
+  }
+
+  void putRanges(String statement, StatementRanges ranges) {
+    Halves present = halves.get();
+    Half young = present.young;
+    long characters = statement.length() + (long) TERM_CHARACTERS * ranges.size();
+    if (young.ranges.put(statement, ranges) == null
+        && (young.characters.addAndGet(characters) > CHARACTERS_MAX
+            || young.ranges.size() > ANSWERS_MAX)) {
+      halves.compareAndSet(present, new Halves(new Half(), young));
+    }
+  }
+
+  int size() {
+    Halves present = halves.get();
+    return present.young.answers.size() + present.old.answers.size();
+  }
+}

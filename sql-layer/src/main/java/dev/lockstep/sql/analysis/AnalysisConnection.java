@@ -1,0 +1,257 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.connection.Cancellation;
+import dev.lockstep.sql.connection.CancellationHandler;
+import dev.lockstep.sql.connection.Connections;
+import dev.lockstep.sql.connection.ReusableStatement;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.ReplacedFunctions;
+import dev.lockstep.sql.function.StatementContext;
+import dev.lockstep.sql.program.TableUse;
+import dev.lockstep.sql.rows.RowAccess;
+import dev.lockstep.sql.rows.RowAccesses;
+import dev.lockstep.sql.rows.Schema;
+import dev.lockstep.sql.rows.StatementRanges;
+import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.DescribedStatement;
+import dev.lockstep.sql.statement.RequiredRights;
+import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.StatementShape;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import org.sqlite.SQLiteConnection;
+
+/** A read-only connection that analyses texts. For one thread at a time. */
+final class AnalysisConnection implements AutoCloseable {
+  /**
+   * An answer and the schema that it is about.
+   *
+   * @param schemaVersion of the state that was read
+   */
+  record Result(Analysis analysis, int schemaVersion) {}
+
+  /**
+   * A description and the schema that it is about.
+   *
+   * @param statement null if the text has no such statement
+   */
+  record Description(DescribedStatement statement, int schemaVersion) {}
+
+  private final SQLiteConnection connection;
+  private CancellationHandler patience;
+  private ReplacedFunctions functions;
+  private ReusableStatement begin;
+  private ReusableStatement end;
+  private ReusableStatement readSchemaVersion;
+  private StatementCompiler compiler;
+  private StatementDescriber describer;
+  private AccessSchema accessSchema;
+
+  private Schema schema;
+  private int compilerSchemaVersion;
+
+  private AnalysisConnection(SQLiteConnection connection) {
+    this.connection = connection;
+  }
+
+  static AnalysisConnection open(Path file) throws SQLException {
+    AnalysisConnection analysis = new AnalysisConnection(Connections.reader(file));
+    try {
+      StatementContext context = new StatementContext();
+      context.begin(0, 0, 0);
+      analysis.patience = CancellationHandler.install(analysis.connection);
+      analysis.functions =
+          ReplacedFunctions.register(
+              analysis.connection, context, ReplacedFunctions.Session.OF_THE_CLIENT);
+      analysis.begin = new ReusableStatement(analysis.connection, "BEGIN");
+      analysis.end = new ReusableStatement(analysis.connection, "ROLLBACK");
+      analysis.readSchemaVersion =
+          new ReusableStatement(analysis.connection, "PRAGMA schema_version");
+      return analysis;
+    } catch (SQLException | RuntimeException | Error failure) {
+      analysis.close();
+      throw failure;
+    }
+  }
+
+  /** Whose patience counts from now on. */
+  void use(Cancellation newPatience) {
+    patience.use(newPatience);
+  }
+
+  /** Ends the snapshot, also when nobody waits any more. */
+  private void end() throws SQLException {
+    patience.use(Cancellation.ENDLESS);
+    end.execute();
+  }
+
+  int schemaVersion() throws SQLException {
+    return (int) readSchemaVersion.queryLong();
+  }
+
+  Result analyze(String text) throws StatementException, SQLException {
+    begin.execute();
+    try {
+      int version = readSchema();
+      Analysis analysis = TextAnalysis.of(text, connection, compiler, patience.patience());
+      return new Result(new Analysis(analysis.statements(), version), version);
+    } finally {
+      end();
+    }
+  }
+
+  /**
+   * Describes one statement of a text.
+   *
+   * @param number from 0
+   */
+  Description describe(String text, int number) throws StatementException, SQLException {
+    begin.execute();
+    try {
+      int version = readSchema();
+      Analysis analysis = TextAnalysis.of(text, connection, compiler, patience.patience());
+      if (describer == null) {
+        describer = new StatementDescriber(connection);
+      }
+      return new Description(describer.describe(analysis, number), version);
+    } finally {
+      end();
+    }
+  }
+
+  /**
+   * What a statement requires, and the schema that it is about.
+   *
+   * @param schemaVersion of the state that was read
+   */
+  record Required(RequiredRights rights, int schemaVersion) {}
+
+  Required required(AnalyzedStatement statement) throws SQLException {
+    begin.execute();
+    try {
+      int version = readSchema();
+      if (accessSchema == null) {
+        accessSchema = AccessSchema.of(connection);
+      }
+      return new Required(accessSchema.required(statement), version);
+    } finally {
+      end();
+    }
+  }
+
+  /** The keys and numbers that a statement takes; null if the schema is not the expected one. */
+  RowAccess rowAccess(AnalyzedStatement statement, int schemaVersion) throws SQLException {
+    begin.execute();
+    try {
+      if (readSchema() != schemaVersion) {
+        return null;
+      }
+      // The text is parsed on the assumption that it compiles.
+      connection.prepareStatement(statement.sql()).close();
+      return RowAccesses.of(statement.sql(), statement.returnsRows(), schema());
+    } catch (SQLException e) {
+      if (SqlErrors.classify(e).isStatementError()) {
+        // It was analysed under another schema, and says so when it runs.
+        return RowAccess.UNKNOWN;
+      }
+      throw e;
+    } finally {
+      end();
+    }
+  }
+
+  /** What a statement reads and changes; null if the schema is not the expected one. */
+  StatementRanges ranges(String sql, int schemaVersion) throws SQLException {
+    StatementKind kind = StatementShape.of(sql).kind();
+    if (kind != StatementKind.QUERY && kind != StatementKind.DML) {
+      return StatementRanges.OPAQUE;
+    }
+    begin.execute();
+    try {
+      if (readSchema() != schemaVersion) {
+        return null;
+      }
+      return StatementRanges.of(sql, schema());
+    } catch (SQLException e) {
+      if (SqlErrors.classify(e).isStatementError()) {
+        return StatementRanges.OPAQUE;
+      }
+      throw e;
+    } finally {
+      end();
+    }
+  }
+
+  /** The tables that a statement uses; null if the schema is not the expected one. */
+  TableUse tableUse(String sql, int schemaVersion) throws SQLException {
+    begin.execute();
+    try {
+      return readSchema() == schemaVersion ? TableUse.of(sql, connection) : null;
+    } catch (SQLException e) {
+      if (SqlErrors.classify(e).isStatementError()) {
+        return TableUse.UNKNOWN;
+      }
+      throw e;
+    } finally {
+      end();
+    }
+  }
+
+  private Schema schema() throws SQLException {
+    if (schema == null) {
+      schema = new Schema(connection);
+    }
+    return schema;
+  }
+
+  /** Forgets what was of another schema; returns the version of the present one. */
+  private int readSchema() throws SQLException {
+    int version = schemaVersion();
+    if (compiler == null || compilerSchemaVersion != version) {
+      compiler = new StatementCompiler(connection);
+      compilerSchemaVersion = version;
+      schema = null;
+      closeCopies();
+    }
+    return version;
+  }
+
+  private void closeCopies() throws SQLException {
+    AccessSchema formerSchema = accessSchema;
+    accessSchema = null;
+    StatementDescriber former = describer;
+    describer = null;
+    try {
+      if (former != null) {
+        former.close();
+      }
+    } finally {
+      if (formerSchema != null) {
+        formerSchema.close();
+      }
+    }
+  }
+
+  @Override
+  public void close() throws SQLException {
+    try {
+      closeCopies();
+    } finally {
+      closeConnection();
+    }
+  }
+
+  private void closeConnection() throws SQLException {
+    try (connection) {
+      if (patience != null) {
+        CancellationHandler.remove(connection);
+      }
+    } finally {
+      if (functions != null) {
+        functions.close();
+      }
+    }
+  }
+}

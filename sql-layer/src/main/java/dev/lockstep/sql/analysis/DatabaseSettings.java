@@ -1,0 +1,105 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.statement.AccessChange;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.StatementShape;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
+/**
+ * What administrators have chosen by {@code ALTER DATABASE SET name = value}. The statement becomes
+ * an INSERT into a table of Lockstep's own, like those about users, so settings are replicated and
+ * transactional, and every copy of the state has them. The first such statement creates the table.
+ *
+ * @param values by name, in lower case; a setting that was never set is missing
+ */
+public record DatabaseSettings(Map<String, String> values) {
+  /** The first format of the log that has settings. */
+  public static final int FORMAT = 3;
+
+  private static final String TABLE = TextRules.INTERNAL_PREFIX + "setting";
+  private static final String STORE = "INSERT OR REPLACE INTO " + TABLE + " VALUES ";
+  private static final String AUTO_ANALYZE = "auto_analyze";
+
+  /** The values that each setting can have. */
+  private static final Map<String, List<String>> CHOICES =
+      Map.of(AUTO_ANALYZE, List.of("on", "off"));
+
+  public DatabaseSettings {
+    values = Map.copyOf(values);
+  }
+
+  /** Whether the leader keeps the planner's statistics current. */
+  public boolean autoAnalyze() {
+    return "on".equals(values.get(AUTO_ANALYZE));
+  }
+
+  /** The settings as a connection to the state sees them. */
+  public static DatabaseSettings read(Connection connection) throws SQLException {
+    Map<String, String> values = new HashMap<>();
+    try (Statement statement = connection.createStatement()) {
+      try (ResultSet table =
+          statement.executeQuery("SELECT 1 FROM sqlite_schema WHERE name = '" + TABLE + "'")) {
+        if (!table.next()) {
+          return new DatabaseSettings(values);
+        }
+      }
+      try (ResultSet row = statement.executeQuery("SELECT name, value FROM " + TABLE)) {
+        while (row.next()) {
+          values.put(row.getString(1), row.getString(2));
+        }
+      }
+    }
+    return new DatabaseSettings(values);
+  }
+
+  /** Whether this is what ALTER DATABASE has become. */
+  public static boolean isChange(String sql) {
+    return sql.startsWith(STORE);
+  }
+
+  /** To be called before a {@linkplain #isChange change} runs, in its transaction. */
+  public static void createTable(SqliteWriter writer) throws SQLException {
+    writer.createInternalTable(
+        "CREATE TABLE IF NOT EXISTS "
+            + TABLE
+            + "(name TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID");
+  }
+
+  static boolean isMeantBy(StatementShape shape) {
+    return shape.word(0).equals("ALTER") && shape.word(1).equals("DATABASE");
+  }
+
+  static AnalyzedStatement analyze(StatementShape shape) throws StatementException {
+    if (shape.tokens().size() != 6
+        || !shape.word(2).equals("SET")
+        || !(shape.isSymbol(4, '=') || shape.word(4).equals("TO"))) {
+      throw Refusal.of(Refusal.SYNTAX, "write ALTER DATABASE SET name = value");
+    }
+    String name = SqlNames.lower(shape.text(3));
+    String value = SqlNames.lower(shape.text(5));
+    List<String> choices = CHOICES.get(name);
+    if (choices == null) {
+      throw Refusal.of(
+          "42704", "no such setting: " + name + "; there are " + new TreeSet<>(CHOICES.keySet()));
+    }
+    if (!choices.contains(value)) {
+      throw Refusal.of(
+          "22023", name + " can be " + String.join(" or ", choices) + ", not " + value);
+    }
+    return AnalyzedStatement.changingAccess(
+        STORE + "('" + name + "', '" + value + "')",
+        new AccessChange("ALTER DATABASE SET " + name + " = " + value, null, null, false));
+  }
+}

@@ -1,0 +1,301 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.statement.InsertTarget;
+import dev.lockstep.sql.statement.RowLock;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.StatementShape;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A query with {@code FOR UPDATE} or its kin at the end, which SQLite does not have.
+ *
+ * @param query the text without it
+ * @param shared whether others may ask for the same; then nobody has to wait, since no commit takes
+ *     effect if what it has read has changed
+ * @param whenTaken what it says about rows that others have
+ * @param tables tables, aliases or columns after OF; empty for all tables
+ */
+record LockingQuery(
+    String query, boolean shared, RowLock.WhenTaken whenTaken, List<String> tables) {
+  private static final Set<String> ENDS_OF_SOURCE =
+      Set.of("WHERE", "GROUP", "HAVING", "WINDOW", "ORDER", "LIMIT");
+
+  private static final Set<String> NO_ALIAS =
+      Set.of(
+          "ON", "USING", "JOIN", "LEFT", "RIGHT", "FULL", "INNER", "OUTER", "CROSS", "NATURAL",
+          "INDEXED", "NOT", "WHERE", "GROUP", "HAVING", "WINDOW", "ORDER", "LIMIT");
+
+  private static final Set<String> AGGREGATES =
+      Set.of(
+          "COUNT",
+          "SUM",
+          "AVG",
+          "TOTAL",
+          "GROUP_CONCAT",
+          "STRING_AGG",
+          "JSON_GROUP_ARRAY",
+          "JSON_GROUP_OBJECT");
+
+  /**
+   * Reads a statement; null if it is another one.
+   *
+   * @throws StatementException if a subquery asks for locks
+   */
+  static LockingQuery of(StatementShape shape) throws StatementException {
+    if (shape.kind() == StatementKind.QUERY || shape.kind() == StatementKind.DML) {
+      checkSubqueries(shape);
+    }
+    if (shape.kind() != StatementKind.QUERY) {
+      return null;
+    }
+    int begin = shape.tokens().size() - 1;
+    while (begin > 0 && !shape.word(begin).equals("FOR")) {
+      begin--;
+    }
+    int at = begin + 1;
+    if (shape.word(at).equals("NO") && shape.word(at + 1).equals("KEY")) {
+      at += 2;
+    } else if (shape.word(at).equals("KEY")) {
+      at++;
+    }
+    if (begin == 0 || !Set.of("UPDATE", "SHARE").contains(shape.word(at))) {
+      return null;
+    }
+    boolean shared = shape.word(at).equals("SHARE");
+    at++;
+    List<String> tables = new ArrayList<>();
+    if (shape.word(at).equals("OF")) {
+      do {
+        boolean qualified = shape.isSymbol(at + 2, '.');
+        tables.add(shape.text(at + 1));
+        // Oracle's and H2's have columns there.
+        at += qualified ? 4 : 2;
+      } while (shape.isSymbol(at, ','));
+    }
+    RowLock.WhenTaken whenTaken = RowLock.WhenTaken.WAIT;
+    if (shape.word(at).equals("NOWAIT")) {
+      whenTaken = RowLock.WhenTaken.FAIL;
+      at++;
+    } else if (shape.word(at).equals("SKIP") && shape.word(at + 1).equals("LOCKED")) {
+      whenTaken = RowLock.WhenTaken.SKIP;
+      at += 2;
+    }
+    int size = shape.tokens().size();
+    // PostgreSQL takes these on either side of the clause.
+    if (at < size && !Set.of("LIMIT", "OFFSET", "FETCH").contains(shape.word(at))) {
+      return null;
+    }
+    String before = shape.sql().substring(0, shape.tokens().get(begin - 1).end());
+    return new LockingQuery(
+        at < size ? before + " " + text(shape, at, size) : before, shared, whenTaken, tables);
+  }
+
+  /** Without their locks, two transactions that ask for the next job would get the same. */
+  private static void checkSubqueries(StatementShape shape) throws StatementException {
+    int depth = 0;
+    for (int i = 0; i < shape.tokens().size(); i++) {
+      depth += shape.isSymbol(i, '(') ? 1 : shape.isSymbol(i, ')') ? -1 : 0;
+      if (depth > 0 && shape.word(i).equals("FOR") && shape.word(i + 1).equals("UPDATE")) {
+        throw Refusal.unsupported(
+            "FOR UPDATE in a subquery; lock the rows with a SELECT of its own in the same"
+                + " transaction, or leave the clause out in autocommit mode");
+      }
+    }
+  }
+
+  /**
+   * What the query locks.
+   *
+   * @param shape the query as SQLite reads it
+   * @throws StatementException if it cannot be told whose rows it returns
+   */
+  RowLock lock(StatementShape shape, Connection connection)
+      throws StatementException, SQLException {
+    int from = next(shape, shape.verb() + 1, Set.of("FROM"));
+    // IS DISTINCT FROM compares.
+    while (shape.word(from).equals("FROM") && shape.word(from - 1).equals("DISTINCT")) {
+      from = next(shape, from + 1, Set.of("FROM"));
+    }
+    int sourceEnd = next(shape, from, ENDS_OF_SOURCE);
+    boolean where = shape.word(sourceEnd).equals("WHERE");
+    int conditionEnd = where ? next(shape, sourceEnd + 1, ENDS_OF_SOURCE) : sourceEnd;
+    int size = shape.tokens().size();
+    checkRows(shape, from, conditionEnd);
+    List<RowLock.Key> keys = new ArrayList<>();
+    for (int i = from; i < sourceEnd; i++) {
+      boolean table = i == from || shape.isSymbol(i, ',') || shape.word(i).equals("JOIN");
+      if (shape.isSymbol(i, '(')) {
+        i = shape.endsOfParentheses()[i];
+      } else if (table && i + 1 < sourceEnd && shape.tokens().get(i + 1).isName()) {
+        RowLock.Key key = key(shape, i + 1, connection);
+        if (key != null) {
+          keys.add(key);
+        }
+      }
+    }
+    RowLock lock =
+        new RowLock(
+            whenTaken,
+            keys,
+            text(shape, 0, from),
+            text(shape, from, sourceEnd),
+            where ? text(shape, sourceEnd + 1, conditionEnd) : "",
+            text(shape, conditionEnd, size));
+    if (keys.isEmpty() || !compiles(lock.withKeys(Map.of()), connection)) {
+      throw Refusal.unsupported("FOR UPDATE of something else than rows of tables");
+    }
+    return lock;
+  }
+
+  /** Not if WITH gives a table's name to something else, which has not its key. */
+  private static boolean compiles(String sql, Connection connection) throws SQLException {
+    try {
+      connection.prepareStatement(sql).close();
+      return true;
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  private static void checkRows(StatementShape shape, int from, int rest)
+      throws StatementException {
+    int size = shape.tokens().size();
+    if (hasAggregate(shape, from)
+        || !shape.word(shape.verb()).equals("SELECT")
+        || shape.word(shape.verb() + 1).equals("DISTINCT")
+        || from == size
+        || Set.of("GROUP", "HAVING", "WINDOW").contains(shape.word(rest))
+        || next(shape, shape.verb(), Set.of("UNION", "EXCEPT", "INTERSECT")) < size) {
+      throw Refusal.unsupported("FOR UPDATE of rows that are made of several");
+    }
+  }
+
+  /** Whether the select list has one; those of its subqueries leave the rows as they are. */
+  private static boolean hasAggregate(StatementShape shape, int from) {
+    int[] ends = shape.endsOfParentheses();
+    for (int i = shape.verb(); i < from; i++) {
+      if (shape.isSymbol(i, '(') && Set.of("SELECT", "WITH").contains(shape.word(i + 1))) {
+        i = ends[i];
+      } else if (shape.isSymbol(i + 1, '(')) {
+        boolean extreme = Set.of("MIN", "MAX").contains(shape.word(i));
+        if (AGGREGATES.contains(shape.word(i)) || extreme && hasOneArgument(shape, i + 1, ends)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean hasOneArgument(StatementShape shape, int open, int[] ends) {
+    int i = open + 1;
+    while (i < ends[open] && !shape.isSymbol(i, ',')) {
+      i = shape.isSymbol(i, '(') ? ends[i] + 1 : i + 1;
+    }
+    return i >= ends[open];
+  }
+
+  /** The key of the table that is named at an index; null if its rows are not to be locked. */
+  private RowLock.Key key(StatementShape shape, int index, Connection connection)
+      throws SQLException {
+    int name = shape.isSymbol(index + 1, '.') ? index + 2 : index;
+    int next = shape.word(name + 1).equals("AS") ? name + 2 : name + 1;
+    boolean hasAlias =
+        next < shape.tokens().size()
+            && shape.tokens().get(next).isName()
+            && !NO_ALIAS.contains(shape.word(next));
+    String alias = shape.text(hasAlias ? next : name);
+    String table = shape.text(name);
+    boolean meant = tables.isEmpty();
+    for (String wanted : tables) {
+      meant |=
+          SqlNames.same(wanted, alias)
+              || SqlNames.same(wanted, table)
+              || !namesTable(shape, wanted) && hasColumn(table, wanted, connection);
+    }
+    InsertTarget target = meant ? InsertTarget.ofTable(connection, table) : null;
+    if (target == null || target.keyColumns().isEmpty()) {
+      return null;
+    }
+    return new RowLock.Key(
+        SqlNames.lower(table), key(target, "`" + alias.replace("`", "``") + "`."), key(target, ""));
+  }
+
+  /** Whether a name after OF is used as that of a table, which goes before a column's. */
+  private static boolean namesTable(StatementShape shape, String name) {
+    for (int i = 1; i < shape.tokens().size(); i++) {
+      boolean asTable =
+          shape.isSymbol(i + 1, '.') || Set.of("FROM", "JOIN").contains(shape.word(i - 1));
+      if (asTable && SqlNames.same(shape.text(i), name)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean hasColumn(String table, String column, Connection connection)
+      throws SQLException {
+    try (PreparedStatement statement =
+        connection.prepareStatement(
+            "SELECT 1 FROM pragma_table_xinfo(?) WHERE name = ? COLLATE NOCASE")) {
+      statement.setString(1, table);
+      statement.setString(2, column);
+      try (ResultSet row = statement.executeQuery()) {
+        return row.next();
+      }
+    }
+  }
+
+  private static String key(InsertTarget target, String prefix) {
+    List<String> columns =
+        target.keyColumns().stream()
+            .map(column -> prefix + "`" + column.label().replace("`", "``") + "`")
+            .toList();
+    return target.keyColumns().get(0).declaredType().equals("INTEGER") && columns.size() == 1
+        ? columns.get(0)
+        : "("
+            + String.join(" || ',' || ", columns.stream().map(c -> "quote(" + c + ")").toList())
+            + ")";
+  }
+
+  /** The index of the first of these words outside of parentheses; the size if there is none. */
+  private static int next(StatementShape shape, int begin, Set<String> words) {
+    int depth = 0;
+    for (int i = begin; i < shape.tokens().size(); i++) {
+      if (shape.isSymbol(i, '(')) {
+        depth++;
+      } else if (shape.isSymbol(i, ')')) {
+        depth--;
+      } else if (depth == 0 && words.contains(shape.word(i)) && !isColumn(shape, i)) {
+        return i;
+      }
+    }
+    return shape.tokens().size();
+  }
+
+  /** SQLite takes WINDOW for a keyword only before a name and AS. */
+  private static boolean isColumn(StatementShape shape, int index) {
+    return shape.word(index).equals("WINDOW") && !shape.word(index + 2).equals("AS");
+  }
+
+  private static String text(StatementShape shape, int begin, int end) {
+    return begin >= end
+        ? ""
+        : shape
+            .sql()
+            .substring(shape.tokens().get(begin).start(), shape.tokens().get(end - 1).end());
+  }
+}

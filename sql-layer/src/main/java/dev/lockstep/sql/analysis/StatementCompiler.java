@@ -1,0 +1,392 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.error.ErrorLocation;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.LockFunction;
+import dev.lockstep.sql.function.NextValueFunction;
+import dev.lockstep.sql.program.DateUse;
+import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.program.StatementCost;
+import dev.lockstep.sql.program.StatementCosts;
+import dev.lockstep.sql.program.VirtualTables;
+import dev.lockstep.sql.rules.FunctionRules;
+import dev.lockstep.sql.rules.NodeValues;
+import dev.lockstep.sql.rules.PragmaRules;
+import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.standard.StandardSql;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.ColumnInfo;
+import dev.lockstep.sql.statement.InsertTarget;
+import dev.lockstep.sql.statement.ResultColumns;
+import dev.lockstep.sql.system.SystemRead;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.StatementShape;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Analyses single statements by compiling them on a connection with the replaced functions.
+ * Executes none of them. Valid for one state of the schema.
+ */
+public final class StatementCompiler {
+  /** Errors with which SQLite answers words that it does not know. */
+  private static final Set<String> MAYBE_STANDARD =
+      Set.of(Refusal.SYNTAX, Refusal.NO_SUCH_COLUMN, "42883", "42803", "42P20", "42000");
+
+  private final Connection connection;
+  private final Set<Integer> internalRoots = new HashSet<>();
+  private final Set<Integer> statisticsRoots = new HashSet<>();
+  private final StatementCosts costs;
+  private final VirtualTables virtualTables;
+  private final Set<Integer> shadowRoots = new HashSet<>();
+  private final Set<String> shadowNames = new HashSet<>();
+  private final Set<String> virtualNames = new HashSet<>();
+  private boolean translating;
+
+  /** Whether the connection has the system tables. */
+  private boolean hasSystem;
+
+  public StatementCompiler(Connection connection) throws SQLException {
+    this.connection = connection;
+    this.costs = new StatementCosts(connection);
+    this.virtualTables = new VirtualTables(connection);
+    try (Statement statement = connection.createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT rootpage, tbl_name FROM sqlite_schema WHERE rootpage > 0"
+                    + " AND tbl_name >= 'sqlite_' AND tbl_name < 'sqlite`'")) {
+      while (rows.next()) {
+        String table = rows.getString(2);
+        if (table.startsWith(TextRules.INTERNAL_PREFIX)) {
+          internalRoots.add(rows.getInt(1));
+        } else if (table.startsWith("sqlite_stat")) {
+          statisticsRoots.add(rows.getInt(1));
+        }
+      }
+    }
+    readShadowTables();
+  }
+
+  private void readShadowTables() throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage = 0")) {
+      while (rows.next()) {
+        virtualNames.add(SqlNames.lower(rows.getString(1)));
+      }
+    }
+    if (virtualNames.isEmpty()) {
+      return;
+    }
+    try (Statement statement = connection.createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT s.rootpage, lower(s.name) FROM temp.pragma_table_list AS l"
+                    + " JOIN sqlite_schema AS s ON s.name = l.name AND s.tbl_name = l.name"
+                    + " WHERE l.schema = 'main' AND l.type = 'shadow'")) {
+      while (rows.next()) {
+        shadowRoots.add(rows.getInt(1));
+        shadowNames.add(rows.getString(2));
+      }
+    }
+  }
+
+  /**
+   * Whether all that this has read of the schema is so still after a definition was executed. What
+   * was altered or dropped has left pages to others, and a table may be one of those behind a
+   * virtual table by its name alone.
+   */
+  boolean knows(StatementShape definition) {
+    if (!TextRules.onlyAdds(definition)) {
+      return false;
+    }
+    String name = SqlNames.lower(TextRules.definedName(definition));
+    return !virtualNames.contains(name.substring(0, Math.max(0, name.lastIndexOf('_'))));
+  }
+
+  /**
+   * What a statement does.
+   *
+   * @return the statement; for a definition that SQLite has only in several statements, all of them
+   */
+  List<AnalyzedStatement> analyze(String sql) throws StatementException, SQLException {
+    StatementShape shape = StatementShape.of(sql);
+    if (ExplainLockstep.isMeantBy(shape)) {
+      return List.of(new ExplainLockstep(connection, this, virtualTables).analyze(shape));
+    }
+    if (AccessStatements.isMeantBy(shape)) {
+      return List.of(AccessStatements.analyze(connection, shape));
+    }
+    TextRules.check(shape);
+    TextRules.checkShadow(shape, shadowNames);
+    try {
+      String dropped =
+          shape.word(0).equals("ALTER") ? StandardSql.droppedConstraint(sql, connection) : null;
+      return List.of(compile(dropped == null ? shape : StatementShape.of(dropped)));
+    } catch (SQLException failure) {
+      SqlFailure classified = SqlErrors.classify(failure);
+      if (classified.isStatementError()) {
+        if (SystemStatements.isMeantBy(classified.error())) {
+          return List.of(SystemStatements.analyze(connection, shape));
+        }
+        LockingQuery locking = LockingQuery.of(shape);
+        if (locking != null) {
+          return List.of(lock(locking));
+        }
+        List<AnalyzedStatement> translated = translate(shape, classified.error(), this::analyze);
+        if (translated != null) {
+          return translated;
+        }
+        throw new StatementException(
+            classified.error(), probe(shape, classified.error()), place(shape, classified.error()));
+      }
+      throw failure;
+    }
+  }
+
+  private AnalyzedStatement lock(LockingQuery locking) throws StatementException, SQLException {
+    AnalyzedStatement query = analyze(locking.query()).get(0);
+    if (!locking.shared() && query.nodeValues() == NodeValues.WITH_ROWS) {
+      throw Refusal.unsupported(
+          "FOR UPDATE cannot be used in a query that reads values which differ between nodes, such"
+              + " as system tables; lock the rows by their keys");
+    }
+    return !locking.shared() && query.systemRead() == null && !query.writes()
+        ? query.withLock(locking.lock(StatementShape.of(query.sql()), connection))
+        : query;
+  }
+
+  /** As {@link #analyze}, on a connection that has the system tables. */
+  AnalyzedStatement analyzeWithSystem(StatementShape shape)
+      throws StatementException, SQLException {
+    hasSystem = true;
+    try {
+      if (shape.kind() == StatementKind.EXPLAIN) {
+        return compile(shape).withSystemRead(new SystemRead(Set.of(), List.of()));
+      }
+      Program program = Program.explain(connection, shape.sql());
+      SystemStatements.check(shape.kind(), program);
+      AnalyzedStatement analyzed = compile(shape);
+      if (analyzed.writes()) {
+        throw SystemStatements.stored();
+      }
+      List<String> virtual = virtualTables.named(program.virtualTables());
+      return analyzed.withSystemRead(SystemStatements.read(program, connection, virtual));
+    } catch (SQLException failure) {
+      SqlFailure classified = SqlErrors.classify(failure);
+      if (classified.isStatementError()) {
+        List<AnalyzedStatement> translated =
+            translate(
+                shape,
+                classified.error(),
+                translation -> List.of(analyzeWithSystem(StatementShape.of(translation))));
+        if (translated != null) {
+          return translated.get(0);
+        }
+        throw new StatementException(classified.error(), null, place(shape, classified.error()));
+      }
+      throw failure;
+    }
+  }
+
+  /** Oracle's table of one row stands in queries that need none. */
+  private static boolean isMaybeStandard(SqlError error) {
+    return MAYBE_STANDARD.contains(error.sqlState())
+        || SqlNames.same("no such table: dual", error.message());
+  }
+
+  /** Analyses a translation. */
+  private interface Translated {
+    List<AnalyzedStatement> analyze(String translation) throws StatementException, SQLException;
+  }
+
+  /** As standard SQL, if it is that; else null. */
+  private List<AnalyzedStatement> translate(StatementShape shape, SqlError error, Translated then)
+      throws StatementException, SQLException {
+    if (translating || !isMaybeStandard(error)) {
+      return null;
+    }
+    List<String> translation;
+    try {
+      translation = StandardSql.translate(shape.sql(), error, connection);
+    } catch (StatementException e) {
+      if (!hasSystem && SystemStatements.isMeantBy(e.error())) {
+        return List.of(SystemStatements.analyze(connection, shape));
+      }
+      throw e.error().message().startsWith(error.message())
+          ? new StatementException(e.error(), e.probe(), place(shape, error))
+          : e;
+    }
+    if (translation == null || translation.get(0).equals(shape.sql())) {
+      return null;
+    }
+    translating = true;
+    try {
+      List<AnalyzedStatement> analyzed = new ArrayList<>(then.analyze(translation.get(0)));
+      for (String part : translation.subList(1, translation.size())) {
+        analyzed.add(AnalyzedStatement.ofDefinition(part));
+      }
+      return analyzed;
+    } catch (StatementException e) {
+      if (error.sqlState().equals(Refusal.SYNTAX)) {
+        // Only now it is known what is wrong besides the words that SQLite has not.
+        throw e.withoutPlace();
+      }
+      return null;
+    } finally {
+      translating = false;
+    }
+  }
+
+  private ErrorLocation place(StatementShape shape, SqlError error) throws SQLException {
+    return new ErrorFinder(connection).find(shape, error);
+  }
+
+  /** Compiling again shows the same under the same schema; a PRAGMA may do more when compiled. */
+  private static String probe(StatementShape shape, SqlError error) {
+    return switch (shape.kind()) {
+      case QUERY, DML, DDL ->
+          error.sqlState().equals(Refusal.SYNTAX) ? null : Program.EXPLAIN + shape.sql();
+      case PRAGMA_READ,
+          PRAGMA_WRITE,
+          MAINTENANCE,
+          SAVEPOINT_CONTROL,
+          TRANSACTION_CONTROL,
+          EXPLAIN,
+          ACCESS ->
+          null;
+    };
+  }
+
+  private AnalyzedStatement compile(StatementShape shape) throws StatementException, SQLException {
+    return switch (shape.kind()) {
+      case PRAGMA_READ, PRAGMA_WRITE -> pragma(shape);
+      case QUERY, DML, DDL -> program(shape);
+      case MAINTENANCE -> facts(shape, true, NodeValues.NONE, null, null);
+      case SAVEPOINT_CONTROL, TRANSACTION_CONTROL ->
+          facts(shape, false, NodeValues.NONE, null, null);
+      case EXPLAIN -> facts(shape, false, NodeValues.ALONE, null, null);
+      case ACCESS -> throw new IllegalStateException("not for SQLite");
+    };
+  }
+
+  private AnalyzedStatement pragma(StatementShape shape) throws StatementException, SQLException {
+    PragmaRules.Decision decision = PragmaRules.decide(shape);
+    if (decision.compilable()) {
+      StatementShape executed =
+          new StatementShape(decision.sql(), shape.tokens(), decision.kind(), 0);
+      return facts(
+          executed,
+          false,
+          decision.ofTheContent() ? NodeValues.NONE : NodeValues.ALONE,
+          null,
+          null);
+    }
+    return new AnalyzedStatement(
+        decision.sql(),
+        decision.kind(),
+        true,
+        false,
+        0,
+        false,
+        false,
+        DateUse.NONE,
+        NodeValues.NONE,
+        List.of(),
+        false,
+        null);
+  }
+
+  private AnalyzedStatement program(StatementShape shape) throws StatementException, SQLException {
+    Program program = Program.explain(connection, shape.sql());
+    // ALTER TABLE … RENAME also looks for the name among the TEMP objects, of which there is none.
+    if (program.usesTemp() && !shape.word(0).equals("ALTER")) {
+      throw TextRules.temporary();
+    }
+    if (program.touches(internalRoots)) {
+      throw TextRules.internal();
+    }
+    if (shape.kind() == StatementKind.DML && program.writes(statisticsRoots)) {
+      throw TextRules.statistics();
+    }
+    if (program.writes(shadowRoots)) {
+      throw TextRules.shadow();
+    }
+    if (program.rollsBack()) {
+      throw TextRules.rollback();
+    }
+    if (shape.kind() == StatementKind.QUERY && program.calls(NextValueFunction.NAME)) {
+      String update = StandardSql.nextValue(shape.sql(), connection);
+      if (update == null) {
+        throw NextValueFunction.onlyInWrites();
+      }
+      return program(StatementShape.of(update));
+    }
+    boolean locks = LockFunction.isCalledBy(program);
+    if (locks && (shape.kind() != StatementKind.QUERY || program.writes())) {
+      throw TextRules.lock();
+    }
+    // IF NOT EXISTS compiles to nothing today and to something after the next command.
+    boolean writes = program.writes() || locks || shape.kind() == StatementKind.DDL;
+    NodeValues read = FunctionRules.check(program, virtualTables, locks || stores(shape, program));
+    // SQLite itself reads such things for ALTER and DROP.
+    NodeValues nodeValues = writes ? NodeValues.NONE : read;
+    boolean insert =
+        shape.kind() == StatementKind.DML
+            && (shape.word(shape.verb()).equals("INSERT")
+                || shape.word(shape.verb()).equals("REPLACE"));
+    if (insert) {
+      StoredNowRules.check(connection, shape);
+    }
+    InsertTarget target = insert ? InsertTarget.read(connection, shape) : null;
+    return facts(shape, writes, nodeValues, program, target);
+  }
+
+  /** Other definitions only read what SQLite itself reads for them. */
+  private static boolean stores(StatementShape shape, Program program) {
+    return shape.kind() == StatementKind.DDL
+        ? shape.word(0).equals("CREATE") && shape.word(1).equals("TABLE")
+        : program.writes();
+  }
+
+  private AnalyzedStatement facts(
+      StatementShape shape,
+      boolean writes,
+      NodeValues nodeValues,
+      Program program,
+      InsertTarget target)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(shape.sql())) {
+      // Some ALTER TABLE have columns for SQLite, whose own checks they are, and no rows.
+      List<ColumnInfo> columns =
+          shape.kind() == StatementKind.DDL ? List.of() : ResultColumns.of(statement);
+      return new AnalyzedStatement(
+              shape.sql(),
+              shape.kind(),
+              writes,
+              !columns.isEmpty(),
+              statement.getParameterMetaData().getParameterCount(),
+              program != null && program.calls("last_insert_rowid"),
+              program != null && (program.calls("changes") || program.calls("total_changes")),
+              program == null ? DateUse.NONE : program.dates(),
+              nodeValues,
+              columns,
+              false,
+              columns.isEmpty() ? target : null)
+          .withCost(program == null ? StatementCost.UNKNOWN : costs.of(program));
+    }
+  }
+}

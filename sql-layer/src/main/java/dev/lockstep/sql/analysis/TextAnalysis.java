@@ -1,0 +1,144 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.connection.Cancellation;
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.text.StatementSplitter;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Analyses a text of several statements, of which later ones may need what earlier ones define. */
+public final class TextAnalysis {
+  /** Statements of one text. */
+  static final int STATEMENTS_MAX = 10_000;
+
+  private TextAnalysis() {}
+
+  /** For somebody who waits as long as it takes. */
+  public static Analysis of(String text, Connection connection, StatementCompiler present)
+      throws StatementException, SQLException {
+    return of(text, connection, present, Cancellation.ENDLESS);
+  }
+
+  static Analysis of(
+      String text, Connection connection, StatementCompiler present, Cancellation patience)
+      throws StatementException, SQLException {
+    if (text.indexOf('\0') >= 0) {
+      // SQLite would end the statement there, in silence.
+      throw Refusal.of(Refusal.SYNTAX, "the text holds a NUL character; bind it as a parameter");
+    }
+    List<String> pieces = StatementSplitter.split(text);
+    if (pieces.size() > STATEMENTS_MAX) {
+      throw Refusal.of(
+          "54000", pieces.size() + " statements in one text, at most " + STATEMENTS_MAX);
+    }
+    List<List<AnalyzedStatement>> byPiece = new ArrayList<>(pieces.size());
+    try {
+      for (int i = 0; i < pieces.size(); i++) {
+        check(patience);
+        List<AnalyzedStatement> analyzed = present.analyze(pieces.get(i));
+        byPiece.add(analyzed);
+        if (analyzed.get(0).kind() == StatementKind.DDL && i + 1 < pieces.size()) {
+          analyzeOnCopy(pieces, connection, byPiece, patience);
+          break;
+        }
+      }
+    } catch (StatementException e) {
+      throw e.located(text, byPiece.size());
+    }
+    return new Analysis(byPiece.stream().flatMap(List::stream).toList());
+  }
+
+  private static void check(Cancellation patience) throws StatementException {
+    if (patience.isOver()) {
+      throw Refusal.cancelled();
+    }
+  }
+
+  /** Some pieces are analysed, and the last of them is DDL. */
+  private static void analyzeOnCopy(
+      List<String> pieces,
+      Connection connection,
+      List<List<AnalyzedStatement>> byPiece,
+      Cancellation patience)
+      throws StatementException, SQLException {
+    try (SchemaCopy copy = SchemaCopy.of(connection, patience)) {
+      StatementCompiler compiler = copy.compiler();
+      while (true) {
+        check(patience);
+        List<AnalyzedStatement> analyzed = byPiece.get(byPiece.size() - 1);
+        if (analyzed.get(0).kind() == StatementKind.DDL) {
+          compiler = define(copy, analyzed, compiler);
+        }
+        if (byPiece.size() == pieces.size()) {
+          return;
+        }
+        byPiece.add(analyze(copy, compiler, pieces.get(byPiece.size())));
+      }
+    }
+  }
+
+  /** Executes a definition; returns what knows the schema then. */
+  private static StatementCompiler define(
+      SchemaCopy copy, List<AnalyzedStatement> definition, StatementCompiler compiler)
+      throws StatementException, SQLException {
+    boolean known = true;
+    for (AnalyzedStatement statement : definition) {
+      StatementShape shape = StatementShape.of(statement.sql());
+      execute(copy, shape);
+      known &= compiler.knows(shape);
+    }
+    return known ? compiler : copy.compiler();
+  }
+
+  /** An error under the copy's schema tells nothing about the present one. */
+  private static List<AnalyzedStatement> analyze(
+      SchemaCopy copy, StatementCompiler compiler, String piece)
+      throws StatementException, SQLException {
+    StatementShape shape = StatementShape.of(piece);
+    boolean ordinary =
+        switch (shape.kind()) {
+          case QUERY, DML -> true;
+          case DDL -> TextRules.onlyAdds(shape) && !AccessStatements.isMeantBy(shape);
+          default -> false;
+        };
+    if (!ordinary) {
+      copy.list();
+    }
+    try {
+      return compiler.analyze(piece);
+    } catch (StatementException e) {
+      if (copy.list()) {
+        return analyze(copy, compiler, piece);
+      }
+      throw e.withoutProbe();
+    }
+  }
+
+  private static void execute(SchemaCopy copy, StatementShape definition)
+      throws StatementException, SQLException {
+    try {
+      if (TextRules.onlyAdds(definition)) {
+        copy.create(definition.sql());
+      } else {
+        copy.list();
+        copy.execute(definition.sql());
+      }
+    } catch (SQLException failure) {
+      SqlFailure classified = SqlErrors.classify(failure);
+      if (classified.isStatementError()) {
+        throw new StatementException(classified.error());
+      }
+      throw failure;
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package dev.lockstep.sql.connection;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import org.sqlite.core.CoreStatement;
+
+/**
+ * A statement that a connection uses for itself all its life. sqlite-jdbc finalizes a statement
+ * that fails (an interrupt is enough), so it is prepared again when that has happened. Given back
+ * with the connection.
+ */
+public final class ReusableStatement {
+  private final Connection connection;
+  private final String sql;
+  private PreparedStatement statement;
+
+  public ReusableStatement(Connection connection, String sql) throws SQLException {
+    this.connection = connection;
+    this.sql = sql;
+    this.statement = connection.prepareStatement(sql);
+  }
+
+  static boolean isFinalized(PreparedStatement statement) {
+    return statement instanceof CoreStatement core && core.pointer.isClosed();
+  }
+
+  public void execute() throws SQLException {
+    Stepping.start(open());
+  }
+
+  void execute(long parameter) throws SQLException {
+    Stepping.start(open(), parameter);
+  }
+
+  public long queryLong() throws SQLException {
+    return Stepping.queryLong(open());
+  }
+
+  /** As {@link #queryLong}, but the query stays on its row until {@link #reset}. */
+  long startLong() throws SQLException {
+    return Stepping.startLong(open());
+  }
+
+  void reset() throws SQLException {
+    Stepping.reset(statement);
+  }
+
+  private PreparedStatement open() throws SQLException {
+    if (isFinalized(statement)) {
+      statement = connection.prepareStatement(sql);
+    }
+    return statement;
+  }
+}

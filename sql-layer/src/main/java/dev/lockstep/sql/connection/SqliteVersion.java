@@ -1,0 +1,45 @@
+package dev.lockstep.sql.connection;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+
+/** The version of SQLite on the class path. An application's build may choose it, not Lockstep. */
+public final class SqliteVersion {
+  /** Format of the log from which on an entry fails if it asks for the version. */
+  public static final int REFUSED_FORMAT = 3;
+
+  /**
+   * Older versions can corrupt a file when one connection checkpoints while another one writes, as
+   * a node does all the time (the "WAL-reset bug" at sqlite.org/wal.html).
+   */
+  private static final String OLDEST_SAFE = "3.51.3";
+
+  private SqliteVersion() {}
+
+  /**
+   * Returns the version, such as {@code 3.54.1}. Opens no file.
+   *
+   * @throws SQLException with the remedy, if the version is known to be unsafe
+   */
+  public static String requireSafe() throws SQLException {
+    try (Connection connection = Connections.memory()) {
+      String version = connection.getMetaData().getDatabaseProductVersion();
+      if (Arrays.compare(numbers(version), numbers(OLDEST_SAFE)) < 0) {
+        throw new SQLException(
+            "the class path has SQLite "
+                + version
+                + ", and versions before "
+                + OLDEST_SAFE
+                + " can corrupt the database: set the version of org.xerial:sqlite-jdbc to"
+                + " 3.53.4.0 or newer in the application's build (under Spring Boot, with the"
+                + " property sqlite-jdbc.version)");
+      }
+      return version;
+    }
+  }
+
+  private static int[] numbers(String version) {
+    return Arrays.stream(version.split("\\.", -1)).mapToInt(Integer::parseInt).toArray();
+  }
+}

@@ -1,0 +1,151 @@
+package dev.lockstep.sql.connection;
+
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Open statements of one connection by their text, the least recently used closed first.
+ *
+ * <p>No statement is kept across a change of the schema or the statistics. SQLite would prepare it
+ * again by itself, but before 3.54 it then misses parameters that decide the plan, and gives wrong
+ * rows from a partial index. The cache sees its own connection's definitions and their rollbacks.
+ * After those of another connection, the owner calls {@link #clear}.
+ */
+final class StatementCache implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(StatementCache.class);
+
+  /**
+   * Not PRAGMAs, of which some act when they are prepared, not when executed; nor DDL, seen once.
+   */
+  private static final Set<String> KEPT =
+      Set.of(
+          "SELECT",
+          "VALUES",
+          "WITH",
+          "INSERT",
+          "REPLACE",
+          "UPDATE",
+          "DELETE",
+          "SAVEPOINT",
+          "RELEASE",
+          "BEGIN",
+          "COMMIT",
+          "END",
+          "ROLLBACK");
+
+  /** Statements that may change the schema or the statistics. */
+  private static final Set<String> DEFINING = Set.of("CREATE", "DROP", "ALTER", "ANALYZE");
+
+  private final Connection connection;
+  private final int countMax;
+  private final LinkedHashMap<String, PreparedStatement> kept =
+      new LinkedHashMap<>(64, 0.75f, true);
+  private PreparedStatement passing;
+
+  /** Whether a definition was prepared since the last {@link #clear}: a rollback may undo it. */
+  private boolean defined;
+
+  private boolean analyzed;
+
+  StatementCache(Connection connection, int countMax) {
+    this.connection = connection;
+    this.countMax = countMax;
+  }
+
+  PreparedStatement prepare(String sql) throws SQLException {
+    closePassing();
+    if (defined && firstWord(sql).equals("ROLLBACK")) {
+      closeKept();
+    }
+    PreparedStatement statement = kept.get(sql);
+    if (statement == null || ReusableStatement.isFinalized(statement)) {
+      return prepareNew(sql);
+    }
+    statement.clearParameters();
+    return statement;
+  }
+
+  private PreparedStatement prepareNew(String sql) throws SQLException {
+    String word = firstWord(sql);
+    if (DEFINING.contains(word)) {
+      closeKept();
+      defined = true;
+      analyzed |= word.equals("ANALYZE");
+    }
+    PreparedStatement statement = connection.prepareStatement(sql);
+    if (!KEPT.contains(word)) {
+      passing = statement;
+      return statement;
+    }
+    kept.put(sql, statement);
+    if (kept.size() > countMax) {
+      closeEldest();
+    }
+    return statement;
+  }
+
+  private static String firstWord(String sql) {
+    SqlToken first = new SqlTokens(sql).next();
+    return first == null ? "" : SqlNames.upper(sql.substring(first.start(), first.end()));
+  }
+
+  private void closeKept() {
+    while (!kept.isEmpty()) {
+      closeEldest();
+    }
+  }
+
+  private void closeEldest() {
+    var eldest = kept.values().iterator();
+    PreparedStatement statement = eldest.next();
+    eldest.remove();
+    close(statement);
+  }
+
+  private void closePassing() {
+    PreparedStatement statement = passing;
+    passing = null;
+    if (statement != null) {
+      close(statement);
+    }
+  }
+
+  /** SQLite frees a statement in any case; closing only repeats its last error. */
+  private static void close(PreparedStatement statement) {
+    try {
+      statement.close();
+    } catch (SQLException lastError) {
+      LOG.debug("Closing a statement that had failed", lastError);
+    }
+  }
+
+  int size() {
+    return kept.size();
+  }
+
+  /** Whether ANALYZE was prepared since the last {@link #clear}. */
+  boolean hasAnalyzed() {
+    return analyzed;
+  }
+
+  /** Closes all statements. To be called when no definition of this connection is uncommitted. */
+  void clear() {
+    closePassing();
+    closeKept();
+    defined = false;
+    analyzed = false;
+  }
+
+  @Override
+  public void close() {
+    clear();
+  }
+}

@@ -1,0 +1,143 @@
+package dev.lockstep.sql.file;
+
+import dev.lockstep.sql.analysis.StatementCompiler;
+import dev.lockstep.sql.analysis.TextAnalysis;
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.ReplacedFunctions;
+import dev.lockstep.sql.function.StatementContext;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import org.sqlite.SQLiteConnection;
+import org.sqlite.core.DB;
+
+/**
+ * A SQLite file that was written by others and is to be replicated from now on. Everything that its
+ * schema says must be what a client could have said.
+ */
+public final class ForeignFile {
+  private static final int ROWS_NAMED_MAX = 10;
+
+  private ForeignFile() {}
+
+  /**
+   * Copies a database as it is now, with what its WAL or journal holds, also while others use it.
+   *
+   * @param to must not exist
+   */
+  public static void copy(Path from, Path to) throws SQLException {
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + from)) {
+      DB database = connection.unwrap(SQLiteConnection.class).getDatabase();
+      int code = database.backup("main", to.toString(), null);
+      if (code != DB.SQLITE_OK) {
+        database.throwex(code);
+      }
+    }
+  }
+
+  /**
+   * Makes indexes anew whose values nodes compute otherwise. To be called on a copy that was found
+   * in order by SQLite's own functions, and that nobody else uses.
+   */
+  public static void computeAsNodesDo(Path file) throws SQLException {
+    ReplacedFunctions functions = null;
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file)) {
+      StatementContext context = new StatementContext();
+      context.begin(0, 0, 0);
+      functions =
+          ReplacedFunctions.register(connection, context, ReplacedFunctions.Session.OF_THE_CLIENT);
+      FunctionIndexes.rebuild(connection);
+    } finally {
+      if (functions != null) {
+        functions.close();
+      }
+    }
+  }
+
+  /**
+   * What keeps a file from being replicated.
+   *
+   * @param file of which nobody changes anything meanwhile
+   * @param scratch a file that does not exist; left behind
+   * @return a sentence for each; empty if there is nothing
+   */
+  public static List<String> problems(Path file, Path scratch) throws SQLException {
+    List<String> problems = new ArrayList<>();
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+        Statement statement = connection.createStatement()) {
+      String encoding = texts(statement, "PRAGMA encoding").get(0);
+      if (!encoding.equals("UTF-8")) {
+        problems.add(
+            "text is stored as "
+                + encoding
+                + ", and would have to be UTF-8; dump it into a new file: sqlite3 "
+                + file.getFileName()
+                + " .dump | sqlite3 new.db");
+      }
+      List<String> definitions =
+          texts(
+              statement,
+              "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL"
+                  + " AND name NOT LIKE 'sqlite^_%' ESCAPE '^'"
+                  + " AND tbl_name NOT IN (SELECT name FROM pragma_table_list"
+                  + " WHERE schema = 'main' AND type = 'shadow')"
+                  + " ORDER BY CASE type WHEN 'table' THEN 0 WHEN 'view' THEN 1 ELSE 2 END, rowid");
+      checkDefinitions(definitions, scratch, problems);
+    }
+    return problems;
+  }
+
+  private static void checkDefinitions(
+      List<String> definitions, Path scratch, List<String> problems) throws SQLException {
+    try (SqliteWriter writer = SqliteWriter.open(scratch)) {
+      for (String sql : definitions) {
+        try {
+          TextAnalysis.of(sql, writer.connection(), new StatementCompiler(writer.connection()));
+          writer.execute(sql);
+        } catch (StatementException e) {
+          problems.add(e.error().message() + ": " + sql);
+        } catch (SQLException e) {
+          if (!SqlErrors.classify(e).isStatementError()) {
+            throw e;
+          }
+          problems.add(SqlErrors.classify(e).error().message() + ": " + sql);
+        }
+      }
+    }
+  }
+
+  /**
+   * Rows that refer to others which are not there. They do no harm by themselves, but foreign keys
+   * are enforced from now on.
+   *
+   * @return a sentence for each table that has some
+   */
+  public static List<String> danglingRows(Path file) throws SQLException {
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+        Statement statement = connection.createStatement()) {
+      return texts(
+          statement,
+          "SELECT 'table ' || \"table\" || ': ' || count(*) || ' rows refer to rows of ' || parent"
+              + " || ' that are not there, such as that with rowid ' || min(rowid)"
+              + " FROM pragma_foreign_key_check GROUP BY \"table\", parent LIMIT "
+              + ROWS_NAMED_MAX);
+    }
+  }
+
+  private static List<String> texts(Statement statement, String sql) throws SQLException {
+    List<String> texts = new ArrayList<>();
+    try (ResultSet rows = statement.executeQuery(sql)) {
+      while (rows.next()) {
+        texts.add(rows.getString(1));
+      }
+    }
+    return texts;
+  }
+}

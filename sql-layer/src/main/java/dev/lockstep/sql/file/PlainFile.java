@@ -1,0 +1,88 @@
+package dev.lockstep.sql.file;
+
+import dev.lockstep.sql.rules.TextRules;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A database file without anything of Lockstep's. Its own tables have names that SQLite reserves:
+ * tools read such a file, but nobody could drop the tables, and what clients were answered and who
+ * may do what stands in them.
+ */
+public final class PlainFile {
+  private static final String REMOVED_PREFIX = "lockstep_removed_";
+  private static final String OWN =
+      "substr(tbl_name, 1, " + TextRules.INTERNAL_PREFIX.length() + ") = '";
+
+  private PlainFile() {}
+
+  /**
+   * Removes Lockstep's tables, with their bytes, from a copy that nobody else uses. Rows keep their
+   * numbers. Afterwards the file is complete without a WAL beside it, and its indexes are as SQLite
+   * alone computes them.
+   */
+  public static void make(Path file) throws SQLException {
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+        Statement statement = connection.createStatement()) {
+      statement.execute("PRAGMA foreign_keys = OFF");
+      // Otherwise the pages would keep their content.
+      statement.execute("PRAGMA secure_delete = ON");
+      statement.execute("PRAGMA journal_mode = DELETE");
+      rename(statement);
+      for (String table :
+          names(
+              statement,
+              "SELECT name FROM sqlite_schema WHERE type = 'table' AND substr(name, 1, "
+                  + REMOVED_PREFIX.length()
+                  + ") = '"
+                  + REMOVED_PREFIX
+                  + "'")) {
+        statement.execute("DROP TABLE " + table);
+      }
+      FunctionIndexes.rebuild(connection);
+    }
+  }
+
+  /** SQLite drops no table whose name it reserves, so they get others first. */
+  private static void rename(Statement statement) throws SQLException {
+    String own = OWN + TextRules.INTERNAL_PREFIX + "'";
+    for (String statistics :
+        names(
+            statement,
+            "SELECT name FROM sqlite_schema WHERE name LIKE 'sqlite^_stat_' ESCAPE '^'")) {
+      statement.execute("DELETE FROM " + statistics + " WHERE " + own.replace("tbl_name", "tbl"));
+    }
+    statement.execute("PRAGMA writable_schema = ON");
+    statement.execute(
+        "UPDATE sqlite_schema SET name = "
+            + renamed("name")
+            + ", tbl_name = "
+            + renamed("tbl_name")
+            + ", sql = "
+            + renamed("sql")
+            + " WHERE "
+            + own);
+    // Switches it off, too.
+    statement.execute("PRAGMA writable_schema = RESET");
+  }
+
+  private static String renamed(String column) {
+    return "replace(" + column + ", '" + TextRules.INTERNAL_PREFIX + "', '" + REMOVED_PREFIX + "')";
+  }
+
+  private static List<String> names(Statement statement, String sql) throws SQLException {
+    List<String> names = new ArrayList<>();
+    try (ResultSet rows = statement.executeQuery(sql)) {
+      while (rows.next()) {
+        names.add(rows.getString(1));
+      }
+    }
+    return names;
+  }
+}

@@ -1,0 +1,154 @@
+package dev.lockstep.sql.file;
+
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The rows that ANALYZE stores in {@code sqlite_stat1} for one table, computed by queries, so that
+ * a reader can do it. Partial indexes and indexes on expressions are left out; the planner guesses
+ * for them. Source: sqlite.org/fileformat2.html, section 2.6.4.
+ *
+ * @param byIndex the number of rows, then the average number with equal values in each prefix of
+ *     the index. A table without such an index has the first number alone, under the empty name.
+ *     Empty if the table has no rows.
+ */
+public record TableStatistics(String table, SortedMap<String, List<Long>> byIndex) {
+  /** Two numbers differ much if one is more than so many times the other, plus the slack. */
+  private static final int FACTOR = 2;
+
+  private static final int SLACK = 10;
+
+  /** The ordinary table whose name comes next in the order of names; null after the last one. */
+  public static String tableAfter(String name, Connection connection) throws SQLException {
+    return query(
+            connection,
+            "SELECT min(name) FROM pragma_table_list WHERE schema = 'main' AND type = 'table'"
+                + " AND name > ? AND name NOT LIKE 'sqlite^_%' ESCAPE '^'",
+            name)
+        .get(0)[0];
+  }
+
+  /** Counts the rows, and scans each index once for each of its columns. */
+  public static TableStatistics measure(String table, Connection connection) throws SQLException {
+    SortedMap<String, List<Long>> byIndex = new TreeMap<>();
+    long rows = count(SqlNames.quoted(table), connection);
+    if (rows == 0) {
+      return new TableStatistics(table, byIndex);
+    }
+    // The primary key of a table WITHOUT ROWID is not in the schema, and goes by the table's name.
+    String indexes =
+        "SELECT name, iif(name IN (SELECT name FROM sqlite_schema), name, ?1)"
+            + " FROM pragma_index_list(?1) AS i WHERE NOT partial"
+            + " AND NOT EXISTS (SELECT 1 FROM pragma_index_info(i.name) WHERE cid = -2)";
+    for (String[] index : query(connection, indexes, table)) {
+      byIndex.put(index[1], measureIndex(table, index[0], rows, connection));
+    }
+    if (byIndex.isEmpty()) {
+      byIndex.put("", List.of(rows));
+    }
+    return new TableStatistics(table, byIndex);
+  }
+
+  private static List<Long> measureIndex(
+      String table, String index, long rows, Connection connection) throws SQLException {
+    String from = SqlNames.quoted(table) + " INDEXED BY " + SqlNames.quoted(index);
+    String columns = "SELECT name, coll FROM pragma_index_xinfo(?) WHERE \"key\" ORDER BY seqno";
+    List<Long> numbers = new ArrayList<>(List.of(rows));
+    List<String> prefix = new ArrayList<>();
+    for (String[] column : query(connection, columns, index)) {
+      prefix.add(SqlNames.quoted(column[0]) + " COLLATE " + SqlNames.quoted(column[1]));
+      String groups = "(SELECT NULL FROM " + from + " GROUP BY " + String.join(", ", prefix) + ")";
+      long keys = Math.max(1, count(groups, connection));
+      // ANALYZE rounds up, unless the prefix is nearly unique.
+      numbers.add(rows * 10 <= keys * 11 ? 1 : (rows + keys - 1) / keys);
+    }
+    return numbers;
+  }
+
+  /** Whether the planner has none of these statistics, or numbers that are far from them. */
+  public boolean differMuchFromStored(Connection connection) throws SQLException {
+    Map<String, String> stored = new TreeMap<>();
+    if (!query(connection, "SELECT 1 FROM sqlite_schema WHERE name = ?", "sqlite_stat1")
+        .isEmpty()) {
+      query(connection, "SELECT ifnull(idx, ''), stat FROM sqlite_stat1 WHERE tbl = ?", table)
+          .forEach(row -> stored.put(row[0], row[1]));
+    }
+    return byIndex.entrySet().stream()
+        .anyMatch(index -> differMuch(index.getValue(), stored.get(index.getKey())));
+  }
+
+  private static boolean differMuch(List<Long> measured, String stored) {
+    String[] words = stored == null ? new String[0] : stored.split(" ", -1);
+    for (int i = 0; i < measured.size(); i++) {
+      if (i >= words.length || !words[i].matches("[0-9]{1,18}")) {
+        return true;
+      }
+      long old = Long.parseLong(words[i]);
+      if (Math.max(old, measured.get(i)) > FACTOR * Math.min(old, measured.get(i)) + SLACK) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * The definitions that replace the table's statistics by these. They read no rows of the table,
+   * and store nothing for a table or an index that has been dropped since.
+   */
+  public List<String> definitions() {
+    List<String> definitions = new ArrayList<>();
+    // Analyses nothing. It creates the tables of statistics, and makes all connections reload them.
+    definitions.add("ANALYZE sqlite_schema");
+    definitions.add("DELETE FROM sqlite_stat1 WHERE tbl = " + literal(table));
+    definitions.add("DELETE FROM sqlite_stat4 WHERE tbl = " + literal(table));
+    byIndex.forEach(
+        (index, numbers) ->
+            definitions.add(
+                ("INSERT INTO sqlite_stat1 SELECT tbl_name, %s, '%s' FROM sqlite_schema"
+                        + " WHERE type IN ('table', 'index') AND tbl_name = %s AND name = %s")
+                    .formatted(
+                        index.isEmpty() ? "NULL" : literal(index),
+                        numbers.stream().map(String::valueOf).collect(Collectors.joining(" ")),
+                        literal(table),
+                        literal(index.isEmpty() ? table : index))));
+    return Collections.unmodifiableList(definitions);
+  }
+
+  private static String literal(String text) {
+    return "'" + text.replace("'", "''") + "'";
+  }
+
+  private static long count(String from, Connection connection) throws SQLException {
+    return Long.parseLong(query(connection, "SELECT count(*) FROM " + from).get(0)[0]);
+  }
+
+  private static List<String[]> query(Connection connection, String sql, String... arguments)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (int i = 0; i < arguments.length; i++) {
+        statement.setString(i + 1, arguments[i]);
+      }
+      List<String[]> rows = new ArrayList<>();
+      try (ResultSet result = statement.executeQuery()) {
+        while (result.next()) {
+          String[] row = new String[result.getMetaData().getColumnCount()];
+          for (int i = 0; i < row.length; i++) {
+            row[i] = result.getString(i + 1);
+          }
+          rows.add(row);
+        }
+      }
+      return rows;
+    }
+  }
+}

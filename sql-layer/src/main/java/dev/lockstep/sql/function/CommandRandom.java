@@ -1,0 +1,147 @@
+package dev.lockstep.sql.function;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import javax.crypto.Cipher;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * The generator behind {@code random()} and {@code randomblob()}. Its numbers are part of the
+ * replicated contract: all nodes, of all versions, must draw the same ones.
+ *
+ * <p>With a key: the first 16 bytes of {@code SHA-256(key, clock, seed)} are the command's own key,
+ * both numbers with the highest byte first. Under it, AES in counter mode makes the numbers of a
+ * statement; the counter begins with the statement's number in its first four bytes, and zeros.
+ * Each draw takes whole blocks of 16 bytes and uses their beginning: {@code random()} the first
+ * eight, with the lowest byte first. No number tells anything of another one to who does not know
+ * the key.
+ *
+ * <p>Without one, as in commands of format 1: SplitMix64 (Steele, Lea, Flood: Fast Splittable
+ * Pseudorandom Number Generators, 2014). The state starts at {@code mix(seed + GAMMA *
+ * (statementNumber + 1))}; each draw adds GAMMA and mixes. From one number all others of the
+ * command can be computed.
+ */
+final class CommandRandom {
+  private static final long GAMMA = 0x9e3779b97f4a7c15L;
+  private static final int BLOCK_BYTES = 16;
+
+  /** What is encrypted; its length is what a large draw takes at once. */
+  private static final byte[] ZEROS = new byte[8 << 10];
+
+  /** Null for the generator of format 1. */
+  private RandomKey key;
+
+  private long clockMillis;
+  private long seed;
+  private int statementNumber;
+
+  /** Without a key. */
+  private long state;
+
+  // With a key; made when the first number is drawn.
+  private Cipher cipher;
+  private SecretKeySpec commandKey;
+  private boolean atStatement;
+  private final byte[] block = new byte[BLOCK_BYTES];
+
+  /**
+   * @param newKey null for the generator of format 1
+   */
+  void start(RandomKey newKey, long newClockMillis, long newSeed, int newStatementNumber) {
+    if (newKey == null) {
+      state = mix(newSeed + GAMMA * (newStatementNumber + 1L));
+    } else if (!newKey.equals(key) || newClockMillis != clockMillis || newSeed != seed) {
+      commandKey = null;
+    }
+    atStatement = false;
+    key = newKey;
+    clockMillis = newClockMillis;
+    seed = newSeed;
+    statementNumber = newStatementNumber;
+  }
+
+  long next() {
+    if (key == null) {
+      state += GAMMA;
+      return mix(state);
+    }
+    draw(block, 0, BLOCK_BYTES);
+    return ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN).getLong();
+  }
+
+  /**
+   * The next blocks of the statement. Always whole ones: with parts of a block, AES in counter mode
+   * goes wrong on some processors up to Java 17.0.5 (JDK-8292158).
+   */
+  private void draw(byte[] target, int offset, int length) {
+    try {
+      if (!atStatement) {
+        goToStatement();
+      }
+      int drawn = cipher.update(ZEROS, 0, length, target, offset);
+      if (drawn != length) {
+        throw new IllegalStateException(drawn + " of " + length + " random bytes were drawn");
+      }
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("this Java runtime has no AES", e);
+    }
+  }
+
+  private void goToStatement() throws GeneralSecurityException {
+    if (cipher == null) {
+      cipher = Cipher.getInstance("AES/CTR/NoPadding");
+    }
+    if (commandKey == null) {
+      MessageDigest hash = MessageDigest.getInstance("SHA-256");
+      hash.update(key.bytes());
+      hash.update(ByteBuffer.allocate(2 * Long.BYTES).putLong(clockMillis).putLong(seed).flip());
+      commandKey = new SecretKeySpec(hash.digest(), 0, BLOCK_BYTES, "AES");
+    }
+    byte[] counter = ByteBuffer.allocate(BLOCK_BYTES).putInt(statementNumber).array();
+    cipher.init(Cipher.ENCRYPT_MODE, commandKey, new IvParameterSpec(counter));
+    atStatement = true;
+  }
+
+  /** As SQLite's {@code random()}: never the least long, so that {@code abs(random())} is safe. */
+  long nextForSql() {
+    long drawn = next();
+    return drawn < 0 ? -(drawn & Long.MAX_VALUE) : drawn;
+  }
+
+  /** Fills with the next blocks; without a key with draws, each with the lowest byte first. */
+  void fill(byte[] bytes) {
+    if (key == null) {
+      fillWithDraws(bytes);
+      return;
+    }
+    int whole = bytes.length - bytes.length % BLOCK_BYTES;
+    for (int i = 0; i < whole; i += ZEROS.length) {
+      draw(bytes, i, Math.min(ZEROS.length, whole - i));
+    }
+    if (whole < bytes.length) {
+      draw(block, 0, BLOCK_BYTES);
+      System.arraycopy(block, 0, bytes, whole, bytes.length - whole);
+    }
+  }
+
+  private void fillWithDraws(byte[] bytes) {
+    ByteBuffer filled = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    while (filled.remaining() >= Long.BYTES) {
+      filled.putLong(next());
+    }
+    if (filled.hasRemaining()) {
+      for (long drawn = next(); filled.hasRemaining(); drawn >>>= Byte.SIZE) {
+        filled.put((byte) drawn);
+      }
+    }
+  }
+
+  private static long mix(long value) {
+    long z = (value ^ (value >>> 30)) * 0xbf58476d1ce4e5b9L;
+    z = (z ^ (z >>> 27)) * 0x94d049bb133111ebL;
+    return z ^ (z >>> 31);
+  }
+}

@@ -1,0 +1,191 @@
+package dev.lockstep.sql.function;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.standard.SequenceUpdate;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.text.StatementShape;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.sqlite.Function;
+
+/**
+ * {@code nextval(name)}: hands out the next of the {@link ReservedNumbers}. Without one it takes
+ * the next number of the sequence, which is a table with one row, by a statement inside the one
+ * that calls; that is undone with the statement. Works in VALUES, in defaults and in triggers, only
+ * on the connection that writes; a SELECT that does nothing else is translated to an UPDATE.
+ */
+public final class NextValueFunction extends JavaFunction {
+  public static final String NAME = "nextval";
+
+  /** Format of the log from which on replicas have the function. */
+  public static final int FORMAT = 2;
+
+  /** A name is cut into tokens, which take many times its memory. */
+  private static final int NAME_CHARACTERS_MAX = 10_000;
+
+  private static final String CALLED_BY_TRIGGER = NAME + "() was called by a trigger of a sequence";
+
+  /** Null where nothing can be written. */
+  private final Connection writer;
+
+  private final StatementContext context;
+
+  /** Whether a number is being taken: a trigger of the sequence could call without an end. */
+  private boolean taking;
+
+  private NextValueFunction(Connection writer, StatementContext context) {
+    this.writer = writer;
+    this.context = context;
+  }
+
+  public static void register(Connection connection, StatementContext context, boolean writes)
+      throws SQLException {
+    Function.create(
+        connection, NAME, new NextValueFunction(writes ? connection : null, context), 1, 0);
+  }
+
+  /** Whether a statement calls it by its text; a default calls it without a word. */
+  public static boolean isCalledBy(String sql) {
+    if (!contains(sql)) {
+      return false;
+    }
+    List<SqlToken> tokens = SqlTokens.of(sql);
+    for (int i = 0; i < tokens.size(); i++) {
+      if (isCall(sql, tokens, i)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The sequence if these tokens are {@code nextval('name')}, in lower case; else null. */
+  public static String calledAt(String sql, List<SqlToken> tokens, int from, int to) {
+    boolean calls =
+        to == from + 4
+            && isCall(sql, tokens, from)
+            && sql.charAt(tokens.get(from + 2).start()) == '\''
+            && tokens.get(from + 3).isSymbol(sql, ')');
+    return calls ? SqlNames.lower(sequence(tokens.get(from + 2).unquoted(sql))) : null;
+  }
+
+  /** Quick, for it is asked of every write. */
+  private static boolean contains(String sql) {
+    for (int i = 0; i <= sql.length() - NAME.length(); i++) {
+      char first = sql.charAt(i);
+      if ((first == 'n' || first == 'N') && sql.regionMatches(true, i, NAME, 0, NAME.length())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isCall(String sql, List<SqlToken> tokens, int index) {
+    return index + 1 < tokens.size()
+        && tokens.get(index + 1).isSymbol(sql, '(')
+        && tokens.get(index).isName()
+        && SqlNames.same(NAME, tokens.get(index).unquoted(sql));
+  }
+
+  /**
+   * The sequences of which a statement takes numbers by its text, in lower case; null if it
+   * computes the name of one.
+   */
+  public static Set<String> calledBy(StatementShape shape) {
+    Set<String> sequences = new HashSet<>();
+    for (int i = 0; i < shape.tokens().size(); i++) {
+      if (isCall(shape.sql(), shape.tokens(), i)) {
+        boolean named =
+            shape.isSymbol(i + 3, ')') && shape.tokens().get(i + 2).type() == SqlToken.Type.STRING;
+        if (!named) {
+          return null;
+        }
+        sequences.add(SqlNames.lower(sequence(shape.text(i + 2))));
+      }
+    }
+    return sequences;
+  }
+
+  public static StatementException onlyInWrites() {
+    return Refusal.unsupported(
+        NAME + "() can be called by INSERT and UPDATE, and by a SELECT that does nothing else");
+  }
+
+  @Override
+  void call() throws SQLException {
+    if (writer == null) {
+      error(NAME + "() takes a number, which a query cannot do");
+      return;
+    }
+    if (taking) {
+      error(CALLED_BY_TRIGGER);
+      return;
+    }
+    String name = String.valueOf(value_text(0));
+    if (name.length() > NAME_CHARACTERS_MAX) {
+      error("the name of a sequence cannot have " + name.length() + " characters");
+      return;
+    }
+    taking = true;
+    try {
+      take(sequence(name));
+    } finally {
+      taking = false;
+    }
+  }
+
+  private void take(String sequence) throws SQLException {
+    try {
+      Long reserved = context.numbers().next(SqlNames.lower(sequence));
+      Long next = reserved != null ? reserved : next(sequence);
+      if (next == null) {
+        error(sequence + " is not a sequence");
+      } else {
+        result(next);
+      }
+    } catch (SQLException e) {
+      SqlFailure failure = SqlErrors.classify(e);
+      if (failure.error().message().contains(CALLED_BY_TRIGGER)) {
+        // The call inside has ended this one too, for sqlite-jdbc: it cannot answer any more.
+        throw e;
+      }
+      if (!failure.isStatementError()) {
+        // SQLite would only hand on the words, and make an error of the statement of it.
+        context.setFault(e);
+      }
+      error(failure.error().message());
+    }
+  }
+
+  /** Compiled anew each time, so that it counts alike on all nodes. */
+  private Long next(String sequence) throws SQLException {
+    try (PreparedStatement statement = writer.prepareStatement(SequenceUpdate.ofOne(sequence));
+        ResultSet row = statement.executeQuery()) {
+      Long next = row.next() ? row.getLong(1) : null;
+      while (row.next()) {
+        // It has its effect when all was read.
+      }
+      return next;
+    }
+  }
+
+  /** The sequence that a text such as {@code public."Orders"} means. */
+  public static String sequence(String text) {
+    List<SqlToken> tokens = SqlTokens.of(text);
+    int last = tokens.size() - 1;
+    boolean plain = last == 0;
+    boolean qualified = last == 2 && tokens.get(0).isName() && tokens.get(1).isSymbol(text, '.');
+    return (plain || qualified) && tokens.get(last).isName()
+        ? tokens.get(last).unquoted(text)
+        : text;
+  }
+}

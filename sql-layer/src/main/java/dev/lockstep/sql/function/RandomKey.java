@@ -1,0 +1,93 @@
+package dev.lockstep.sql.function;
+
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.rules.TextRules;
+import java.security.SecureRandom;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Arrays;
+
+/**
+ * The secret from which the replicas of a database draw their random numbers: whoever does not have
+ * it cannot tell one number from others, though the seeds of commands are known to their clients.
+ * It stands in the database's file, in a table that statements cannot name.
+ */
+public final class RandomKey {
+  public static final int BYTES = 32;
+
+  /** The table that holds it. */
+  public static final String TABLE = TextRules.INTERNAL_PREFIX + "random";
+
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final byte[] bytes;
+
+  /**
+   * @param bytes {@link #BYTES} of them
+   */
+  public RandomKey(byte[] bytes) {
+    if (bytes.length != BYTES) {
+      throw new IllegalArgumentException("a key of " + bytes.length + " bytes, not " + BYTES);
+    }
+    this.bytes = bytes.clone();
+  }
+
+  /** A new one. */
+  public static RandomKey draw() {
+    byte[] bytes = new byte[BYTES];
+    RANDOM.nextBytes(bytes);
+    return new RandomKey(bytes);
+  }
+
+  /** The key of the database; null if it has none yet. */
+  public static RandomKey read(Connection connection) throws SQLException {
+    try (PreparedStatement table =
+        connection.prepareStatement("SELECT 1 FROM main.sqlite_schema WHERE name = ?")) {
+      table.setString(1, TABLE);
+      try (ResultSet row = table.executeQuery()) {
+        if (!row.next()) {
+          return null;
+        }
+      }
+    }
+    try (PreparedStatement key = connection.prepareStatement("SELECT key FROM main." + TABLE);
+        ResultSet row = key.executeQuery()) {
+      return row.next() ? new RandomKey(row.getBytes(1)) : null;
+    }
+  }
+
+  /** Gives the database this key, unless it has one. */
+  public void store(SqliteWriter writer) throws SQLException {
+    writer.createInternalTable(
+        "CREATE TABLE IF NOT EXISTS "
+            + TABLE
+            + "(id INTEGER PRIMARY KEY CHECK (id = 1), key BLOB NOT NULL)");
+    try (PreparedStatement row =
+        writer.connection().prepareStatement("INSERT OR IGNORE INTO " + TABLE + " VALUES (1, ?)")) {
+      row.setBytes(1, bytes);
+      row.execute();
+    }
+  }
+
+  public byte[] bytes() {
+    return bytes.clone();
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof RandomKey key && Arrays.equals(bytes, key.bytes);
+  }
+
+  @Override
+  public int hashCode() {
+    return Arrays.hashCode(bytes);
+  }
+
+  /** Nothing of the secret: logs and messages show it. */
+  @Override
+  public String toString() {
+    return "a secret";
+  }
+}

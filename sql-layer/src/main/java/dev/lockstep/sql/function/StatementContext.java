@@ -1,0 +1,155 @@
+package dev.lockstep.sql.function;
+
+import dev.lockstep.sql.connection.Connections;
+import java.sql.SQLException;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongToIntFunction;
+
+/** What the replaced functions of one connection answer with, for the statement in progress. */
+public final class StatementContext {
+  /** 0000-01-01 and 9999-12-31T23:59:59.999: SQLite's dates end there, so does the clock. */
+  static final long CLOCK_MILLIS_MIN = -62_167_219_200_000L;
+
+  static final long CLOCK_MILLIS_MAX = 253_402_300_799_999L;
+
+  private static final DateTimeFormatter ISO =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
+  private static final int DATE_CHARACTERS = 10;
+  private static final int TIME_START = 11;
+  private static final int SECONDS_CHARACTERS = 19;
+
+  private final CommandRandom random = new CommandRandom();
+  private RandomKey randomKey;
+  private long clockMillis;
+  private String isoNow;
+  private long lastInsertRowid;
+  private long changes;
+  private long totalChanges;
+  private NamedLocks locks = NamedLocks.NONE;
+  private SQLException fault;
+  private ReservedNumbers numbers = ReservedNumbers.NONE;
+  private LongToIntFunction zone;
+  private int valueBytesMax = Connections.VALUE_BYTES_MAX;
+  private BooleanSupplier stopping = () -> false;
+
+  /** From what the following statements draw; null for the generator of format 1. */
+  public void setRandomKey(RandomKey key) {
+    randomKey = key;
+  }
+
+  public void begin(long clockMillis, long seed, int statementNumber) {
+    begin(randomKey, clockMillis, seed, statementNumber);
+  }
+
+  /** As {@link #begin(long, long, int)}, with another key for this statement. */
+  public void begin(RandomKey key, long clockMillis, long seed, int statementNumber) {
+    this.clockMillis = Math.max(CLOCK_MILLIS_MIN, Math.min(CLOCK_MILLIS_MAX, clockMillis));
+    isoNow = null;
+    random.start(key, clockMillis, seed, statementNumber);
+  }
+
+  /** Whether the statement is to end. SQLite asks only between rows, and one can take gigabytes. */
+  public void stopWhen(BooleanSupplier condition) {
+    stopping = condition;
+  }
+
+  boolean isInterrupted() {
+    return stopping.getAsBoolean();
+  }
+
+  /** What SQLite accepts at present: a function need not compute more. */
+  public void setValueBytesMax(int bytes) {
+    valueBytesMax = bytes;
+  }
+
+  int valueBytesMax() {
+    return valueBytesMax;
+  }
+
+  /** What {@code localtime} means from now on; see {@code ScriptConnection.setZone}. */
+  public void setZone(LongToIntFunction newZone) {
+    zone = newZone;
+  }
+
+  /** Null for UTC. */
+  LongToIntFunction zone() {
+    return zone;
+  }
+
+  public void setSession(long lastInsertRowid, long changes, long totalChanges) {
+    this.lastInsertRowid = lastInsertRowid;
+    this.changes = changes;
+    this.totalChanges = totalChanges;
+  }
+
+  public void setNumbers(ReservedNumbers newNumbers) {
+    numbers = newNumbers;
+  }
+
+  ReservedNumbers numbers() {
+    return numbers;
+  }
+
+  /** A function fails for a reason that is not the statement's. */
+  void setFault(SQLException newFault) {
+    fault = newFault;
+  }
+
+  /** What has made a function fail since this was asked last; null if it was the statement. */
+  public SQLException takeFault() {
+    SQLException taken = fault;
+    fault = null;
+    return taken;
+  }
+
+  /** What the functions of named locks do from now on. */
+  public void setLocks(NamedLocks newLocks) {
+    locks = newLocks;
+  }
+
+  public NamedLocks locks() {
+    return locks;
+  }
+
+  /** The clock as {@code YYYY-MM-DD HH:MM:SS.SSS}, UTC. */
+  String isoNow() {
+    if (isoNow == null) {
+      long second = Math.floorDiv(clockMillis, 1000L);
+      int nanos = (int) Math.floorMod(clockMillis, 1000L) * 1_000_000;
+      isoNow = ISO.format(LocalDateTime.ofEpochSecond(second, nanos, ZoneOffset.UTC));
+    }
+    return isoNow;
+  }
+
+  String currentDate() {
+    return isoNow().substring(0, DATE_CHARACTERS);
+  }
+
+  String currentTime() {
+    return isoNow().substring(TIME_START, SECONDS_CHARACTERS);
+  }
+
+  String currentTimestamp() {
+    return isoNow().substring(0, SECONDS_CHARACTERS);
+  }
+
+  CommandRandom random() {
+    return random;
+  }
+
+  long lastInsertRowid() {
+    return lastInsertRowid;
+  }
+
+  public long changes() {
+    return changes;
+  }
+
+  public long totalChanges() {
+    return totalChanges;
+  }
+}

@@ -1,0 +1,143 @@
+package dev.lockstep.sql.program;
+
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Derives a {@link StatementCost} from the rows of EXPLAIN, the programs of triggers and
+ * foreign-key actions included.
+ *
+ * <p>Source: sqlite.org/opcode.html.
+ */
+final class CostEstimator {
+  /** Operations that a program without loops over tables may run at worst, and count as short. */
+  private static final double SHORT_OPERATIONS_MAX = 1_000_000;
+
+  /** Functions whose result is small, whatever their arguments are. */
+  private static final Set<String> SMALL_RESULTS =
+      Set.of(
+          ("abs avg ceil ceiling changes count current_date current_time current_timestamp date"
+                  + " datetime floor glob instr json_array_length json_type json_valid julianday"
+                  + " last_insert_rowid length like lockstep_lock lockstep_unlock mod nextval"
+                  + " octet_length random round sign sum time total total_changes trunc typeof"
+                  + " unicode unixepoch")
+              .split(" "));
+
+  /** The root pages of the stored b-trees, by the cursors of the present program. */
+  private final Map<Integer, Integer> cursorRoots = new HashMap<>();
+
+  /** The columns that the present program has read, and the registers that it has copied. */
+  private final Set<List<Integer>> loaded = new HashSet<>();
+
+  private final Set<Integer> scannedRoots = new HashSet<>();
+
+  /** A root page for each row that is held, and again for each column that is read twice. */
+  private final List<Integer> heldRoots = new ArrayList<>();
+
+  private int operations;
+  private int transientLoops;
+
+  /** Loops over stored tables that do not end at their first match, as AUTOINCREMENT's does. */
+  private int fullScans;
+
+  private int subprogramCalls;
+  private int computedValues;
+  private boolean walksRows;
+  private boolean recursive;
+  private String previous = "";
+
+  /** Up to this address the program runs only while a foreign key is violated. */
+  private int violationCheckEnd;
+
+  /** Takes the next row of EXPLAIN. */
+  void add(ResultSet row) throws SQLException {
+    String opcode = row.getString(2);
+    int p1 = row.getInt(3);
+    int p2 = row.getInt(4);
+    operations++;
+    if (opcode.equals("Init")) {
+      cursorRoots.clear();
+      loaded.clear();
+      violationCheckEnd = 0;
+    } else if (row.getInt(1) < violationCheckEnd) {
+      return;
+    }
+    switch (opcode) {
+      case "OpenRead", "OpenWrite", "ReopenIdx" -> cursorRoots.put(p1, p2);
+      case "FkIfZero" -> violationCheckEnd = p2;
+      case "Next", "Prev" -> loopOver(p1);
+      case "InitCoroutine", "SorterNext", "RowSetRead" -> transientLoops++;
+      case "Program" -> subprogramCalls++;
+      case "VNext", "Count", "Clear", "Destroy", "SqlExec", "ParseSchema" -> walksRows = true;
+      // A full-text table takes commands such as 'rebuild' as inserts, and may read a view for
+      // them.
+      case "VUpdate" -> walksRows = true;
+      // Only a recursive query takes rows from its queue like this.
+      case "NullRow" -> recursive |= previous.equals("Rewind");
+      case "Column" -> readColumn(p1, p2);
+      case "Copy" -> computedValues += loaded.add(List.of(p1)) ? 0 : row.getInt(5) + 1;
+      case "Concat", "VColumn" -> computedValues++;
+      case "Function", "PureFunc", "AggStep" -> call(row.getString(6));
+      default -> {}
+    }
+    previous = opcode;
+  }
+
+  private void loopOver(int cursor) {
+    Integer root = cursorRoots.get(cursor);
+    if (root == null) {
+      transientLoops++;
+    } else {
+      scannedRoots.add(root);
+      fullScans += previous.equals("Goto") ? 0 : 1;
+    }
+  }
+
+  private void readColumn(int cursor, int column) {
+    boolean newRow = loaded.add(List.of(cursor, -1));
+    boolean newColumn = loaded.add(List.of(cursor, column));
+    Integer root = cursorRoots.get(cursor);
+    if (root != null && (newRow || !newColumn)) {
+      heldRoots.add(root);
+    } else if (!newColumn) {
+      computedValues++;
+    }
+  }
+
+  /** The function is described as {@code name(arguments)}. */
+  private void call(String function) {
+    if (!SMALL_RESULTS.contains(SqlNames.lower(function.substring(0, function.indexOf('('))))) {
+      computedValues++;
+    }
+  }
+
+  /**
+   * @param smallRoots tables that have a few small rows at most: sequences and {@code
+   *     sqlite_sequence}
+   */
+  StatementCost cost(Set<Integer> smallRoots, PairwiseCalls calls) {
+    int rows = (int) heldRoots.stream().filter(root -> !smallRoots.contains(root)).count();
+    return new StatementCost(loops(smallRoots), rows + computedValues, calls);
+  }
+
+  private StatementCost.Loops loops(Set<Integer> smallRoots) {
+    if (recursive) {
+      return StatementCost.Loops.RECURSIVE;
+    }
+    // A transient table is filled by the program itself, so it has fewer rows than that has
+    // operations. Loops over such tables may be nested, and each trigger may fire others.
+    double worst = Math.pow(operations, transientLoops) * Math.pow(2, subprogramCalls);
+    // Several scans may be nested, and then even small tables take long.
+    boolean scansLittle = smallRoots.containsAll(scannedRoots) && fullScans <= 1;
+    return walksRows || !scansLittle || worst > SHORT_OPERATIONS_MAX
+        ? StatementCost.Loops.OVER_ROWS
+        : StatementCost.Loops.NONE;
+  }
+}

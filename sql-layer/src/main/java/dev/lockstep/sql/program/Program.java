@@ -1,0 +1,279 @@
+package dev.lockstep.sql.program;
+
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.function.DateFunction;
+import dev.lockstep.sql.rules.DateRules;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What a compiled statement would do, read from EXPLAIN, which lists the programs of its triggers
+ * and foreign-key actions too.
+ *
+ * <p>Source: sqlite.org/opcode.html. The opcodes are not a stable interface: the tests of this
+ * class's rules are the check when SQLite is upgraded.
+ */
+public final class Program {
+  /** Stands before a statement that is only to be compiled. */
+  public static final String EXPLAIN = "EXPLAIN ";
+
+  private static final int MAIN = 0;
+  private static final int TEMP = 1;
+
+  /** The schema {@code lockstep}, where it is attached; see {@code SystemSchema}. */
+  private static final int ATTACHED = 2;
+
+  private static final int SCHEMA_ROOT = 1;
+
+  /** The place of {@code rootpage} in {@code sqlite_schema}. */
+  private static final int ROOT_PAGE_COLUMN = 3;
+
+  /** FTS5_BI_ORDER_RANK, a bit of the index number that a full-text table chose for a search. */
+  private static final int ORDERED_BY_RANK = 0x20;
+
+  /** OE_Rollback. */
+  private static final int ROLLBACK = 1;
+
+  /** OPFLAG_P2ISREG: the root page is in a register, a table that the program itself creates. */
+  private static final int ROOT_IN_REGISTER = 0x10;
+
+  private final Set<Integer> roots = new HashSet<>();
+  private final Set<Integer> readRoots = new HashSet<>();
+  private final Set<Integer> writtenRoots = new HashSet<>();
+  private final Set<String> functions = new HashSet<>();
+  private final Map<Integer, String> virtualCursors = new HashMap<>();
+  private final Set<String> virtualTables = new HashSet<>();
+  private final Set<VirtualColumn> virtualColumns = new HashSet<>();
+  private final Set<String> orderedByRank = new HashSet<>();
+  private final Set<Integer> schemaCursors = new HashSet<>();
+  private final Map<Integer, Integer> integers = new HashMap<>();
+  private final Set<Integer> attachedRoots = new HashSet<>();
+  private final Set<String> writtenVirtualTables = new HashSet<>();
+  private final ValueFlow values = new ValueFlow();
+  private final CostEstimator estimator = new CostEstimator();
+  private boolean writes;
+  private boolean writesAttached;
+  private boolean usesTemp;
+  private boolean rollsBack;
+  private boolean readsRootPages;
+  private boolean writesVirtualTable;
+  private boolean namesPlace;
+  private boolean sorts;
+
+  /**
+   * A column of a virtual table that is read.
+   *
+   * @param table the table's address
+   * @param column its place, counted from 0
+   */
+  public record VirtualColumn(String table, int column) {}
+
+  public static Program explain(Connection connection, String sql) throws SQLException {
+    Program program = new Program();
+    try (PreparedStatement statement = connection.prepareStatement(EXPLAIN + sql);
+        ResultSet rows = statement.executeQuery()) {
+      while (rows.next()) {
+        program.add(rows);
+        program.values.add(rows);
+        program.estimator.add(rows);
+      }
+    }
+    return program;
+  }
+
+  /**
+   * Whether one of the queries uses SQLite's merge sort, which an ORDER BY with a LIMIT does not.
+   */
+  public static boolean anySorts(Connection connection, List<String> texts) throws SQLException {
+    for (String text : texts) {
+      try {
+        if (explain(connection, text).sorts) {
+          return true;
+        }
+      } catch (SQLException e) {
+        // An EXPLAIN cannot be explained, and a query that is wrong says so when it runs.
+        if (SqlErrors.classify(e).kind() != SqlFailure.Kind.STATEMENT) {
+          throw e;
+        }
+      }
+    }
+    return false;
+  }
+
+  private void add(ResultSet row) throws SQLException {
+    int p1 = row.getInt(3);
+    int p2 = row.getInt(4);
+    switch (row.getString(2)) {
+      case "Transaction" -> {
+        writes |= p1 == MAIN && p2 != 0;
+        writesAttached |= p1 == ATTACHED && p2 != 0;
+        usesTemp |= p1 != MAIN && p1 != ATTACHED && p2 != 0;
+      }
+      case "OpenRead", "ReopenIdx" -> open(p1, p2, row, false);
+      case "OpenWrite" -> open(p1, p2, row, true);
+      case "Clear" -> touch(p1, p2, true);
+      case "Column" -> readsRootPages |= p2 == ROOT_PAGE_COLUMN && schemaCursors.contains(p1);
+      case "Integer" -> integers.put(p2, p1);
+      case "VOpen" -> {
+        virtualCursors.put(p1, row.getString(6));
+        virtualTables.add(row.getString(6));
+      }
+      case "VColumn" -> virtualColumns.add(new VirtualColumn(virtualCursors.get(p1), p2));
+      case "VFilter" -> {
+        if ((integers.getOrDefault(row.getInt(5), 0) & ORDERED_BY_RANK) != 0) {
+          orderedByRank.add(virtualCursors.get(p1));
+        }
+      }
+      case "Function", "PureFunc", "AggStep", "AggStep1" -> addFunction(row.getString(6));
+      case "SorterOpen" -> sorts = true;
+      case "String8" -> namesPlace |= DateRules.isPlace(row.getString(6));
+      case "Halt", "HaltIfNull" -> rollsBack |= p1 != 0 && p2 == ROLLBACK;
+      case "VUpdate" -> {
+        writesVirtualTable = true;
+        writtenVirtualTables.add(row.getString(6));
+        rollsBack |= row.getInt(7) == ROLLBACK;
+      }
+      default -> {}
+    }
+  }
+
+  /** A cursor, which in the program of a trigger may have the number of another before. */
+  private void open(int cursor, int root, ResultSet row, boolean write) throws SQLException {
+    int database = row.getInt(5);
+    schemaCursors.remove(cursor);
+    if ((row.getInt(7) & ROOT_IN_REGISTER) != 0) {
+      return;
+    }
+    if (database == MAIN && root == SCHEMA_ROOT) {
+      schemaCursors.add(cursor);
+    }
+    touch(root, database, write);
+  }
+
+  private void touch(int root, int database, boolean write) {
+    if (database == MAIN) {
+      roots.add(root);
+      (write ? writtenRoots : readRoots).add(root);
+    } else if (database == ATTACHED) {
+      attachedRoots.add(root);
+      writesAttached |= write;
+    } else if (database != TEMP || root != SCHEMA_ROOT || write) {
+      // Reading the list of TEMP objects is allowed: it is empty everywhere.
+      usesTemp = true;
+    }
+  }
+
+  /** {@code name(n)}. */
+  private void addFunction(String description) {
+    if (description != null) {
+      int parenthesis = description.indexOf('(');
+      String name = parenthesis < 0 ? description : description.substring(0, parenthesis);
+      functions.add(SqlNames.lower(name));
+    }
+  }
+
+  public boolean writes() {
+    return writes;
+  }
+
+  /** The b-trees of the database that it reads or writes, by their root pages. */
+  public Set<Integer> roots() {
+    return roots;
+  }
+
+  /** Of these, the ones that it opens for reading, or more. */
+  public Set<Integer> readRoots() {
+    return readRoots;
+  }
+
+  /** Of these, the ones that it writes. */
+  public Set<Integer> writtenRoots() {
+    return writtenRoots;
+  }
+
+  /** The b-trees of the schema {@code lockstep}. */
+  public Set<Integer> attachedRoots() {
+    return attachedRoots;
+  }
+
+  public boolean writesAttached() {
+    return writesAttached;
+  }
+
+  /** Addresses of the virtual tables that it writes. */
+  public Set<String> writtenVirtualTables() {
+    return writtenVirtualTables;
+  }
+
+  public boolean usesTemp() {
+    return usesTemp;
+  }
+
+  public boolean rollsBack() {
+    return rollsBack;
+  }
+
+  /** Whether it reads where in the file tables begin. */
+  public boolean readsRootPages() {
+    return readsRootPages;
+  }
+
+  public boolean writesVirtualTable() {
+    return writesVirtualTable;
+  }
+
+  /** Addresses of the virtual tables that it reads. */
+  public Set<String> virtualTables() {
+    return virtualTables;
+  }
+
+  public Set<VirtualColumn> virtualColumns() {
+    return virtualColumns;
+  }
+
+  /** Addresses of the virtual tables that are searched in the order of rank, if they are FTS5. */
+  Set<String> orderedByRank() {
+    return orderedByRank;
+  }
+
+  /** As {@link CostEstimator#cost}. */
+  StatementCost cost(Set<Integer> smallRoots) {
+    return estimator.cost(smallRoots, pairwiseCalls());
+  }
+
+  /** Null if it makes none. */
+  PairwiseCalls pairwiseCalls() {
+    return values.pairwiseCalls();
+  }
+
+  public boolean calls(String function) {
+    return functions.contains(function);
+  }
+
+  /** Whether it may depend on the client's time zone. */
+  public DateUse dates() {
+    for (DateFunction function : DateFunction.values()) {
+      if (calls(function.sqlName())) {
+        return namesPlace ? DateUse.NAMED : DateUse.POSSIBLE;
+      }
+    }
+    return DateUse.NONE;
+  }
+
+  public boolean touches(Set<Integer> rootPages) {
+    return !java.util.Collections.disjoint(roots, rootPages);
+  }
+
+  public boolean writes(Set<Integer> rootPages) {
+    return !java.util.Collections.disjoint(writtenRoots, rootPages);
+  }
+}

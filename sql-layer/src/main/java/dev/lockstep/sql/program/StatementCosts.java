@@ -1,0 +1,73 @@
+package dev.lockstep.sql.program;
+
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.function.NextValueFunction;
+import dev.lockstep.sql.standard.SequenceUpdate;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Gives programs their {@link StatementCost}, with what the schema says of its sequences. */
+public final class StatementCosts {
+  private final Connection connection;
+
+  /** The root pages of the sequences and of {@code sqlite_sequence}. */
+  private final Set<Integer> smallRoots = new HashSet<>();
+
+  public StatementCosts(Connection connection) throws SQLException {
+    this.connection = connection;
+    try (Statement statement = connection.createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT rootpage FROM sqlite_schema WHERE name = 'sqlite_sequence' OR "
+                    + SequenceUpdate.IS_SEQUENCE)) {
+      while (rows.next()) {
+        smallRoots.add(rows.getInt(1));
+      }
+    }
+  }
+
+  /**
+   * {@code nextval()} runs an UPDATE that the program does not show, on a table whose name may be
+   * computed. So a call costs what the triggers of all sequences cost.
+   */
+  public StatementCost of(Program program) throws SQLException {
+    StatementCost cost = program.cost(smallRoots);
+    if (program.calls(NextValueFunction.NAME)) {
+      for (String table : tablesWithTriggers()) {
+        cost = cost.plus(ofNextNumber(table));
+      }
+    }
+    return cost;
+  }
+
+  private List<String> tablesWithTriggers() throws SQLException {
+    List<String> tables = new ArrayList<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT DISTINCT tbl_name FROM sqlite_schema WHERE type = 'trigger'")) {
+      while (rows.next()) {
+        tables.add(rows.getString(1));
+      }
+    }
+    return tables;
+  }
+
+  private StatementCost ofNextNumber(String table) throws SQLException {
+    try {
+      return Program.explain(connection, SequenceUpdate.ofOne(table)).cost(smallRoots);
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+      // The table lacks the columns of a sequence, so nextval() would fail at once.
+      return StatementCost.NONE;
+    }
+  }
+}

@@ -1,0 +1,189 @@
+package dev.lockstep.sql.program;
+
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Follows through a compiled program where the values come from that {@link PairwiseCalls} are made
+ * with: the statement's parameters, or rows. What it does not know it takes for a value of a row.
+ *
+ * <p>Source: sqlite.org/opcode.html.
+ */
+final class ValueFlow {
+  /** Functions that compare all of their first argument with all of their second one. */
+  private static final Set<String> PAIRWISE =
+      Set.of(
+          "instr",
+          "replace",
+          "trim",
+          "ltrim",
+          "rtrim",
+          "like",
+          "glob",
+          "json_patch",
+          "jsonb_patch",
+          "unhex",
+          "charindex",
+          "strfilter");
+
+  /** Functions whose result may be long although no argument is. */
+  private static final Set<String> LENGTHENING = Set.of("zeroblob", "randomblob");
+
+  private record Operation(String name, int p1, int p2, int p3, String p4) {
+    private String function() {
+      return SqlNames.lower(p4.substring(0, p4.indexOf('(')));
+    }
+
+    /** Negative for a function that takes any number of arguments. */
+    private int argumentCount() {
+      return Integer.parseInt(p4.substring(p4.indexOf('(') + 1, p4.indexOf(')')));
+    }
+
+    private boolean isPairwise() {
+      return PAIRWISE.contains(function()) && argumentCount() > 1;
+    }
+  }
+
+  /** The statement's own program, then those of its triggers and foreign-key actions. */
+  private final List<List<Operation>> programs = new ArrayList<>();
+
+  private boolean callsPairwise;
+
+  /** Whether the statement itself reads rows: else its triggers see nothing but its parameters. */
+  private boolean readsRows;
+
+  /** Where the value in each register of a program comes from, see {@link PairwiseCalls.Call}. */
+  private final Map<Integer, Long> sources = new HashMap<>();
+
+  /** Registers whose next value is the other branch of a CASE, or of what compiles to one. */
+  private final Set<Integer> branching = new HashSet<>();
+
+  private int lastWritten;
+
+  /** Takes the next row of EXPLAIN. */
+  void add(ResultSet row) throws SQLException {
+    String name = row.getString(2);
+    switch (name) {
+      case "Init" -> programs.add(new ArrayList<>());
+      case "Function", "PureFunc" -> {
+        Operation call = add(name, row, row.getString(6));
+        callsPairwise |= call.isPairwise();
+      }
+      case "String8" -> add(name, row, row.getString(6));
+      case "Column", "VColumn" -> {
+        readsRows |= programs.size() == 1;
+        add(name, row, null);
+      }
+      case "AggFinal",
+          "AggValue",
+          "Variable",
+          "Param",
+          "Copy",
+          "SCopy",
+          "Move",
+          "Concat",
+          "Integer",
+          "Int64",
+          "Real",
+          "Null",
+          "Rowid",
+          "NewRowid",
+          "Add",
+          "Subtract",
+          "Multiply",
+          "Divide",
+          "Remainder",
+          "NotNull",
+          "Goto" ->
+          add(name, row, null);
+      default -> {}
+    }
+  }
+
+  private Operation add(String name, ResultSet row, String p4) throws SQLException {
+    Operation operation = new Operation(name, row.getInt(3), row.getInt(4), row.getInt(5), p4);
+    programs.get(programs.size() - 1).add(operation);
+    return operation;
+  }
+
+  /** Null if there are none, whatever the parameters are. */
+  PairwiseCalls pairwiseCalls() {
+    if (!callsPairwise) {
+      return null;
+    }
+    Set<PairwiseCalls.Call> calls = new HashSet<>();
+    for (List<Operation> program : programs) {
+      sources.clear();
+      branching.clear();
+      follow(program, new HashSet<>());
+      // Constants may stand behind what uses them: the second time they are known.
+      follow(program, calls);
+    }
+    calls.removeIf(call -> call.first() == 0 || call.second() == 0);
+    return calls.isEmpty() ? null : new PairwiseCalls(calls);
+  }
+
+  private void follow(List<Operation> program, Set<PairwiseCalls.Call> calls) {
+    for (Operation operation : program) {
+      int p1 = operation.p1();
+      int p2 = operation.p2();
+      int p3 = operation.p3();
+      switch (operation.name()) {
+        case "Function", "PureFunc" -> {
+          if (operation.isPairwise()) {
+            calls.add(new PairwiseCalls.Call(source(p2), source(p2 + 1)));
+          }
+          write(p3, sourceOf(operation));
+        }
+        case "String8" ->
+            write(p2, PairwiseCalls.isLong(operation.p4()) ? PairwiseCalls.OF_A_ROW : 0);
+        case "Variable" -> write(p2, PairwiseCalls.parameter(p1));
+        case "Param" -> write(p2, readsRows ? PairwiseCalls.OF_A_ROW : PairwiseCalls.ANY_PARAMETER);
+        case "Column", "VColumn", "AggValue" -> write(p3, PairwiseCalls.OF_A_ROW);
+        case "AggFinal" -> write(p1, PairwiseCalls.OF_A_ROW);
+        case "Copy" -> copy(p1, p2, p3 + 1);
+        case "SCopy" -> copy(p1, p2, 1);
+        case "Move" -> copy(p1, p2, p3);
+        case "Concat" -> write(p3, source(p1) | source(p2));
+        case "Integer", "Int64", "Real", "Null", "Rowid", "NewRowid" -> write(p2, 0);
+        case "NotNull" -> branching.add(p1);
+        case "Goto" -> branching.add(lastWritten);
+        default -> write(p3, 0);
+      }
+    }
+  }
+
+  private long sourceOf(Operation call) {
+    if (call.argumentCount() < 0 || LENGTHENING.contains(call.function())) {
+      return PairwiseCalls.OF_A_ROW;
+    }
+    long source = 0;
+    for (int i = 0; i < call.argumentCount(); i++) {
+      source |= source(call.p2() + i);
+    }
+    return source;
+  }
+
+  private long source(int register) {
+    return sources.getOrDefault(register, PairwiseCalls.OF_A_ROW);
+  }
+
+  private void copy(int from, int to, int count) {
+    for (int i = 0; i < count; i++) {
+      write(to + i, source(from + i));
+    }
+  }
+
+  private void write(int register, long source) {
+    sources.merge(
+        register, source, (before, now) -> branching.remove(register) ? before | now : now);
+    lastWritten = register;
+  }
+}

@@ -1,0 +1,37 @@
+package dev.lockstep.sql.rows;
+
+import java.util.List;
+
+/**
+ * One place in a statement that changes rows.
+ *
+ * @param rows the coarse form: contains each changed row before and after the change
+ * @param hooked whether SQLite's update hook names these rows
+ * @param newRowids of an insert, the rowids that SQLite may choose
+ */
+record RowWrite(Kind kind, Scan rows, boolean hooked, List<Term.NewRowid> newRowids) {
+  /**
+   * An update that changes the rowid or the key of a table without rowids is a delete and an
+   * insert.
+   */
+  enum Kind {
+    INSERT,
+    UPDATE,
+    DELETE
+  }
+
+  Table table() {
+    return rows.table;
+  }
+
+  boolean mayChooseRowid(List<Object[]> parameterRows) {
+    for (Term.NewRowid rowid : newRowids) {
+      for (Object[] parameters : parameterRows) {
+        if (rowid.mayBeChosen(parameters)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+}

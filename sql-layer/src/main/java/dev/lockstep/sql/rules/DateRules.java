@@ -1,0 +1,150 @@
+package dev.lockstep.sql.rules;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.DateFunction;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.StatementShape;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Refuses definitions of tables and indexes whose constraints, index expressions or generated
+ * columns depend on the present time. SQLite refuses them too, but only when a row is written, and
+ * by a test inside its own date functions that the replaced ones cannot make.
+ */
+public final class DateRules {
+  private static final Set<String> PRESENT = Set.of("now", "subsec", "subsecond");
+  private static final Set<String> PLACE = Set.of("localtime", "utc");
+  private static final Map<String, DateFunction> FUNCTIONS = new HashMap<>();
+
+  static {
+    for (DateFunction function : DateFunction.values()) {
+      FUNCTIONS.put(function.sqlName(), function);
+    }
+  }
+
+  private DateRules() {}
+
+  static void check(StatementShape shape) throws StatementException {
+    if (!definesExpressions(shape)) {
+      return;
+    }
+    DateFunction function = firstStored(shape, DateRules::dependsOnNow);
+    if (function != null) {
+      throw Refusal.of(
+          Refusal.INVALID_DEFINITION,
+          "non-deterministic use of "
+              + function.sqlName()
+              + "() in a constraint, an index or a generated column");
+    }
+  }
+
+  /**
+   * Whether a table or an index that exists may compute dates with {@code localtime} or {@code
+   * utc}, from the values of its rows or by a literal that was not refused.
+   */
+  static boolean mayStorePlace(StatementShape definition) {
+    return firstStored(definition, DateRules::mayTakePlace) != null;
+  }
+
+  /** Whether a text is a modifier that depends on the time zone. */
+  public static boolean isPlace(String text) {
+    return text != null && PLACE.contains(SqlNames.lower(text));
+  }
+
+  private interface Test {
+    /**
+     * @param start the first token of the function's arguments
+     */
+    boolean test(StatementShape shape, DateFunction function, int start, int[] ends);
+  }
+
+  /** The first date function with a call of this kind outside of defaults; null if none has. */
+  private static DateFunction firstStored(StatementShape shape, Test test) {
+    int[] ends = shape.endsOfParentheses();
+    for (int i = 0; i < shape.tokens().size(); i++) {
+      if (shape.word(i).equals("DEFAULT") && shape.isSymbol(i + 1, '(')) {
+        i = ends[i + 1];
+        continue;
+      }
+      DateFunction function =
+          shape.tokens().get(i).isName() ? FUNCTIONS.get(SqlNames.lower(shape.text(i))) : null;
+      if (function != null
+          && shape.isSymbol(i + 1, '(')
+          && test.test(shape, function, i + 2, ends)) {
+        return function;
+      }
+    }
+    return null;
+  }
+
+  private static boolean definesExpressions(StatementShape shape) {
+    String object = shape.word(1).equals("UNIQUE") ? shape.word(2) : shape.word(1);
+    if (!object.equals("TABLE") && !object.equals("INDEX")) {
+      return false;
+    }
+    // CREATE TABLE … AS SELECT: its expressions are evaluated once, now.
+    int depth = 0;
+    for (int i = 0; i < shape.tokens().size(); i++) {
+      if (shape.isSymbol(i, '(')) {
+        depth++;
+      } else if (shape.isSymbol(i, ')')) {
+        depth--;
+      } else if (depth == 0
+          && shape.word(i).equals("AS")
+          && (shape.word(i + 1).equals("SELECT")
+              || shape.word(i + 1).equals("WITH")
+              || shape.word(i + 1).equals("VALUES"))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Looks at the arguments that are literals; values of columns are not known here. */
+  private static boolean dependsOnNow(
+      StatementShape shape, DateFunction function, int start, int[] ends) {
+    int argument = 0;
+    int end = ends[start - 1];
+    boolean empty = start >= end;
+    for (int i = start; i < end; i++) {
+      if (shape.isSymbol(i, '(')) {
+        i = ends[i];
+      } else if (shape.isSymbol(i, ',')) {
+        argument++;
+      } else if (isWholeArgument(shape, i, end)
+          && function.dependsOnEnvironment(
+              argument, SqlNames.lower(shape.text(i)), PRESENT, PLACE)) {
+        return true;
+      }
+    }
+    return function.isImplicitlyNow(empty ? 0 : argument + 1);
+  }
+
+  /** Whether a modifier is no literal, or one of the words. */
+  private static boolean mayTakePlace(
+      StatementShape shape, DateFunction function, int start, int[] ends) {
+    int argument = 0;
+    int end = ends[start - 1];
+    for (int i = start; i < end; i++) {
+      if (shape.isSymbol(i, ',')) {
+        argument++;
+      } else if (function.takesModifier(argument)
+          && (!isWholeArgument(shape, i, end) || isPlace(shape.text(i)))) {
+        return true;
+      } else if (shape.isSymbol(i, '(')) {
+        i = ends[i];
+      }
+    }
+    return false;
+  }
+
+  private static boolean isWholeArgument(StatementShape shape, int index, int end) {
+    boolean first = shape.isSymbol(index - 1, '(') || shape.isSymbol(index - 1, ',');
+    boolean last = index + 1 == end || shape.isSymbol(index + 1, ',');
+    return first && last && shape.tokens().get(index).type() == SqlToken.Type.STRING;
+  }
+}

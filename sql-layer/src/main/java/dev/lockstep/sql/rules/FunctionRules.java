@@ -1,0 +1,70 @@
+package dev.lockstep.sql.rules;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.RefusedFunction;
+import dev.lockstep.sql.program.Program;
+import dev.lockstep.sql.program.VirtualTables;
+import java.sql.SQLException;
+
+/**
+ * Refuses what would make nodes differ or end one: functions, and the columns of tables that tell
+ * of a node. All other functions of SQLite and sqlite-jdbc depend on their arguments alone.
+ */
+public final class FunctionRules {
+  private static final int SCHEMA_ROOT_PAGE = 1;
+
+  private FunctionRules() {}
+
+  /**
+   * The node-local values that a statement reads.
+   *
+   * @param stores whether what it reads may be written: a change, or CREATE TABLE … AS
+   * @throws StatementException if it calls what must not be called, or would write what it reads
+   */
+  public static NodeValues check(Program program, VirtualTables tables, boolean stores)
+      throws StatementException, SQLException {
+    boolean callsNodeFunction = false;
+    boolean readsRank = tables.readsRank(program);
+    for (RefusedFunction function : RefusedFunction.values()) {
+      if (program.calls(function.sqlName())) {
+        if (function.scope().everywhere() || stores) {
+          throw function.refusal();
+        }
+        readsRank |= function == RefusedFunction.BM25;
+        callsNodeFunction |= function != RefusedFunction.BM25;
+      }
+    }
+    if (stores && readsRank) {
+      throw Refusal.unsupported(
+          "the rank of a full-text search may differ in its last digit from node to node;"
+              + " read it first, then write the value");
+    }
+    if (tables.writesByReading(program)) {
+      throw TextRules.optimize();
+    }
+    String table = tables.ofTheNode(program);
+    if (table == null && program.readsRootPages()) {
+      table = "sqlite_schema.rootpage";
+    }
+    if (table != null && stores) {
+      throw Refusal.unsupported(
+          table
+              + " differs between nodes, so a write cannot use it; read it first, then write the"
+              + " value");
+    }
+    if (!callsNodeFunction && !readsRank && table == null) {
+      return NodeValues.NONE;
+    }
+    if (readsUserTables(program, tables)) {
+      return callsNodeFunction || table != null ? NodeValues.WITH_ROWS : NodeValues.RANK;
+    }
+    return table == null && program.roots().isEmpty() ? NodeValues.FUNCTION : NodeValues.ALONE;
+  }
+
+  private static boolean readsUserTables(Program program, VirtualTables tables)
+      throws SQLException {
+    return program.roots().stream().anyMatch(root -> root != SCHEMA_ROOT_PAGE)
+        || !tables.named(program.virtualTables()).isEmpty();
+  }
+}

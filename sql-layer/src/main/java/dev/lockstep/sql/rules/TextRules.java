@@ -1,0 +1,194 @@
+package dev.lockstep.sql.rules;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.LockFunction;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.StatementShape;
+import java.util.Set;
+
+/**
+ * Refuses statements for what stands in their text, where the compiled program does not show it.
+ */
+public final class TextRules {
+  public static final String INTERNAL_PREFIX = "sqlite_lockstep_";
+
+  private static final String PRAGMA_PREFIX = "pragma_";
+
+  private TextRules() {}
+
+  public static void check(StatementShape shape) throws StatementException {
+    checkFirstWord(shape);
+    checkNames(shape);
+    checkConflictClause(shape);
+    if (shape.kind() == StatementKind.DDL) {
+      checkDefinedName(shape);
+      DateRules.check(shape);
+    }
+  }
+
+  private static void checkFirstWord(StatementShape shape) throws StatementException {
+    switch (shape.word(0)) {
+      case "ATTACH", "DETACH" ->
+          throw Refusal.unsupported(
+              shape.word(0) + " is not supported; connect to the other database instead");
+      case "CREATE" -> {
+        if (shape.word(1).startsWith("TEMP")) {
+          throw temporary();
+        }
+      }
+      case "EXPLAIN" -> {
+        int statement = shape.word(1).equals("QUERY") && shape.word(2).equals("PLAN") ? 3 : 1;
+        if (shape.word(statement).equals("PRAGMA")) {
+          throw Refusal.unsupported(
+              "a PRAGMA cannot be explained, because SQLite executes it while compiling");
+        }
+      }
+      case "VACUUM" -> {
+        if (shape.tokens().stream().anyMatch(token -> token.isWord(shape.sql(), "INTO"))) {
+          throw Refusal.unsupported("VACUUM INTO is not supported; use 'lockstep backup'");
+        }
+      }
+      default -> {}
+    }
+  }
+
+  public static StatementException temporary() {
+    return Refusal.unsupported(
+        "temporary objects are not supported; use an ordinary table, or WITH");
+  }
+
+  private static void checkNames(StatementShape shape) throws StatementException {
+    boolean definition = shape.kind() == StatementKind.DDL;
+    for (SqlToken token : shape.tokens()) {
+      boolean string = token.type() == SqlToken.Type.STRING;
+      if (token.isName() || (definition && string)) {
+        String name = SqlNames.lower(token.unquoted(shape.sql()));
+        // Definitions may hide the name, as in content=… of a full-text table.
+        if (definition ? name.contains(INTERNAL_PREFIX) : name.startsWith(INTERNAL_PREFIX)) {
+          throw internal();
+        }
+        // A view or a trigger shows what it reads only when it is used; what queries read is seen.
+        if (definition && name.equals("pragma_optimize")) {
+          throw optimize();
+        }
+        if (definition && name.startsWith("sqlite_stat") && !string) {
+          throw statistics();
+        }
+      }
+    }
+  }
+
+  /**
+   * A table with the name of one of SQLite's own would stand before it: for the tools, drivers and
+   * nodes that ask it what there is in the database.
+   */
+  private static void checkDefinedName(StatementShape shape) throws StatementException {
+    if (SqlNames.lower(definedName(shape)).startsWith(PRAGMA_PREFIX)) {
+      throw Refusal.notAllowed(
+          "names that begin with " + PRAGMA_PREFIX + " are reserved for SQLite's own tables");
+    }
+  }
+
+  /** Whether a definition adds an ordinary object, and changes none that is there. */
+  public static boolean onlyAdds(StatementShape definition) {
+    return definition.word(0).equals("CREATE") && !definition.word(1).equals("VIRTUAL");
+  }
+
+  /** The new name of a table or view; empty if the statement gives none. */
+  public static String definedName(StatementShape shape) {
+    if (shape.word(0).equals("ALTER")) {
+      for (int i = 1; i < shape.tokens().size(); i++) {
+        if (shape.word(i).equals("RENAME") && shape.word(i + 1).equals("TO")) {
+          return shape.text(i + 2);
+        }
+      }
+      return "";
+    }
+    int object = shape.word(1).equals("VIRTUAL") ? 2 : 1;
+    if (!shape.word(0).equals("CREATE")
+        || (!shape.word(object).equals("TABLE") && !shape.word(object).equals("VIEW"))) {
+      return "";
+    }
+    int name = object + 1;
+    if (shape.word(name).equals("IF") && shape.word(name + 1).equals("NOT")) {
+      name += 3;
+    }
+    return shape.text(shape.isSymbol(name + 1, '.') ? name + 2 : name);
+  }
+
+  static StatementException optimize() {
+    return Refusal.unsupported("pragma_optimize is not supported; use ANALYZE");
+  }
+
+  public static StatementException lock() {
+    return Refusal.unsupported(
+        LockFunction.LOCK
+            + "() and "
+            + LockFunction.UNLOCK
+            + "() can only be called by a SELECT that does nothing else: take the lock first");
+  }
+
+  public static StatementException internal() {
+    return Refusal.notAllowed(
+        "names that begin with " + INTERNAL_PREFIX + " are reserved for Lockstep");
+  }
+
+  public static StatementException statistics() {
+    return Refusal.notAllowed("the planner's statistics cannot be changed directly; use ANALYZE");
+  }
+
+  /**
+   * Refuses to change, drop, or hang something on the tables behind a virtual table, as SQLite does
+   * itself in its defensive mode: other content makes the module say that the file is corrupt, or
+   * end the process.
+   *
+   * @param names the names of these tables, in lower case
+   */
+  public static void checkShadow(StatementShape shape, Set<String> names)
+      throws StatementException {
+    if (names.isEmpty() || shape.kind() != StatementKind.DDL) {
+      return;
+    }
+    String object = shape.word(1).equals("UNIQUE") ? shape.word(2) : shape.word(1);
+    if (shape.word(0).equals("CREATE") && !object.equals("INDEX") && !object.equals("TRIGGER")) {
+      return;
+    }
+    for (SqlToken token : shape.tokens()) {
+      if (token.isName() && names.contains(SqlNames.lower(token.unquoted(shape.sql())))) {
+        throw shadow();
+      }
+    }
+  }
+
+  public static StatementException shadow() {
+    return Refusal.notAllowed(
+        "the internal tables of a virtual table cannot be changed; change the virtual table"
+            + " instead");
+  }
+
+  /** INSERT OR ROLLBACK, ON CONFLICT ROLLBACK, RAISE(ROLLBACK, …). */
+  private static void checkConflictClause(StatementShape shape) throws StatementException {
+    for (int i = 0; i < shape.tokens().size(); i++) {
+      String word = shape.word(i);
+      boolean verb = word.equals("INSERT") || word.equals("UPDATE");
+      boolean rollback =
+          (verb && shape.word(i + 1).equals("OR") && shape.word(i + 2).equals("ROLLBACK"))
+              || (word.equals("CONFLICT") && shape.word(i + 1).equals("ROLLBACK"))
+              || (word.equals("RAISE")
+                  && shape.isSymbol(i + 1, '(')
+                  && shape.word(i + 2).equals("ROLLBACK"));
+      if (rollback) {
+        throw rollback();
+      }
+    }
+  }
+
+  public static StatementException rollback() {
+    return Refusal.unsupported(
+        "conflict resolution ROLLBACK is not supported, because it could also undo statements of"
+            + " other clients; use ABORT and roll back");
+  }
+}

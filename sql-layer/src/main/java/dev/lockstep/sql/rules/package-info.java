@@ -1,0 +1,2 @@
+/** Refuses statements that replicas could not execute alike. */
+package dev.lockstep.sql.rules;

@@ -1,0 +1,77 @@
+package dev.lockstep.sql.system;
+
+import dev.lockstep.sql.text.SqlNames;
+
+/** A table of the schema {@code lockstep}; {@code docs/SQL.md} says what is in it. */
+public enum SystemTable {
+  NODES(
+      "node_id TEXT, host TEXT, port INTEGER, answers BOOLEAN, reachable BOOLEAN, role TEXT,"
+          + " term BIGINT, leader TEXT, applied_index BIGINT, fault TEXT, connections BIGINT,"
+          + " uptime_seconds BIGINT, lockstep_version TEXT, sqlite_version TEXT",
+      14),
+  DATABASES(
+      "name TEXT, leader TEXT, term BIGINT, applied_index BIGINT, applied_term BIGINT,"
+          + " size_bytes BIGINT, schema_version BIGINT",
+      7),
+  SESSIONS(
+      "session_id TEXT, opened_index BIGINT, last_used TIMESTAMP, last_sequence BIGINT,"
+          + " last_index BIGINT, last_insert_rowid BIGINT, changes BIGINT, total_changes BIGINT,"
+          + " kept_bytes BIGINT",
+      9),
+  LOCKS("name TEXT, session_id TEXT, count INTEGER", 3),
+  TRANSACTIONS(
+      "session_id TEXT, mode TEXT, state TEXT, began TIMESTAMP, age_millis BIGINT,"
+          + " idle_millis BIGINT, steps INTEGER, writes BOOLEAN, transaction_id BIGINT,"
+          + " waits_for BIGINT, waits_on TEXT, wait_type TEXT",
+      12),
+  CONNECTIONS(
+      "connection_id TEXT, node_id TEXT, application TEXT, username TEXT, client TEXT,"
+          + " connected TIMESTAMP, session_id TEXT, state TEXT, text TEXT, state_millis BIGINT",
+      10),
+  STATEMENTS(
+      "text TEXT, calls BIGINT, errors BIGINT, rows BIGINT, total_millis DOUBLE,"
+          + " max_millis DOUBLE, last_used TIMESTAMP",
+      7),
+  USERS("name TEXT, superuser BOOLEAN, has_password BOOLEAN, roles TEXT", 4),
+  GRANTS("grantee TEXT, object TEXT, privileges TEXT", 3);
+
+  /** The schema that they are in. */
+  public static final String SCHEMA = "lockstep";
+
+  private final String columns;
+  private final int columnCount;
+
+  SystemTable(String columns, int columnCount) {
+    this.columns = columns;
+    this.columnCount = columnCount;
+  }
+
+  /** The name in the schema, in lower case. */
+  public String sqlName() {
+    return SqlNames.lower(name());
+  }
+
+  /** Whether every user may read it: the others tell what other users do. */
+  public boolean isPublic() {
+    return this == NODES || this == DATABASES || this == USERS || this == GRANTS;
+  }
+
+  /** The values of a row. */
+  public int columnCount() {
+    return columnCount;
+  }
+
+  String definition() {
+    return "CREATE TABLE " + SCHEMA + "." + sqlName() + "(" + columns + ")";
+  }
+
+  String insertion() {
+    return "INSERT INTO "
+        + SCHEMA
+        + "."
+        + sqlName()
+        + " VALUES (?"
+        + ", ?".repeat(columnCount - 1)
+        + ")";
+  }
+}

@@ -1,0 +1,54 @@
+package dev.lockstep.sql.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.file.FileIntegrity.Functions;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nodes compute mathematical functions by StrictMath, SQLite alone by the system's library. */
+final class FileIntegrityTest {
+  private static final String PLACES =
+      "WITH RECURSIVE i(x) AS (SELECT 1 UNION ALL SELECT x + 1 FROM i WHERE x < 20000)"
+          + " INSERT INTO place SELECT x, x * 90.0 / 20001 FROM i";
+  private static final String TABLE = "CREATE TABLE place(id INTEGER PRIMARY KEY, lat REAL)";
+  private static final String INDEX = "CREATE INDEX \"by x\" ON place(cos(radians(lat)))";
+
+  @TempDir Path directory;
+
+  @Test
+  void aStateIsInOrderByTheFunctionsOfNodes() throws Exception {
+    Path file = directory.resolve("state with blanks?.db".replace("?", "#"));
+    try (SqliteWriter writer = SqliteWriter.open(file)) {
+      writer.execute(TABLE);
+      writer.execute(INDEX);
+      writer.execute(PLACES);
+    }
+
+    assertThat(FileIntegrity.problems(file, Functions.OF_A_NODE, 10)).isEmpty();
+    // Otherwise this test could not tell one from the other.
+    assertThat(FileIntegrity.problems(file, Functions.OF_SQLITE, 10)).isNotEmpty();
+    PlainFile.make(file);
+    assertThat(FileIntegrity.problems(file, Functions.OF_SQLITE, 10)).isEmpty();
+  }
+
+  @Test
+  void aForeignFileGetsItsIndexesAnew() throws Exception {
+    Path file = directory.resolve("foreign.db");
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+        Statement statement = connection.createStatement()) {
+      statement.execute(TABLE);
+      statement.execute(INDEX);
+      statement.execute(PLACES);
+    }
+
+    assertThat(FileIntegrity.problems(file, Functions.OF_A_NODE, 10)).isNotEmpty();
+    ForeignFile.computeAsNodesDo(file);
+    assertThat(FileIntegrity.problems(file, Functions.OF_A_NODE, 10)).isEmpty();
+  }
+}
