@@ -42,15 +42,15 @@
     <module>sql-layer</module>
     <module>calcite</module>
     <module>raft-server</module>
-    <module>metrics</module>
+    <module>integrations/metrics</module>
     <module>embedded</module>
     <module>migrations</module>
-    <module>hibernate</module>
+    <module>integrations/hibernate</module>
     <module>testkit</module>
     <!-- These begin in this order. The long ones come first, so that none runs alone at the end. -->
     <module>distribution</module>
     <module>tests</module>
-    <module>spring-boot</module>
+    <module>integrations/spring-boot</module>
     <module>benchmarks</module>
     <module>examples</module>
   </modules>

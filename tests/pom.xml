@@ -22,6 +22,7 @@
     <module>jdbc</module>
     <module>mappers</module>
     <module>migrations</module>
+    <module>project</module>
     <module>versions</module>
   </modules>
 

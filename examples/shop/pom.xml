@@ -62,12 +62,6 @@
       <artifactId>lockstep-test</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- For the rules of the architecture. -->
-    <dependency>
-      <groupId>dev.lockstep</groupId>
-      <artifactId>lockstep-liquibase</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>

@@ -13,7 +13,7 @@ final class DeployedFilesIT {
   void alertsFireWhenTheyShould() throws Exception {
     String promtool = ToolProgram.find("promtool");
     check(promtool, "check", "config", "docs/monitoring/prometheus.yml");
-    check(promtool, "test", "rules", "metrics/src/test/prometheus/alerts-test.yml");
+    check(promtool, "test", "rules", "integrations/metrics/src/test/prometheus/alerts-test.yml");
   }
 
   /** Also in a namespace whose pods are "restricted". */

@@ -33,7 +33,7 @@ final class CompatibilityIT {
   private static final String JDBC = "tests/jdbc/target/failsafe-reports";
   private static final String MAPPERS = "tests/mappers/target/failsafe-reports";
   private static final String MIGRATIONS = "tests/migrations/target/failsafe-reports";
-  private static final String SPRING = "spring-boot/target/failsafe-reports";
+  private static final String SPRING = "integrations/spring-boot/target/failsafe-reports";
   private static final String LIBRARIES = "tests/libraries/target/failsafe-reports";
 
   private static final List<Tested> ALL =

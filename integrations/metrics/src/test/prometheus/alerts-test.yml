@@ -1,6 +1,6 @@
-# promtool test rules metrics/src/test/prometheus/alerts-test.yml
+# promtool test rules integrations/metrics/src/test/prometheus/alerts-test.yml
 rule_files:
-  - ../../../../docs/monitoring/alerts.yml
+  - ../../../../../docs/monitoring/alerts.yml
 evaluation_interval: 15s
 tests:
   - name: a healthy cluster, and one node that starts anew, are no reason to call anybody

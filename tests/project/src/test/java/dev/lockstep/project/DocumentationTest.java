@@ -1,4 +1,4 @@
-package dev.lockstep.examples;
+package dev.lockstep.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -148,7 +148,8 @@ final class DocumentationTest {
     assertThat(properties(Files.readString(ROOT.resolve("examples").resolve(pom))))
         .containsEntry(
             "spring-boot.version",
-            properties(Files.readString(ROOT.resolve(pom))).get("spring-boot.version"));
+            properties(Files.readString(ROOT.resolve("integrations").resolve(pom)))
+                .get("spring-boot.version"));
   }
 
   private static Map<String, String> properties(String pom) {
@@ -195,8 +196,8 @@ final class DocumentationTest {
     Path source = source(mainClass.group());
     assertThat(source).exists();
     StringBuilder sources = new StringBuilder();
-    try (Stream<Path> files = Files.list(source.getParent())) {
-      for (Path file : files.toList()) {
+    try (Stream<Path> files = Files.walk(source.getParent())) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
         sources.append(Files.readString(file));
       }
     }

@@ -8,6 +8,7 @@
     <groupId>dev.lockstep</groupId>
     <artifactId>lockstep-parent</artifactId>
     <version>0.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>lockstep-hibernate</artifactId>

@@ -1,4 +1,4 @@
-package dev.lockstep.examples;
+package dev.lockstep.project;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
