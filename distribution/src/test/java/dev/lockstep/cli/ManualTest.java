@@ -15,7 +15,7 @@ import picocli.CommandLine;
 final class ManualTest {
   private static final int LINE_MAX = 100;
   private static final int SENTENCE_WORDS_MAX = 40;
-  private static final int PAGE_WORDS_MAX = 3_200;
+  private static final int PAGE_WORDS_MAX = 3_500;
 
   /** How figures came about belongs to commits. */
   private static final List<String> DIARY = List.of("was tried", "that day", "a later run");

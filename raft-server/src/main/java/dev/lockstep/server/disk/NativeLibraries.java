@@ -1,6 +1,5 @@
 package dev.lockstep.server.disk;
 
-import dev.lockstep.server.state.snapshot.StateCopy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +29,9 @@ public final class NativeLibraries {
    */
   public static synchronized void load(Path directory) throws IOException {
     if (!isChosen()) {
-      StateCopy.remove(directory);
+      if (Files.exists(directory)) {
+        new FileOperations().deleteTree(directory);
+      }
       PrivateFiles.createDirectories(directory);
       if (mayRunFrom(directory)) {
         System.setProperty(SQLITE, directory.toString());

@@ -10,16 +10,18 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.lockstep.server.node.LockstepNode;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/**
- * The directions in which packages may depend on each other. It lives here because this module has
- * all others but the benchmarks on its test class path.
- */
+/** The directions in which packages may depend on each other. */
 final class ArchitectureTest {
 
   private static final JavaClasses CLASSES = new ClassFileImporter().importPackages("dev.lockstep");
+
+  /** Stands beside its configuration, where programs import it, but is above the node's parts. */
+  private static final DescribedPredicate<JavaClass> NODE_FACADE =
+      JavaClass.Predicates.belongToAnyOf(LockstepNode.class);
 
   @Test
   void wireProtocolDependsOnTheJdkOnly() {
@@ -65,7 +67,7 @@ final class ArchitectureTest {
   @Test
   void onlyOnePackageKnowsSofaJRaft() {
     noClasses()
-        .that(not("dev.lockstep.server.log.jraft"))
+        .that(not("dev.lockstep.server.log.jraft.."))
         .should()
         .dependOnClassesThat(resideInAPackage("com.alipay.."))
         .because("the rest of the system sees the ReplicatedLog port")
@@ -109,6 +111,7 @@ final class ArchitectureTest {
         .matching("dev.lockstep.server.(**)")
         .should()
         .beFreeOfCycles()
+        .ignoreDependency(NODE_FACADE, resideInAPackage("dev.lockstep.server.node.."))
         .allowEmptyShould(true)
         .check(CLASSES);
   }
@@ -123,6 +126,7 @@ final class ArchitectureTest {
       "access",
       "command",
       "state",
+      "state.snapshot",
       "compare",
       "execute",
       "apply",
@@ -137,9 +141,23 @@ final class ArchitectureTest {
       "step",
       "client",
       "net",
+      "log.jraft.request",
+      "log.jraft.internals",
+      "log.jraft.snapshot",
+      "log.jraft.transport",
+      "log.jraft.storage",
       "log.jraft",
       "node",
+      "node.directory",
+      "node.admin",
+      "node.membership",
+      "node.repair",
+      "node.runtime",
       "monitor",
+      "cli.common",
+      "cli.start",
+      "cli.doctor",
+      "cli.admin",
       "cli"
     };
     for (int i = 0; i < floors.length; i++) {
@@ -150,6 +168,7 @@ final class ArchitectureTest {
       if (higher.length > 0) {
         noClasses()
             .that(resideInAPackage("dev.lockstep.server." + floors[i]))
+            .and(DescribedPredicate.not(NODE_FACADE))
             .should()
             .dependOnClassesThat(resideInAnyPackage(higher))
             .check(CLASSES);

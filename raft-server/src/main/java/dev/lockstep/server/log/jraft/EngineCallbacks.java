@@ -20,6 +20,7 @@ import dev.lockstep.server.log.jraft.internals.AppliedEntries;
 import dev.lockstep.server.log.jraft.snapshot.PartialSnapshot;
 import dev.lockstep.server.log.jraft.snapshot.SnapshotFiles;
 import dev.lockstep.server.log.jraft.storage.EngineStorage;
+import dev.lockstep.server.log.jraft.transport.EntryAdmission;
 import dev.lockstep.server.log.jraft.transport.Peers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * The state machine as the engine sees it. All methods are called by the engine's one thread for
  * the group; only the copying of a snapshot goes on beside, on a thread given for it.
  */
-public final class EngineCallbacks extends StateMachineAdapter {
+final class EngineCallbacks extends StateMachineAdapter implements EntryAdmission {
   private static final Logger LOG = LoggerFactory.getLogger(EngineCallbacks.class);
 
   private final StateMachine machine;
@@ -104,7 +105,7 @@ public final class EngineCallbacks extends StateMachineAdapter {
     return failure;
   }
 
-  /** Whether this member can take new entries. */
+  @Override
   public boolean hasRoom() {
     return machine.hasRoom();
   }

@@ -11,7 +11,7 @@ import dev.lockstep.server.log.LogMembers;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.node.NodeConfig;
-import dev.lockstep.server.node.runtime.Node;
+import dev.lockstep.server.node.ProductVersion;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.request.Membership;
 import dev.lockstep.server.state.MemberList;
@@ -331,7 +331,7 @@ public final class MemberChanges implements Membership {
               + ", and the cluster has agreed on format "
               + ledger.format()
               + ": start it with the version of the other nodes, "
-              + Node.productVersion());
+              + ProductVersion.get());
     }
   }
 

@@ -10,12 +10,12 @@ import dev.lockstep.server.log.RecoveringLog;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.net.ClientListener;
-import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.LogFactory;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeHealth;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.NodeStatus;
+import dev.lockstep.server.node.ProductVersion;
 import dev.lockstep.server.node.directory.DataDirectory;
 import dev.lockstep.server.node.membership.ClockSkewMonitor;
 import dev.lockstep.server.node.membership.FormatUpgrader;
@@ -278,7 +278,7 @@ public final class Node implements AutoCloseable {
         config.database(),
         config.node(),
         sqliteVersion,
-        productVersion());
+        ProductVersion.get());
   }
 
   public TransactionRegistry transactions() {
@@ -328,11 +328,6 @@ public final class Node implements AutoCloseable {
     if (!timer.awaitTermination(DRAIN_MILLIS, TimeUnit.MILLISECONDS)) {
       timer.shutdownNow();
     }
-  }
-
-  public static String productVersion() {
-    String version = LockstepNode.class.getPackage().getImplementationVersion();
-    return version == null ? "development" : version;
   }
 
   /** The port that clients are accepted at. */

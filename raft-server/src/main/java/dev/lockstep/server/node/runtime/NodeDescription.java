@@ -7,6 +7,7 @@ import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStatus;
+import dev.lockstep.server.node.ProductVersion;
 import dev.lockstep.server.node.admin.Diagnosis;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.state.AppliedState;
@@ -90,7 +91,7 @@ final class NodeDescription implements OwnStatus {
     replica.describe(values);
     log.describe(values);
     values.put("file", replica.currentFile().toString());
-    values.put("version.lockstep", Node.productVersion());
+    values.put("version.lockstep", ProductVersion.get());
     values.put("version.sqlite", sqliteVersion);
     values.put("calcite", StandardSql.hasQueries() ? "present" : "absent");
     values.put(

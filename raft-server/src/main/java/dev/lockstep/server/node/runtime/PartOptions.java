@@ -4,6 +4,7 @@ import dev.lockstep.server.log.LogOptions;
 import dev.lockstep.server.net.ListenerOptions;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeLimits;
+import dev.lockstep.server.node.ProductVersion;
 import dev.lockstep.server.node.directory.DataDirectory;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.request.ServiceLimits;
@@ -43,7 +44,7 @@ public final class PartOptions {
         members.identity().label(),
         config.node(),
         config.database(),
-        Node.productVersion(),
+        ProductVersion.get(),
         sqliteVersion,
         directory.copiesOf(config.database()),
         new ServiceLimits(

@@ -1,7 +1,6 @@
 package dev.lockstep.server.log.jraft.internals;
 
 import com.alipay.sofa.jraft.option.RaftOptions;
-import dev.lockstep.server.log.jraft.transport.PeerConnection;
 import io.netty.util.concurrent.FastThreadLocal;
 
 /**
@@ -15,10 +14,16 @@ import io.netty.util.concurrent.FastThreadLocal;
  * then.
  */
 public final class SendWindow extends RaftOptions {
-  private static final FastThreadLocal<PeerConnection> LAST = new FastThreadLocal<>();
+  private static final FastThreadLocal<Connection> LAST = new FastThreadLocal<>();
+
+  /** A connection that carries entries to one member. */
+  public interface Connection {
+    /** Whether the unacknowledged entries have reached the connection's limit. */
+    boolean isFull();
+  }
 
   /** Entries have just been given to this connection by the present thread. */
-  public static void sent(PeerConnection connection) {
+  public static void sent(Connection connection) {
     LAST.set(connection);
   }
 
@@ -28,7 +33,7 @@ public final class SendWindow extends RaftOptions {
 
   @Override
   public int getMaxReplicatorInflightMsgs() {
-    PeerConnection last = LAST.get();
+    Connection last = LAST.get();
     return last != null && last.isFull() ? 0 : super.getMaxReplicatorInflightMsgs();
   }
 }

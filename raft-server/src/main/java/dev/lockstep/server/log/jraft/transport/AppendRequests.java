@@ -9,7 +9,6 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.impl.core.NodeRequestProcessor;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import com.google.protobuf.Message;
-import dev.lockstep.server.log.jraft.EngineCallbacks;
 
 /**
  * Handles entries and heartbeats from leaders; {@link AppendQueue} keeps them in order.
@@ -46,8 +45,8 @@ final class AppendRequests extends NodeRequestProcessor<AppendEntriesRequest> {
 
   private static boolean hasRoom(RaftServerService member) {
     return !(member instanceof Node node)
-        || !(node.getOptions().getFsm() instanceof EngineCallbacks callbacks)
-        || callbacks.hasRoom();
+        || !(node.getOptions().getFsm() instanceof EntryAdmission admission)
+        || admission.hasRoom();
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.lockstep.server.log.jraft.transport;
 import com.alipay.sofa.jraft.error.InvokeTimeoutException;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.google.protobuf.Message;
+import dev.lockstep.server.log.jraft.internals.SendWindow;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
@@ -21,7 +22,7 @@ import javax.net.ssl.SSLException;
  * A connection to another member, from the moment it is begun until it is lost. Requests may be
  * given to it before it is open; if it does not open they fail. Safe for use by several threads.
  */
-public final class PeerConnection extends PeerFrames {
+final class PeerConnection extends PeerFrames implements SendWindow.Connection {
   /** What it is for. */
   enum Use {
     /** Short requests, each of which is to be answered in its time. */
@@ -111,6 +112,7 @@ public final class PeerConnection extends PeerFrames {
   }
 
   /** Whether the other member has enough to answer. */
+  @Override
   public boolean isFull() {
     return unansweredBytes.get() >= UNANSWERED_BYTES_MAX;
   }
