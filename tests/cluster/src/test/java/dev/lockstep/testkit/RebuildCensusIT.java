@@ -33,6 +33,12 @@ final class RebuildCensusIT {
   /** The log has more or fewer of these files as it grows and is trimmed. */
   private static final String SEGMENT = ".segment";
 
+  /**
+   * A node creates this directory when it first donates its state, and either peer may be the
+   * donor. So the census counts the directory's content, but not the directory.
+   */
+  private static final String COPIES = "/copies";
+
   /** Pools of the JVM and of a node, which have more or fewer threads as there is more to do. */
   private static final Set<String> POOLS =
       Set.of(
@@ -176,7 +182,7 @@ final class RebuildCensusIT {
     return count(
         below(directory.toFile())
             .map(File::toString)
-            .filter(name -> !name.endsWith(SEGMENT))
+            .filter(name -> !name.endsWith(SEGMENT) && !name.endsWith(COPIES))
             .map(RebuildCensusIT::withoutNumbers));
   }
 
