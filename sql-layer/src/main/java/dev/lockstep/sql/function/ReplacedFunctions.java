@@ -1,6 +1,5 @@
 package dev.lockstep.sql.function;
 
-import dev.lockstep.sql.CoercionFunction;
 import dev.lockstep.sql.error.SqlErrors;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -5,7 +5,7 @@ import static dev.lockstep.sql.value.InvalidValueException.INVALID_TEXT;
 import static dev.lockstep.sql.value.InvalidValueException.OUT_OF_RANGE;
 import static dev.lockstep.sql.value.InvalidValueException.TOO_LONG;
 
-import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.text.SqlNames;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.LocalDateTime;

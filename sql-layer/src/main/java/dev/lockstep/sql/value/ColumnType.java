@@ -1,6 +1,6 @@
 package dev.lockstep.sql.value;
 
-import dev.lockstep.sql.SqlNames;
+import dev.lockstep.sql.text.SqlNames;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -12,8 +12,8 @@ import java.util.Map;
  * @param format never older than the one that is agreed on
  * @param holding who keeps the cluster from a newer one, and why
  */
-record FormatPlan(int format, List<String> holding) {
-  FormatPlan {
+public record FormatPlan(int format, List<String> holding) {
+  public FormatPlan {
     holding = List.copyOf(holding);
   }
 
@@ -24,7 +24,7 @@ record FormatPlan(int format, List<String> holding) {
    * @param newest the format that the leader reads
    * @param reads the newest format that each member reads, by its id; of those that answer
    */
-  static FormatPlan of(
+  public static FormatPlan of(
       int agreed, int newest, List<ClusterMember> members, Map<String, Integer> reads) {
     int common = members.isEmpty() ? agreed : newest;
     List<String> holding = new ArrayList<>();

@@ -1,4 +1,4 @@
-package dev.lockstep.sql;
+package dev.lockstep.sql.function;
 
 import dev.lockstep.sql.value.Coercion;
 import dev.lockstep.sql.value.ColumnType;
@@ -16,7 +16,7 @@ import org.sqlite.core.Codes;
  * The SQL functions of {@link Coercion}, such as {@code lockstep_as(x, 'DECIMAL(10,2)')}. A third
  * argument names the column for messages.
  */
-final class CoercionFunction extends OwnFunction {
+final class CoercionFunction extends JavaFunction {
   private static final int CACHED_TYPES_MAX = 256;
   private static final int DECLARATION_CHARACTERS_MAX = 200;
 
