@@ -1,6 +1,7 @@
 package dev.lockstep.jdbc;
 
 import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.jdbc.metadata.SqlToken;
 import dev.lockstep.protocol.GeneratedKeys;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ProtocolException;
@@ -10,6 +11,7 @@ import dev.lockstep.protocol.WireWriter;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Splits a batch into as few requests as possible before anything is sent. Each part stays within
@@ -22,6 +24,9 @@ final class BatchParts {
 
   /** The overhead of a statement, excluding its SQL and parameter rows. */
   private static final int CALL_BYTES = 16;
+
+  private static final Set<String> DEFINING_VERBS =
+      Set.of("CREATE", "ALTER", "DROP", "COMMENT", "TRUNCATE");
 
   private final int bytesMax;
   private final int entryBytesMax;
@@ -55,6 +60,36 @@ final class BatchParts {
     }
     cut.endPart();
     return cut;
+  }
+
+  /**
+   * Ends a request after each entry that may be a definition. The standard SQL mode rewrites a text
+   * for the types of its columns, so the node must see later entries after the definition has run.
+   */
+  BatchParts splitAfterDefinitions() {
+    List<List<StatementCall>> unsplit = List.copyOf(parts);
+    parts.clear();
+    for (List<StatementCall> calls : unsplit) {
+      int begin = 0;
+      for (int end = 1; end <= calls.size(); end++) {
+        if (end == calls.size() || mayDefine(calls.get(end - 1).sql())) {
+          parts.add(calls.subList(begin, end));
+          begin = end;
+        }
+      }
+    }
+    return this;
+  }
+
+  private static boolean mayDefine(String sql) {
+    boolean first = true;
+    for (SqlToken token : SqlToken.of(sql)) {
+      if (first && DEFINING_VERBS.contains(token.keyword())) {
+        return true;
+      }
+      first = token.is(";");
+    }
+    return false;
   }
 
   List<List<StatementCall>> all() {

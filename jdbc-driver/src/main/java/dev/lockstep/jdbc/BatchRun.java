@@ -67,7 +67,8 @@ final class BatchRun {
     counts = new long[calls.stream().mapToInt(call -> call.parameterRows().size()).sum()];
     try {
       if (!calls.isEmpty()) {
-        run(BatchParts.of(calls, keys));
+        BatchParts parts = BatchParts.of(calls, keys);
+        run(connection.isStandardMode() ? parts.splitAfterDefinitions() : parts);
       }
       return counts;
     } catch (SQLException e) {

@@ -233,6 +233,15 @@ final class ConnectionProperty<T> {
           text("a name"),
           "What getDatabaseProductName() returns. Tools choose their dialect by it.");
 
+  static final ConnectionProperty<Boolean> SQL_MODE =
+      new ConnectionProperty<>(
+          "sqlMode",
+          "any",
+          choice(Map.entry("any", false), Map.entry("standard", true)),
+          "standard: decimals are exact, and dates, lengths and keys are checked. Switches a"
+              + " database without tables for good, and refuses one that has tables in SQLite's"
+              + " mode.");
+
   static final ConnectionProperty<ZoneId> TIME_ZONE =
       new ConnectionProperty<>(
           "timeZone",
@@ -357,6 +366,7 @@ final class ConnectionProperty<T> {
           READ_ONLY,
           APPLICATION_NAME,
           DATABASE_PRODUCT_NAME,
+          SQL_MODE,
           TIME_ZONE,
           LOCAL_TIME,
           DATE_TIME_FORMAT,

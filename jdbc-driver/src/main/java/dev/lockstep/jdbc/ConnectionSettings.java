@@ -9,6 +9,7 @@ import dev.lockstep.jdbc.client.TlsClient;
 import dev.lockstep.jdbc.spi.EmbeddedNodes;
 import dev.lockstep.protocol.Limits;
 import dev.lockstep.protocol.ScramPassword;
+import dev.lockstep.protocol.SqlModes;
 import dev.lockstep.protocol.TransactionOptions;
 import dev.lockstep.protocol.ZoneOffsets;
 import java.sql.SQLException;
@@ -150,6 +151,7 @@ final class ConnectionSettings {
             : get(ConnectionProperty.LOGIN_TIMEOUT);
     Map<String, String> properties = new HashMap<>();
     properties.put("driver", DriverVersion.NAME + " " + DriverVersion.TEXT);
+    properties.put(SqlModes.SUPPORTS_STANDARD, String.valueOf(momentFormat().suitsStandardMode()));
     String application = get(ConnectionProperty.APPLICATION_NAME);
     if (!application.isEmpty()) {
       properties.put(ConnectionProperty.APPLICATION_NAME.name(), application);

@@ -8,6 +8,7 @@ import dev.lockstep.jdbc.client.SqlState;
 import dev.lockstep.jdbc.metadata.LockstepDatabaseMetaData;
 import dev.lockstep.protocol.Expectation;
 import dev.lockstep.protocol.GeneratedKeys;
+import dev.lockstep.protocol.SqlModes;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.DatabaseMetaData;
@@ -30,6 +31,9 @@ import java.util.concurrent.Executor;
 final class LockstepConnection extends UnsupportedConnection implements Self {
   /** The name of a database's only schema. */
   static final String SCHEMA = "main";
+
+  /** How often a statement is sent while the definitions of other clients overtake it. */
+  private static final int ATTEMPTS_MAX = 1_000;
 
   private final ConnectionSettings settings;
   private final ClusterClient client;
@@ -69,8 +73,21 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
    */
   static LockstepConnection open(ConnectionSettings settings, int loginTimeoutMillis)
       throws SQLException {
-    return new LockstepConnection(
-        settings, ClusterClient.connect(settings.clientOptions(loginTimeoutMillis)));
+    LockstepConnection connection =
+        new LockstepConnection(
+            settings, ClusterClient.connect(settings.clientOptions(loginTimeoutMillis)));
+    try {
+      RequestedMode.establish(connection);
+      return connection;
+    } catch (SQLException | RuntimeException | Error e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  /** Whether the database was in the standard SQL mode at the last request. */
+  boolean isStandardMode() {
+    return client.welcome().standardMode();
   }
 
   ClusterClient client() {
@@ -170,9 +187,17 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     active = statement;
     boolean follower = readOnly && readsFollowers;
     try {
-      return isTransactional()
-          ? client.executeStep(request, follower)
-          : client.execute(request, follower);
+      for (int attempt = 1; ; attempt++) {
+        try {
+          return isTransactional()
+              ? client.executeStep(request, follower)
+              : client.execute(request, follower);
+        } catch (SQLException e) {
+          if (!SqlModes.SCHEMA_CHANGED.equals(e.getSQLState()) || attempt == ATTEMPTS_MAX) {
+            throw e;
+          }
+        }
+      }
     } finally {
       active = null;
       typed.executed();
@@ -571,10 +596,20 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     return copy;
   }
 
-  /** Also supports {@code timeZone}, since ORMs need the zone in which timestamps are stored. */
+  /**
+   * Also supports {@code timeZone} and {@code sqlMode}, since ORMs need to know how values are
+   * stored.
+   */
   @Override
   public String getClientInfo(String name) throws SQLException {
     checkOpen();
+    if (ConnectionProperty.SQL_MODE.name().equals(name)) {
+      if (!isStandardMode()) {
+        // Any request makes the connection learn of a switch.
+        client.describe("", 0, readOnly);
+      }
+      return isStandardMode() ? "standard" : "sqlite";
+    }
     return ConnectionProperty.TIME_ZONE.name().equals(name)
         ? moments.zone().getId()
         : clientInfo.getProperty(name);

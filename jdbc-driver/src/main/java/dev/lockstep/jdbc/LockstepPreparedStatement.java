@@ -25,6 +25,7 @@ import java.sql.SQLException;
 import java.sql.SQLType;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Calendar;
@@ -259,11 +260,21 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
         given instanceof String text
             ? LongDecimal.of(Parameters.checked(text, "the parameter"))
             : given;
-    if (value instanceof LongDecimal decimal && lockstepConnection().roundsDecimals()) {
+    if (value instanceof LongDecimal decimal && lockstepConnection().isStandardMode()) {
+      value = decimal.forStandardMode();
+    } else if (value instanceof LongDecimal decimal && lockstepConnection().roundsDecimals()) {
       value = decimal.anywhere();
     }
     dependent |= value instanceof DependentValue;
     values[index - 1] = value;
+  }
+
+  /** In the standard mode, a whole decimal must not become an integer: 1 / 2.0 is not 0. */
+  private void set(int index, Object value, boolean isDecimal) throws SQLException {
+    boolean standard = isDecimal && lockstepConnection().isStandardMode();
+    set(
+        index,
+        standard && value instanceof Long whole ? LongDecimal.forStandardMode(whole) : value);
   }
 
   private MomentFormat moments() {
@@ -317,7 +328,7 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void setBigDecimal(int index, BigDecimal value) throws SQLException {
-    set(index, Parameters.ofDecimal(value));
+    set(index, Parameters.ofDecimal(value), true);
   }
 
   @Override
@@ -377,17 +388,20 @@ final class LockstepPreparedStatement extends UnsupportedPreparedStatement {
 
   @Override
   public void setObject(int index, Object value) throws SQLException {
-    set(index, Parameters.of(value, moments()));
+    set(index, Parameters.of(value, moments()), value instanceof BigDecimal);
   }
 
   @Override
   public void setObject(int index, Object value, int jdbcType) throws SQLException {
-    set(index, Parameters.of(value, jdbcType, -1, moments()));
+    setObject(index, value, jdbcType, -1);
   }
 
   @Override
   public void setObject(int index, Object value, int jdbcType, int scale) throws SQLException {
-    set(index, Parameters.of(value, jdbcType, scale, moments()));
+    set(
+        index,
+        Parameters.of(value, jdbcType, scale, moments()),
+        jdbcType == Types.DECIMAL || jdbcType == Types.NUMERIC);
   }
 
   @Override

@@ -134,7 +134,7 @@ class LockstepStatement implements Statement, Self {
     closeResults();
     Execution execution = executeNow(List.of(call), expectation, keys);
     executed = call.sql();
-    String unnumbered = UnnumberedColumn.warning(executed);
+    String unnumbered = UnnumberedColumn.warning(executed, connection.isStandardMode());
     if (unnumbered != null) {
       warn(new SQLWarning(unnumbered, SqlState.WARNING_IGNORED.code()));
     }
@@ -162,9 +162,14 @@ class LockstepStatement implements Statement, Self {
             maxRows,
             (int) TimeUnit.SECONDS.toMillis(queryTimeoutSeconds),
             calls);
+    warnings = null;
     cancelled = false;
     try {
-      return connection.execute(this, request);
+      Execution execution = connection.execute(this, request);
+      if (!execution.warning().isEmpty()) {
+        warn(new SQLWarning(execution.warning(), SqlState.WARNING.code()));
+      }
+      return execution;
     } catch (SQLException e) {
       boolean stopped = SqlState.CANCELED.code().equals(e.getSQLState());
       if (stopped && queryTimeoutSeconds > 0 && !cancelled && !(e instanceof SQLTimeoutException)) {
@@ -545,6 +550,9 @@ class LockstepStatement implements Statement, Self {
   }
 
   final void warn(SQLWarning warning) {
+    if (warnings != null) {
+      warning.setNextWarning(warnings);
+    }
     warnings = warning;
   }
 

@@ -132,6 +132,20 @@ record LongDecimal(BigDecimal value, String text, boolean isText) implements Dep
     return !isText && isExact(value, real) ? (Object) real : text;
   }
 
+  /**
+   * The value for a node in the standard mode, which reads 15 digits of a REAL, and all of a text.
+   */
+  Object forStandardMode() {
+    return ManyDigits.withoutZeros(value).precision() <= DIGITS_OF_A_REAL ? anywhere() : text;
+  }
+
+  /** The same for a whole decimal: a REAL, unless that would lose digits. */
+  static Object forStandardMode(long whole) {
+    return BigDecimal.valueOf(whole).precision() <= DIGITS_OF_A_REAL
+        ? (Object) (double) whole
+        : (Object) whole;
+  }
+
   private static boolean isLong(BigDecimal value) {
     return value.compareTo(LONG_MIN) >= 0
         && value.compareTo(LONG_MAX) <= 0

@@ -49,6 +49,11 @@ record MomentFormat(ZoneId zone, DateTimeForm form, DateTimeFormatter pattern, b
     return calendar == null ? this : in(calendar.getTimeZone().toZoneId());
   }
 
+  /** Whether it writes what the standard SQL mode stores: SQLite's texts, in UTC. */
+  boolean suitsStandardMode() {
+    return isPlainText() && zone.normalized().equals(ZoneOffset.UTC);
+  }
+
   // ---- writing
 
   private boolean isPlainText() {

@@ -58,6 +58,8 @@ public record Frame(int requestId, Message message) {
       return message;
     } else if (message instanceof ServerMessage.Stepped step) {
       return step.inVersion(version);
+    } else if (message instanceof ServerMessage.Executed executed) {
+      return executed.withoutWarning();
     }
     return message instanceof ClientMessage.Resume resume ? resume.withoutLockedRows() : message;
   }

@@ -68,6 +68,7 @@ public sealed interface ServerMessage extends Message {
    * @param connection this connection's number on the node, for {@code Cancel}
    * @param cancelKey the secret that {@code Cancel} must present
    * @param proof the server signature for {@link ScramClient}; empty without a login
+   * @param standardMode whether the database is in the standard SQL mode; false before version 3
    */
   record Welcome(
       int version,
@@ -78,7 +79,8 @@ public sealed interface ServerMessage extends Message {
       long connection,
       long cancelKey,
       Topology topology,
-      String proof)
+      String proof,
+      boolean standardMode)
       implements ServerMessage {
     /** Creates the response for a client that does not have to log in. */
     public Welcome(
@@ -99,7 +101,8 @@ public sealed interface ServerMessage extends Message {
           connection,
           cancelKey,
           topology,
-          "");
+          "",
+          false);
     }
 
     @Override
@@ -118,6 +121,9 @@ public sealed interface ServerMessage extends Message {
       out.writeLong(cancelKey);
       topology.encode(out);
       out.writeString(proof);
+      if (standardMode) {
+        out.writeBoolean(true);
+      }
     }
 
     static Welcome decode(WireReader in) {
@@ -130,7 +136,8 @@ public sealed interface ServerMessage extends Message {
           in.readLong(),
           in.readLong(),
           Topology.decode(in),
-          in.readString(Limits.NAME_BYTES_MAX, "bytes of a proof"));
+          in.readString(Limits.NAME_BYTES_MAX, "bytes of a proof"),
+          in.remaining() > 0 && in.readBoolean());
     }
   }
 
@@ -198,11 +205,21 @@ public sealed interface ServerMessage extends Message {
    * @param appliedIndex the log index of the write, or the last index that the read has seen
    * @param wrote whether the request was a write and therefore used up its sequence number
    * @param results one result per statement, including each statement of a multi-statement text
+   * @param warning what the application should know about its statements, or the empty text
    */
-  record Executed(long appliedIndex, boolean wrote, List<StatementResult> results)
+  record Executed(long appliedIndex, boolean wrote, List<StatementResult> results, String warning)
       implements ServerMessage {
     public Executed {
       results = List.copyOf(results);
+    }
+
+    public Executed(long appliedIndex, boolean wrote, List<StatementResult> results) {
+      this(appliedIndex, wrote, results, "");
+    }
+
+    /** As version 1 or 2 of the protocol has it. */
+    Executed withoutWarning() {
+      return new Executed(appliedIndex, wrote, results);
     }
 
     @Override
@@ -215,10 +232,19 @@ public sealed interface ServerMessage extends Message {
       out.writeVarLong(appliedIndex);
       out.writeBoolean(wrote);
       encodeResults(out, results);
+      if (!warning.isEmpty()) {
+        out.writeString(warning);
+      }
     }
 
     static Executed decode(WireReader in) {
-      return new Executed(in.readNonNegativeLong("log index"), in.readBoolean(), decodeResults(in));
+      return new Executed(
+          in.readNonNegativeLong("log index"),
+          in.readBoolean(),
+          decodeResults(in),
+          in.remaining() > 0
+              ? in.readString(Limits.ERROR_MESSAGE_BYTES_MAX, "bytes of a warning")
+              : "");
     }
 
     /**
@@ -286,7 +312,10 @@ public sealed interface ServerMessage extends Message {
     /** Returns a copy without the fields that the given protocol version (1 or 2) lacks. */
     Stepped inVersion(int version) {
       Receipt older = receipt.withLockedRows(List.of());
-      return new Stepped(version == 1 ? older.withNumbers(List.of()) : older, executed, failure);
+      return new Stepped(
+          version == 1 ? older.withNumbers(List.of()) : older,
+          executed == null ? null : executed.withoutWarning(),
+          failure);
     }
 
     static Stepped decode(WireReader in) {

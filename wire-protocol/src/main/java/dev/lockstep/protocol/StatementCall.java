@@ -41,6 +41,30 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
     this(sql, NO_PARAMETERS);
   }
 
+  /** Gives a row of the same length for a row of parameters, whose number counts from 0. */
+  public interface RowMapper<E extends Exception> {
+    Object[] map(Object[] row, int number) throws E;
+  }
+
+  /**
+   * A call with other values. The rows of a batch are encoded one by one, to save memory.
+   *
+   * @throws ProtocolException if they are larger than a frame
+   */
+  public <E extends Exception> StatementCall mapRows(RowMapper<E> mapper) throws E {
+    if (parameterRows.size() == 1) {
+      return new StatementCall(sql, List.<Object[]>of(mapper.map(parameterRows.get(0), 0)));
+    }
+    WireWriter out = new WireWriter(SMALL_MESSAGE_BYTES, Limits.FRAME_BYTES_MAX);
+    int count = 0;
+    for (Object[] row : parameterRows) {
+      Values.writeRow(out, mapper.map(row, count++));
+    }
+    return new StatementCall(
+        sql,
+        EncodedRows.read(new WireReader(out.buffer(), 0, out.size()), parameterCount(), count));
+  }
+
   public int parameterCount() {
     return parameterRows instanceof EncodedRows encoded
         ? encoded.columns()

@@ -104,7 +104,7 @@ public final class ClusterClient implements AutoCloseable {
           LockLeases.shared().drop(this);
         }
       }
-      return new Execution(request, executed(answer).results(), null, answer.link());
+      return new Execution(request, executed(answer), null, answer.link());
     } finally {
       lock.unlock();
     }
@@ -175,8 +175,7 @@ public final class ClusterClient implements AutoCloseable {
             new TransactionStep(state, transaction, request, options, RowsSeen.NONE),
             request.timeoutMillis(),
             follower && transaction.isReadOnly());
-    Execution execution =
-        new Execution(request, executed(answer).results(), transaction, answer.link());
+    Execution execution = new Execution(request, executed(answer), transaction, answer.link());
     if (answer.message() instanceof Stepped step) {
       transaction.took(request, step, execution.cursors());
     }

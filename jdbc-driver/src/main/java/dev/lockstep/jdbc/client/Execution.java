@@ -1,5 +1,6 @@
 package dev.lockstep.jdbc.client;
 
+import dev.lockstep.protocol.ServerMessage.Executed;
 import dev.lockstep.protocol.StatementResult;
 import dev.lockstep.protocol.StatementResult.RowSet;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ public final class Execution {
   private static final StatementResult NOTHING = StatementResult.ofCounts(0);
 
   private final List<StatementResult> results;
+  private final String warning;
 
   /** By their numbers at the node that has executed; of the results that did not come whole. */
   private final Map<Long, Cursor> cursors = new LinkedHashMap<>(2);
@@ -20,8 +22,9 @@ public final class Execution {
   /**
    * @param transaction the one it belongs to, or null
    */
-  Execution(Request request, List<StatementResult> results, Transaction transaction, Link link) {
-    this.results = results;
+  Execution(Request request, Executed answer, Transaction transaction, Link link) {
+    this.results = answer.results();
+    this.warning = answer.warning();
     for (int i = 0; i < results.size(); i++) {
       RowSet rows = results.get(i).rows();
       if (rows != null && rows.cursor() != 0) {
@@ -31,8 +34,9 @@ public final class Execution {
     }
   }
 
-  private Execution(List<StatementResult> results, Map<Long, Cursor> cursors) {
+  private Execution(List<StatementResult> results, String warning, Map<Long, Cursor> cursors) {
     this.results = results;
+    this.warning = warning;
     this.cursors.putAll(cursors);
   }
 
@@ -41,12 +45,17 @@ public final class Execution {
     List<StatementResult> all = new ArrayList<>(Collections.nCopies(before, NOTHING));
     all.addAll(results);
     all.addAll(Collections.nCopies(after, NOTHING));
-    return new Execution(all, cursors);
+    return new Execution(all, warning, cursors);
   }
 
   /** What needed no node: a statement that changed no row. */
   public static Execution ofNothing(Request request) {
-    return new Execution(request, List.of(NOTHING), null, null);
+    return new Execution(request, new Executed(0, false, List.of(NOTHING)), null, null);
+  }
+
+  /** What the node warns of, or the empty text. */
+  public String warning() {
+    return warning;
   }
 
   public List<StatementResult> results() {

@@ -21,6 +21,8 @@ import java.sql.SQLTransientException;
 public enum SqlState {
   /** The requested type of result set was replaced by one that is supported. */
   WARNING_DOWNGRADED("01000"),
+  /** A node warns that a statement may not mean what it says. */
+  WARNING("01000"),
   /** Something the application asked for has no meaning here and was ignored. */
   WARNING_IGNORED("01S00"),
   /** A parameter of the statement has no value. */
@@ -63,6 +65,8 @@ public enum SqlState {
   TOO_LARGE("54000"),
   /** The statement or result is closed, and its connection is not. */
   OBJECT_CLOSED("55000"),
+  /** The database is in an SQL mode that does not suit the connection's properties. */
+  WRONG_SQL_MODE("55000"),
   CANCELED("57014"),
   /** A statement returned rows where none are allowed, or none where they are expected. */
   WRONG_KIND_OF_RESULT("HY000");

@@ -25,6 +25,7 @@ import dev.lockstep.server.command.FixContent;
 import dev.lockstep.server.query.ClientZone;
 import dev.lockstep.server.query.Cursors;
 import dev.lockstep.server.query.Freshness;
+import dev.lockstep.server.query.ModeAnswers;
 import dev.lockstep.server.query.OpenRows;
 import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.Plan;
@@ -274,6 +275,9 @@ final class Calls {
     Plan plan;
     try {
       plan = known != null ? known : statements.plan(request, execute, Plan.Purpose.AUTOCOMMIT);
+      if (known != null) {
+        ModeAnswers.attach(request, known);
+      }
       if (plan.writes()) {
         writes.execute(request, execute, plan, zone, foreignKeys, known == null);
         return ANSWERED_ELSEWHERE;

@@ -13,6 +13,7 @@ import dev.lockstep.server.client.ClientService.Greeting;
 import dev.lockstep.server.log.RepeatedTask;
 import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.query.Caller;
+import dev.lockstep.server.query.ClientMode;
 import dev.lockstep.server.query.ClientZone;
 import dev.lockstep.server.query.Freshness;
 import dev.lockstep.server.query.Permissions;
@@ -192,7 +193,8 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     }
     long id = lastConnection.incrementAndGet();
     long cancelKey = random.nextLong();
-    Permissions permissions = new Permissions(database, caller, connection.peer());
+    ClientMode mode = new ClientMode(database, hello);
+    Permissions permissions = new Permissions(database, caller, connection.peer(), mode);
     Calls calls = new Calls(shared, id, !hello.database().isEmpty(), permissions, zone);
     DatabaseConversation conversation =
         new DatabaseConversation(shared, calls, connection, hello, id, cancelKey);
@@ -207,7 +209,8 @@ public final class DatabaseService implements ClientService, AutoCloseable {
             id,
             cancelKey,
             database.topology(),
-            proof),
+            proof,
+            mode.welcomedAsStandard()),
         conversation,
         null,
         null);
@@ -242,6 +245,8 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     conversations.describe(values);
     writes.describe(values);
     values.put("setting.autoAnalyze", database.replica().settings().autoAnalyze() ? "on" : "off");
+    values.put(
+        "setting.sqlMode", database.replica().settings().standardMode() ? "standard" : "sqlite");
     values.put("workers.active", String.valueOf(workers.active()));
     values.put("workers.queued", String.valueOf(workers.queued()));
     values.put("readers.inUse", String.valueOf(readers.leased()));

@@ -7,6 +7,7 @@ import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.sql.function.NextValueFunction;
+import dev.lockstep.sql.mode.SqlMode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,6 +21,8 @@ import java.util.List;
  * @param maxRows rows of its result at most, 0 for no limit
  * @param zone what {@code localtime} means; null for UTC
  * @param numbers of the first statement of a step: what {@code nextval()} hands out in the step
+ * @param schemaDigest of the first statement of a command or step: the {@linkplain
+ *     SqlMode#schemaDigest definitions} for which the statements were rewritten; else 0
  */
 public record StatementCommand(
     StatementCall call,
@@ -27,7 +30,8 @@ public record StatementCommand(
     Rows rows,
     long maxRows,
     ZoneOffsets zone,
-    List<NumberRange> numbers) {
+    List<NumberRange> numbers,
+    int schemaDigest) {
   /** The first format in which {@code localtime} can be another time than UTC. */
   public static final int ZONE_FORMAT = 2;
 
@@ -39,6 +43,8 @@ public record StatementCommand(
 
   /** Another one. */
   private static final int HAS_NUMBERS = 4;
+
+  private static final int HAS_SCHEMA_DIGEST = 0x80;
 
   /** What a statement does, as far as the replicas treat it differently. */
   public enum Kind {
@@ -93,7 +99,7 @@ public record StatementCommand(
   /** A statement without numbers. */
   public StatementCommand(
       StatementCall call, Kind kind, Rows rows, long maxRows, ZoneOffsets zone) {
-    this(call, kind, rows, maxRows, zone, List.of());
+    this(call, kind, rows, maxRows, zone, List.of(), 0);
   }
 
   /** The statements of a step, with these numbers. */
@@ -107,22 +113,35 @@ public record StatementCommand(
     numbered.set(
         0,
         new StatementCommand(
-            first.call, first.kind, first.rows, first.maxRows, first.zone, List.copyOf(numbers)));
+            first.call,
+            first.kind,
+            first.rows,
+            first.maxRows,
+            first.zone,
+            List.copyOf(numbers),
+            first.schemaDigest));
     return numbered;
   }
 
   /** The same with another text or other parameters. */
   public StatementCommand withCall(StatementCall other) {
-    return new StatementCommand(other, kind, rows, maxRows, zone, numbers);
+    return new StatementCommand(other, kind, rows, maxRows, zone, numbers, schemaDigest);
   }
 
   /** The same with another kind of rows. */
   public StatementCommand withRows(Rows other) {
-    return new StatementCommand(call, kind, other, maxRows, zone, numbers);
+    return new StatementCommand(call, kind, other, maxRows, zone, numbers, schemaDigest);
+  }
+
+  public StatementCommand withSchemaDigest(int digest) {
+    return new StatementCommand(call, kind, rows, maxRows, zone, numbers, digest);
   }
 
   /** The oldest format in which replicas can run it. */
   int format() {
+    if (schemaDigest != 0) {
+      return SqlMode.FORMAT;
+    }
     if (rows == Rows.ANY_SIZE) {
       return ANY_SIZE_FORMAT;
     }
@@ -150,7 +169,8 @@ public record StatementCommand(
         kind.code << 4
             | rows.code
             | (zone == null ? 0 : HAS_ZONE)
-            | (numbers.isEmpty() ? 0 : HAS_NUMBERS));
+            | (numbers.isEmpty() ? 0 : HAS_NUMBERS)
+            | (schemaDigest == 0 ? 0 : HAS_SCHEMA_DIGEST));
     out.writeVarLong(maxRows);
     if (zone != null) {
       zone.encode(out);
@@ -159,11 +179,14 @@ public record StatementCommand(
       NumberRange.encodeAll(out, numbers);
     }
     call.encode(out);
+    if (schemaDigest != 0) {
+      out.writeInt(schemaDigest);
+    }
   }
 
   public static StatementCommand decode(WireReader in) {
     int shape = in.readByte();
-    int kind = shape >>> 4;
+    int kind = (shape & ~HAS_SCHEMA_DIGEST) >>> 4;
     int rows = shape & 0xF & ~(HAS_ZONE | HAS_NUMBERS);
     if (kind >= Kind.VALUES.length || rows >= Rows.VALUES.length) {
       throw new ProtocolException("unknown shape of a statement: " + shape);
@@ -172,6 +195,12 @@ public record StatementCommand(
     ZoneOffsets zone = (shape & HAS_ZONE) == 0 ? null : ZoneOffsets.decode(in);
     List<NumberRange> numbers = (shape & HAS_NUMBERS) == 0 ? List.of() : NumberRange.decodeAll(in);
     return new StatementCommand(
-        StatementCall.decode(in), Kind.VALUES[kind], Rows.VALUES[rows], maxRows, zone, numbers);
+        StatementCall.decode(in),
+        Kind.VALUES[kind],
+        Rows.VALUES[rows],
+        maxRows,
+        zone,
+        numbers,
+        (shape & HAS_SCHEMA_DIGEST) == 0 ? 0 : in.readInt());
   }
 }

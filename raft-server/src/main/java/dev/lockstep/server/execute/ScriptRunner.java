@@ -254,6 +254,7 @@ public final class ScriptRunner {
       connection.savepoint();
     }
     try {
+      SchemaGuard.check(connection, list);
       List<StatementResult> results = runAll(list, run);
       checkAdministrator(list);
       if (mayTake != null && !numbers.lacking().isEmpty()) {
@@ -309,6 +310,9 @@ public final class ScriptRunner {
 
   private StatementResult run(StatementCommand statement, StatementRunner.Run run)
       throws SQLException, StatementRefused, RowidDoubt, Interrupted {
+    if (statement.kind() == Kind.SAVEPOINT) {
+      connection.undoing();
+    }
     if (statement.kind() != Kind.DEFINITION) {
       return statements.run(statement, run);
     }

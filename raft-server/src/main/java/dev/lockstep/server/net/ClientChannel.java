@@ -172,7 +172,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     ByteBuffer frame = null;
     try {
       if (state == State.OPEN && openRequests == 1 && context.channel().config().isAutoRead()) {
-        frame = output.prepareDirectly(request.id(), request.given());
+        frame = output.prepareDirectly(request.id(), request.decoratedAnswer());
       }
       if (frame != null) {
         memory.release(request.heldBytes());

@@ -42,6 +42,6 @@ final class PendingRequest extends Request implements ReplyQueue.Reply {
 
   @Override
   public void write() {
-    channel.answered(this, given(), answerBytes);
+    channel.answered(this, decoratedAnswer(), answerBytes);
   }
 }

@@ -29,6 +29,7 @@ public final class Permissions {
   private final ServedDatabase database;
   private final Caller caller;
   private final String peer;
+  private final ClientMode mode;
 
   /** Whether the present request's denial is logged: it is checked again on a fresh state. */
   private volatile boolean denialLogged;
@@ -36,10 +37,11 @@ public final class Permissions {
   /** Whether the present request can change nothing: a write comes again with a session. */
   private volatile boolean lacksSession;
 
-  public Permissions(ServedDatabase database, Caller caller, String peer) {
+  public Permissions(ServedDatabase database, Caller caller, String peer, ClientMode mode) {
     this.database = database;
     this.caller = caller;
     this.peer = peer;
+    this.mode = mode;
   }
 
   /** The present rights; null if the connection is one of nobody any more. */
@@ -73,8 +75,9 @@ public final class Permissions {
               ? "the user is gone: log in again"
               : "the cluster has users now: log in");
     }
-    if (rights.isSuperuser()) {
-      return null;
+    Failure reconnection = mode.reconnection(message);
+    if (reconnection != null || rights.isSuperuser()) {
+      return reconnection;
     }
     return switch (message.type()) {
       case EXECUTE,
@@ -127,7 +130,7 @@ public final class Permissions {
   /** Whether the statements are allowed, as far as that is known without asking SQLite. */
   boolean allowAtOnce(List<Analysis> analyses) {
     Rights rights = rights();
-    if (rights == null) {
+    if (rights == null || mode.isLockedOut()) {
       return false;
     }
     if (rights.isSuperuser()) {
@@ -153,6 +156,7 @@ public final class Permissions {
     for (int i = 0; i < analyses.size(); i++) {
       for (AnalyzedStatement statement : analyses.get(i).statements()) {
         check(statement, i);
+        mode.check(statement);
         if (DatabaseSettings.isChange(statement.sql())) {
           checkFormatHasSettings();
         } else if (statement.access() != null) {

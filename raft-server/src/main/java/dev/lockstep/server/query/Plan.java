@@ -39,9 +39,14 @@ import java.util.Set;
  * @param usesSession whether one of them reads the values of its session
  * @param schemaVersion of the schema that all of this is about; {@link Analysis#NO_VERSION} if
  *     there is no such one
+ * @param schemaDigest see {@link Analysis#schemaDigest}
  */
 public record Plan(
-    List<Statement> statements, boolean writes, boolean usesSession, int schemaVersion) {
+    List<Statement> statements,
+    boolean writes,
+    boolean usesSession,
+    int schemaVersion,
+    int schemaDigest) {
   private static final Set<String> GROWING =
       Set.of("INSERT", "REPLACE", "UPDATE", "WITH", "CREATE", "ALTER");
 
@@ -89,7 +94,8 @@ public record Plan(
         check(execute, call, statement, purpose, i);
         writes |= statement.writes();
         usesSession |= statement.usesLastInsertRowid() || statement.usesChanges();
-        statements.add(new Statement(single(call, statement), statement));
+        statements.add(
+            new Statement(BoundValues.converted(single(call, statement), statement, i), statement));
       }
     }
     if (statements.size() > 1) {
@@ -108,7 +114,24 @@ public record Plan(
       throw new RefusedException(
           Failures.protocol("rows to skip of something else than one query"));
     }
-    return new Plan(statements, writes, usesSession, schemaVersion(analyses));
+    return new Plan(
+        statements, writes, usesSession, schemaVersion(analyses), schemaDigest(analyses));
+  }
+
+  /** The digest of the first text that has one, which was analysed under the oldest schema. */
+  private static int schemaDigest(List<Analysis> analyses) throws RefusedException {
+    int digest = 0;
+    for (int i = 0; i < analyses.size(); i++) {
+      Analysis analysis = analyses.get(i);
+      digest = digest == 0 ? analysis.schemaDigest() : digest;
+      if (digest != 0
+          && i + 1 < analyses.size()
+          && analysis.statements().stream().anyMatch(each -> each.kind() == StatementKind.DDL)) {
+        // The later texts were rewritten without the definition. The driver splits such batches.
+        throw refused("0AL01", "in the standard SQL mode a definition must end its batch", i);
+      }
+    }
+    return digest;
   }
 
   private static int schemaVersion(List<Analysis> analyses) {
@@ -419,6 +442,9 @@ public record Plan(
               zone == null || statement.analyzed().dates() != DateUse.NONE
                   ? zone
                   : ZoneOffsets.LEFT_OUT));
+    }
+    if (schemaDigest != 0 && writes) {
+      commands.set(0, commands.get(0).withSchemaDigest(schemaDigest));
     }
     return commands;
   }

@@ -80,6 +80,7 @@ public final class Statements {
             // Whoever proposes it must find this without blocking.
             database.analyzer().rowAccess(insert.analyzed());
           }
+          ModeAnswers.attach(request, plan);
           return plan;
         });
   }
@@ -181,7 +182,8 @@ public final class Statements {
       }
       List<Analysis> analyses = new ArrayList<>(calls.size());
       for (AnalyzedStatement statement : analysis.statements()) {
-        analyses.add(new Analysis(List.of(statement)));
+        analyses.add(
+            new Analysis(List.of(statement), Analysis.NO_VERSION, analysis.schemaDigest()));
       }
       permissions.check(analyses);
       return Plan.of(execute, analyses, purpose);

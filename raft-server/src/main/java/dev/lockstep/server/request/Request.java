@@ -7,6 +7,7 @@ import dev.lockstep.server.log.Blocking;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 
 /**
  * A request until it has its one answer. One thread carries it out, as a call that may wait.
@@ -33,6 +34,8 @@ public abstract class Request implements RequestOutcome.Recipient {
 
   /** Who has taken it over; others may see null. */
   private Thread carrier;
+
+  private volatile UnaryOperator<ServerMessage> decorator = UnaryOperator.identity();
 
   protected Request(int id, ClientMessage message) {
     this.id = id;
@@ -61,6 +64,16 @@ public abstract class Request implements RequestOutcome.Recipient {
   /** The answer, or null before it was given. */
   public final ServerMessage given() {
     return outcome.given();
+  }
+
+  /** Sets what is added to the answer on its way to the client, whoever gives the answer. */
+  public final void decorateAnswer(UnaryOperator<ServerMessage> newDecorator) {
+    decorator = newDecorator;
+  }
+
+  /** The answer as the client gets it. */
+  public final ServerMessage decoratedAnswer() {
+    return decorator.apply(given());
   }
 
   // ---- for the thread that carries it out

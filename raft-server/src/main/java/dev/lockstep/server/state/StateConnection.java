@@ -7,6 +7,7 @@ import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.function.RandomKey;
+import dev.lockstep.sql.mode.SqlMode;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
@@ -66,6 +67,9 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   private final PreparedStatement writeApplied;
   private final StoredSessions sessions;
   private boolean schemaTouched;
+
+  /** The cached result of {@link #schemaDigest}, or 0. */
+  private int schemaDigest;
 
   /** The format that the cluster has agreed on, as of the last commit. */
   private int committedFormat;
@@ -209,6 +213,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
 
   /** Rolls back what is open; SQLite may have done so itself. */
   public void rollback() throws SQLException {
+    undoing();
     format = committedFormat;
     try {
       writer.control(ROLLBACK);
@@ -224,6 +229,22 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   @Override
   public void defining() {
     schemaTouched = true;
+    schemaDigest = 0;
+  }
+
+  /** See {@link SqlMode#schemaDigest}; with the definitions of the open transaction. */
+  public int schemaDigest() throws SQLException {
+    if (schemaDigest == 0) {
+      schemaDigest = SqlMode.schemaDigest(writer.connection());
+    }
+    return schemaDigest;
+  }
+
+  /** To be called with every rollback, which may undo definitions. */
+  public void undoing() {
+    if (schemaTouched) {
+      schemaDigest = 0;
+    }
   }
 
   @Override
@@ -277,6 +298,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
    * @return false if SQLite has rolled back the whole transaction before
    */
   public boolean rollbackToSavepoint() throws SQLException {
+    undoing();
     try {
       writer.control(ROLLBACK_TO_SAVEPOINT);
     } catch (SQLException e) {
@@ -296,6 +318,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
 
   /** Undoes what was done since this savepoint, which stays open. */
   public void rollbackToSavepoint(int number) throws SQLException {
+    undoing();
     writer.control(numbered(number).rollback());
     // Made anew: SQLite keeps the journal of one that is rolled back to, and plays it every time.
     writer.control(numbered(number).release());

@@ -20,6 +20,7 @@ import dev.lockstep.server.execute.StepResult;
 import dev.lockstep.server.query.ClientZone;
 import dev.lockstep.server.query.Descriptions;
 import dev.lockstep.server.query.Freshness;
+import dev.lockstep.server.query.ModeAnswers;
 import dev.lockstep.server.query.Permissions;
 import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.query.SystemQuery;
@@ -340,6 +341,7 @@ public final class Steps {
       // The schema is another one by now.
       plan = plan(execute, transaction.provisional());
     }
+    ModeAnswers.attach(request, plan);
     if (plan.statements().isEmpty()) {
       return new ServerMessage.Executed(index, false, List.of(StatementResult.ofCounts(0)));
     }

@@ -96,7 +96,7 @@ final class AnalysisConnection implements AutoCloseable {
     try {
       int version = readSchema();
       Analysis analysis = TextAnalysis.of(text, connection, compiler, patience.patience());
-      return new Result(new Analysis(analysis.statements(), version), version);
+      return new Result(analysis.withSchemaVersion(version), version);
     } finally {
       end();
     }

@@ -3,6 +3,7 @@ package dev.lockstep.sql.analysis;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.statement.AccessChange;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -31,10 +32,12 @@ public record DatabaseSettings(Map<String, String> values) {
   private static final String TABLE = TextRules.INTERNAL_PREFIX + "setting";
   private static final String STORE = "INSERT OR REPLACE INTO " + TABLE + " VALUES ";
   private static final String AUTO_ANALYZE = "auto_analyze";
+  private static final String SQL_MODE = "sql_mode";
+  private static final String STANDARD = "standard";
 
   /** The values that each setting can have. */
   private static final Map<String, List<String>> CHOICES =
-      Map.of(AUTO_ANALYZE, List.of("on", "off"));
+      Map.of(AUTO_ANALYZE, List.of("on", "off"), SQL_MODE, List.of(STANDARD));
 
   public DatabaseSettings {
     values = Map.copyOf(values);
@@ -42,12 +45,19 @@ public record DatabaseSettings(Map<String, String> values) {
 
   /** Whether the leader keeps the planner's statistics current. */
   public boolean autoAnalyze() {
-    return "on".equals(values.get(AUTO_ANALYZE));
+    return values.getOrDefault(AUTO_ANALYZE, standardMode() ? "on" : "off").equals("on");
+  }
+
+  public boolean standardMode() {
+    return STANDARD.equals(values.get(SQL_MODE));
   }
 
   /** The settings as a connection to the state sees them. */
   public static DatabaseSettings read(Connection connection) throws SQLException {
     Map<String, String> values = new HashMap<>();
+    if (SqlMode.isStandard(connection)) {
+      values.put(SQL_MODE, STANDARD);
+    }
     try (Statement statement = connection.createStatement()) {
       try (ResultSet table =
           statement.executeQuery("SELECT 1 FROM sqlite_schema WHERE name = '" + TABLE + "'")) {
@@ -67,6 +77,11 @@ public record DatabaseSettings(Map<String, String> values) {
   /** Whether this is what ALTER DATABASE has become. */
   public static boolean isChange(String sql) {
     return sql.startsWith(STORE);
+  }
+
+  /** Whether a {@linkplain #isChange change} asks for the standard mode. */
+  public static boolean isSwitch(String sql) {
+    return sql.startsWith(STORE + "('" + SQL_MODE + "'");
   }
 
   /** To be called before a {@linkplain #isChange change} runs, in its transaction. */
@@ -93,6 +108,10 @@ public record DatabaseSettings(Map<String, String> values) {
     if (choices == null) {
       throw Refusal.of(
           "42704", "no such setting: " + name + "; there are " + new TreeSet<>(CHOICES.keySet()));
+    }
+    if (name.equals(SQL_MODE) && !value.equals(STANDARD)) {
+      throw Refusal.of(
+          "22023", "sql_mode can only be set to standard, and cannot be switched back");
     }
     if (!choices.contains(value)) {
       throw Refusal.of(

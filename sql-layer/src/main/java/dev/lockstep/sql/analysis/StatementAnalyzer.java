@@ -279,7 +279,7 @@ public final class StatementAnalyzer implements AutoCloseable {
     int schemaVersion = reader.begin();
     StatementCompiler compiler = new StatementCompiler(reader.connection());
     Analysis analysis = TextAnalysis.of(sql, reader.connection(), compiler);
-    return new Analysis(analysis.statements(), schemaVersion);
+    return analysis.withSchemaVersion(schemaVersion);
   }
 
   /** As {@link #describe}, under the schema that {@link #analyzeIn} sees. */

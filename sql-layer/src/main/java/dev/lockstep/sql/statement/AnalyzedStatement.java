@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
  * @param access what it changes of users and rights; null for other statements
  * @param lock the rows that it locks, if it is a query with FOR UPDATE; else null
  * @param cost what it may take
+ * @param mode what the SQL mode adds
  */
 public record AnalyzedStatement(
     String sql,
@@ -50,7 +51,8 @@ public record AnalyzedStatement(
     Explanation explanation,
     AccessChange access,
     RowLock lock,
-    StatementCost cost) {
+    StatementCost cost,
+    ModeEffects mode) {
   public AnalyzedStatement {
     if (writes && nodeValues != NodeValues.NONE) {
       throw new IllegalArgumentException("would be replicated with a node's own answer: " + sql);
@@ -90,7 +92,31 @@ public record AnalyzedStatement(
         null,
         null,
         null,
-        null);
+        null,
+        ModeEffects.NONE);
+  }
+
+  /** A copy with what the SQL mode adds, which includes the types of computed columns. */
+  public AnalyzedStatement withMode(ModeEffects effects, List<ColumnInfo> typedColumns) {
+    return new AnalyzedStatement(
+        sql,
+        kind,
+        writes,
+        returnsRows,
+        parameterCount,
+        usesLastInsertRowid,
+        usesChanges,
+        dates,
+        nodeValues,
+        typedColumns,
+        returnsGeneratedKeys,
+        insertTarget,
+        systemRead,
+        explanation,
+        access,
+        lock,
+        cost,
+        effects);
   }
 
   /** The same with this cost. */
@@ -112,7 +138,8 @@ public record AnalyzedStatement(
         explanation,
         access,
         lock,
-        newCost);
+        newCost,
+        mode);
   }
 
   /** The same as a query that locks its rows. */
@@ -134,7 +161,8 @@ public record AnalyzedStatement(
         explanation,
         access,
         rows,
-        cost);
+        cost,
+        mode);
   }
 
   /** The same as a query that reads system tables. */
@@ -156,7 +184,8 @@ public record AnalyzedStatement(
         null,
         null,
         null,
-        cost);
+        cost,
+        mode);
   }
 
   /**
@@ -182,7 +211,8 @@ public record AnalyzedStatement(
         explanation,
         null,
         null,
-        null);
+        null,
+        ModeEffects.NONE);
   }
 
   /** One of the statements that SQLite needs for a definition that it has no word for. */
@@ -221,7 +251,8 @@ public record AnalyzedStatement(
         null,
         change,
         null,
-        null);
+        null,
+        ModeEffects.NONE);
   }
 
   /** Whether its answer may differ between nodes with the same content. */
@@ -263,7 +294,8 @@ public record AnalyzedStatement(
             keys,
             true,
             null)
-        .withCost(cost);
+        .withCost(cost)
+        .withMode(mode, keys);
   }
 
   /**

@@ -1,0 +1,54 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.protocol.SqlModes;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/** Carries out the property {@code sqlMode} for a new connection. */
+final class RequestedMode {
+  private static final String SWITCH = "ALTER DATABASE SET sql_mode = standard";
+
+  /**
+   * One query for both facts, because another connection may switch and create tables meanwhile.
+   */
+  private static final String MODE_AND_TABLES =
+      "SELECT max(name = 'sqlite_lockstep_mode'), max(name NOT GLOB 'sqlite_*') FROM sqlite_schema";
+
+  private RequestedMode() {}
+
+  static void establish(LockstepConnection connection) throws SQLException {
+    boolean requested = connection.settings().get(ConnectionProperty.SQL_MODE);
+    if ((requested || connection.isStandardMode()) && !connection.moments().suitsStandardMode()) {
+      throw SqlState.WRONG_SQL_MODE.exception(SqlModes.NEEDS_UTC);
+    }
+    if (!requested || connection.isStandardMode()) {
+      return;
+    }
+    if (connection.client().welcome().version() < SqlModes.VERSION) {
+      throw SqlState.WRONG_SQL_MODE.exception("sqlMode=standard needs newer nodes: upgrade them");
+    }
+    try (Statement statement = connection.createStatement()) {
+      if (needsSwitch(statement)) {
+        statement.execute(SWITCH);
+      }
+    }
+    // Makes the connection learn the mode before the application binds a value.
+    connection.getClientInfo(ConnectionProperty.SQL_MODE.name());
+  }
+
+  private static boolean needsSwitch(Statement statement) throws SQLException {
+    try (ResultSet row = statement.executeQuery(MODE_AND_TABLES)) {
+      row.next();
+      boolean standard = row.getBoolean(1);
+      if (!standard && row.getBoolean(2)) {
+        throw SqlState.WRONG_SQL_MODE.exception(
+            "sqlMode=standard, but the database has tables in SQLite's mode. Connect without the"
+                + " property; to switch the database for good, then run "
+                + SWITCH);
+      }
+      return !standard;
+    }
+  }
+}

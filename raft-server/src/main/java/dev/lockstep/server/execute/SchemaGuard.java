@@ -1,0 +1,43 @@
+package dev.lockstep.server.execute;
+
+import dev.lockstep.protocol.SqlModes;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.state.StateConnection;
+import dev.lockstep.sql.mode.SqlMode;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * Refuses statements that were analysed before a definition which precedes them in the log. In the
+ * standard mode their text depends on the types of columns. The driver sends them again.
+ */
+final class SchemaGuard {
+  private SchemaGuard() {}
+
+  static void check(StateConnection connection, List<StatementCommand> statements)
+      throws SQLException, StatementRefused {
+    int digest = statements.get(0).schemaDigest();
+    // A definition without a digest is older than the switch, and lacks the checks of its types.
+    boolean outdated =
+        digest == 0
+            ? createsOrAlters(statements) && SqlMode.isStandard(connection.writer().connection())
+            : digest != connection.schemaDigest();
+    if (outdated) {
+      throw new StatementRefused(
+          SqlModes.SCHEMA_CHANGED,
+          "the schema changed while the statement was on its way; try again");
+    }
+  }
+
+  private static boolean createsOrAlters(List<StatementCommand> statements) {
+    for (StatementCommand statement : statements) {
+      String sql = statement.call().sql();
+      if (statement.kind() == StatementCommand.Kind.DEFINITION
+          && (sql.regionMatches(true, 0, "CREATE", 0, 6)
+              || sql.regionMatches(true, 0, "ALTER", 0, 5))) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

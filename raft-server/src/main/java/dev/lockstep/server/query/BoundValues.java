@@ -1,0 +1,49 @@
+package dev.lockstep.server.query;
+
+import dev.lockstep.protocol.ProtocolException;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.value.InvalidValueException;
+import dev.lockstep.sql.value.ParameterCoercion;
+import java.util.List;
+
+/** Converts the bound values of a statement to the types that they meet in the standard mode. */
+final class BoundValues {
+  private BoundValues() {}
+
+  /**
+   * The call with converted values. The given call stays as it is, because its request may be
+   * planned again under another schema.
+   *
+   * @param index the statement's number in its request, for errors
+   */
+  static StatementCall converted(StatementCall call, AnalyzedStatement statement, int index)
+      throws RefusedException {
+    List<ParameterCoercion> coercions = statement.mode().parameters();
+    if (coercions.isEmpty()) {
+      return call;
+    }
+    try {
+      return call.mapRows((row, number) -> converted(row, coercions, index, number));
+    } catch (ProtocolException e) {
+      throw new RefusedException(Failures.entryTooLarge(e.getMessage()));
+    }
+  }
+
+  private static Object[] converted(
+      Object[] row, List<ParameterCoercion> coercions, int statement, int rowNumber)
+      throws RefusedException {
+    Object[] result = row.clone();
+    try {
+      for (ParameterCoercion coercion : coercions) {
+        result[coercion.number() - 1] = coercion.convert(row[coercion.number() - 1]);
+      }
+    } catch (InvalidValueException e) {
+      throw new RefusedException(Failures.statement(SqlErrors.of(e), statement, rowNumber));
+    }
+    return result;
+  }
+}

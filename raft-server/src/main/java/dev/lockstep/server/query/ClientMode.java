@@ -1,0 +1,71 @@
+package dev.lockstep.server.query;
+
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ServerMessage.Failure;
+import dev.lockstep.protocol.SqlModes;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.analysis.DatabaseSettings;
+import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+
+/** What the client of one connection knows of the SQL mode, and whether it can work in it. */
+public final class ClientMode {
+  private static final Failure RECONNECT =
+      Failures.unavailable("the database is in the standard SQL mode now: connect again");
+
+  private final ServedDatabase database;
+  private final boolean welcomedAsStandard;
+  private final boolean learnsMode;
+
+  /** Why the client cannot work in the standard mode; null if it can. */
+  private final String obstacle;
+
+  public ClientMode(ServedDatabase database, ClientMessage.Hello hello) {
+    String supports = hello.properties().get(SqlModes.SUPPORTS_STANDARD);
+    boolean isOld = hello.versionMax() < SqlModes.VERSION;
+    this.database = database;
+    this.welcomedAsStandard = !isOld && isStandard();
+    this.learnsMode = !isOld && supports != null;
+    if (isOld) {
+      this.obstacle = "the standard SQL mode needs a newer driver";
+    } else {
+      this.obstacle = "false".equals(supports) ? SqlModes.NEEDS_UTC : null;
+    }
+  }
+
+  /** What the Welcome says. */
+  public boolean welcomedAsStandard() {
+    return welcomedAsStandard;
+  }
+
+  private boolean isStandard() {
+    return database.replica().settings().standardMode();
+  }
+
+  /** The answer that makes a driver reconnect and so learn of the switch; null if it need not. */
+  Failure reconnection(ClientMessage message) {
+    boolean hasSql =
+        message instanceof ClientMessage.Execute || message instanceof ClientMessage.Describe;
+    return hasSql && learnsMode && !welcomedAsStandard && isStandard() ? RECONNECT : null;
+  }
+
+  /** Whether all statements of the client are refused. */
+  boolean isLockedOut() {
+    return obstacle != null && isStandard();
+  }
+
+  /** Refuses a client that is locked out, or would lock itself out by the switch. */
+  void check(AnalyzedStatement statement) throws RefusedException {
+    boolean switches = DatabaseSettings.isSwitch(statement.sql());
+    if (obstacle != null && (switches || isStandard())) {
+      throw new RefusedException(Failures.statement("55000", obstacle));
+    }
+    if (switches && database.replica().format() < SqlMode.FORMAT) {
+      throw new RefusedException(
+          Failures.formatNotAgreed(
+              "the standard SQL mode is available when all members run a version that has it"));
+    }
+  }
+}

@@ -1,0 +1,86 @@
+package dev.lockstep.server.query;
+
+import dev.lockstep.protocol.Column;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.ServerMessage.Executed;
+import dev.lockstep.protocol.ServerMessage.Stepped;
+import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.protocol.StatementResult.RowSet;
+import dev.lockstep.server.request.Request;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.ColumnInfo;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Adds to an answer what only the analysis knows: warnings, and the types that the standard mode
+ * gives to computed columns. Neither is part of the replicated result.
+ */
+public final class ModeAnswers {
+  private static final int WARNING_CHARACTERS_MAX = 1_000;
+
+  private ModeAnswers() {}
+
+  /** Has the answer to a request completed from its plan, if there is anything to add. */
+  public static void attach(Request request, Plan plan) {
+    for (Plan.Statement statement : plan.statements()) {
+      AnalyzedStatement analyzed = statement.analyzed();
+      if (!analyzed.mode().warnings().isEmpty() || hasTypedExpression(analyzed)) {
+        request.decorateAnswer(answer -> completed(answer, plan));
+        return;
+      }
+    }
+  }
+
+  private static boolean hasTypedExpression(AnalyzedStatement statement) {
+    if (statement.mode().isRewritten()) {
+      for (ColumnInfo column : statement.columns()) {
+        if (column.table().isEmpty() && !column.declaredType().isEmpty()) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static ServerMessage completed(ServerMessage answer, Plan plan) {
+    if (answer instanceof Stepped step && step.executed() != null) {
+      return new Stepped(step.receipt(), executed(step.executed(), plan), null);
+    }
+    return answer instanceof Executed executed ? executed(executed, plan) : answer;
+  }
+
+  private static Executed executed(Executed answer, Plan plan) {
+    List<StatementResult> results = new ArrayList<>(answer.results());
+    String warning = "";
+    for (int i = 0; i < Math.min(results.size(), plan.statements().size()); i++) {
+      AnalyzedStatement statement = plan.statements().get(i).analyzed();
+      results.set(i, typed(results.get(i), statement.columns()));
+      warning = warning.isEmpty() ? String.join("; ", statement.mode().warnings()) : warning;
+    }
+    return new Executed(
+        answer.appliedIndex(),
+        answer.wrote(),
+        results,
+        warning.substring(0, Math.min(warning.length(), WARNING_CHARACTERS_MAX)));
+  }
+
+  private static StatementResult typed(StatementResult result, List<ColumnInfo> analyzed) {
+    RowSet rows = result.rows();
+    if (rows == null || rows.columns().size() != analyzed.size()) {
+      return result;
+    }
+    List<Column> columns = new ArrayList<>(rows.columns());
+    for (int i = 0; i < columns.size(); i++) {
+      if (columns.get(i).declaredType().isEmpty()) {
+        columns.set(
+            i,
+            new Column(
+                columns.get(i).label(), columns.get(i).table(), analyzed.get(i).declaredType()));
+      }
+    }
+    return new StatementResult(
+        result.updateCounts(),
+        new RowSet(rows.generatedKeys(), columns, rows.batch(), rows.cursor()));
+  }
+}

@@ -1,0 +1,75 @@
+package dev.lockstep.sql.mode;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.zip.CRC32C;
+
+/**
+ * Where a database records that it is in the standard mode. The record is the existence of an
+ * internal table. So the mode is replicated and transactional, belongs to every copy of the schema,
+ * and renews all caches that depend on the schema.
+ */
+public final class SqlMode {
+  /** The first format of the log that has the standard mode. */
+  public static final int FORMAT = 3;
+
+  public static final String SWITCH = "ALTER DATABASE SET sql_mode = standard";
+
+  /** The view that stands for the internal table in a plain SQLite file and in its dumps. */
+  public static final String MARKER_VIEW = "lockstep_standard_mode";
+
+  static final String TABLE = "sqlite_lockstep_mode";
+
+  /** The table has rows only during the switch, which collects the misfits there. */
+  static final String CREATE_TABLE = "CREATE TABLE " + TABLE + " (problem)";
+
+  private SqlMode() {}
+
+  public static boolean isStandard(Connection connection) throws SQLException {
+    return exists(connection, TABLE);
+  }
+
+  /** Whether a plain file comes from a database in the standard mode. */
+  public static boolean hasMarkerView(Connection connection) throws SQLException {
+    return exists(connection, MARKER_VIEW);
+  }
+
+  /** Whether this is the statement of the switch that records the mode. */
+  public static boolean isSwitch(String sql) {
+    return sql.equals(CREATE_TABLE);
+  }
+
+  private static boolean exists(Connection connection, String table) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet columns =
+            statement.executeQuery("SELECT 1 FROM temp.pragma_table_info('" + table + "')")) {
+      return columns.next();
+    }
+  }
+
+  /**
+   * A checksum of the definitions on which rewritten statements rely; never 0. A statement that was
+   * rewritten for {@code DECIMAL(10,2)} must not run after a migration to {@code DECIMAL(10,4)}, so
+   * its log entry carries this digest. Indexes and triggers count only before the switch, which
+   * rewrites them.
+   */
+  public static int schemaDigest(Connection connection) throws SQLException {
+    CRC32C checksum = new CRC32C();
+    try (Statement statement = connection.createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT sql FROM sqlite_schema WHERE (name NOT GLOB 'sqlite_*' OR name = '"
+                    + TABLE
+                    + "')"
+                    + (isStandard(connection) ? " AND type IN ('table', 'view')" : "")
+                    + " ORDER BY type, name")) {
+      while (rows.next()) {
+        checksum.update(rows.getBytes(1));
+      }
+    }
+    int digest = (int) checksum.getValue();
+    return digest == 0 ? 1 : digest;
+  }
+}
