@@ -183,7 +183,7 @@ final class ExampleMessages {
                 "shops", "c-1", "shop", 300, "n1", true, List.of(MEMBER, OTHER_MEMBER)),
             new ServerMessage.Welcome(1, "n1", "c-1", "0.1.0", "3.54.1", 77, -2L, TOPOLOGY),
             new ServerMessage.Welcome(
-                1, "n1", "c-1", "0.1.0", "3.54.1", 77, -2L, TOPOLOGY, "v=c2lnbmF0dXJl"),
+                1, "n1", "c-1", "0.1.0", "3.54.1", 77, -2L, TOPOLOGY, "v=c2lnbmF0dXJl", false),
             new ClientMessage.Login("n,,n=,r=nonce"),
             new ServerMessage.Challenge("SCRAM-SHA-256"),
             new ServerMessage.TopologyChanged(TOPOLOGY),
