@@ -1,12 +1,15 @@
 package dev.lockstep.hibernate;
 
 import jakarta.persistence.TemporalType;
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
 import java.time.temporal.TemporalAccessor;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.Map;
 import java.util.TimeZone;
 import java.util.function.Consumer;
+import org.hibernate.JDBCException;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.boot.model.TypeContributions;
 import org.hibernate.community.dialect.SQLiteDialect;
@@ -28,6 +31,7 @@ import org.hibernate.sql.ast.spi.StringBuilderSqlAppender;
 import org.hibernate.sql.ast.tree.Statement;
 import org.hibernate.sql.exec.spi.JdbcOperation;
 import org.hibernate.tool.schema.spi.SchemaManagementTool;
+import org.hibernate.type.SqlTypes;
 
 /**
  * Hibernate's dialect of SQLite, with ids that the database gives whatever the entity's other
@@ -45,18 +49,41 @@ public class LockstepDialect extends SQLiteDialect {
 
   private final UniqueDelegate uniqueKeys = new UniqueIndexes(this);
 
-  public LockstepDialect() {}
+  private final boolean standardMode;
+
+  public LockstepDialect() {
+    standardMode = false;
+  }
 
   /**
    * @param info what the driver says of the database
    */
   public LockstepDialect(DialectResolutionInfo info) {
     super(info);
+    standardMode = isStandardMode(info.getDatabaseMetadata());
+  }
+
+  /** False if Hibernate starts without a connection. */
+  private static boolean isStandardMode(DatabaseMetaData database) {
+    try {
+      return database != null
+          && "standard".equals(database.getConnection().getClientInfo("sqlMode"));
+    } catch (SQLException e) {
+      throw new JDBCException("cannot read the database's SQL mode", e);
+    }
+  }
+
+  /** Lets the validation accept the BLOB columns that UUIDs got before the standard mode. */
+  @Override
+  public boolean equivalentTypes(int expected, int found) {
+    return super.equivalentTypes(expected, found)
+        || (expected == SqlTypes.UUID && found == SqlTypes.BLOB);
   }
 
   @Override
   public void contributeTypes(TypeContributions contributions, ServiceRegistry services) {
     super.contributeTypes(contributions, services);
+    Uuids.contribute(contributions, this, standardMode);
     Map<String, Object> settings =
         services.requireService(ConfigurationService.class).getSettings();
     if (!INSTANT.equals(settings.get(LOCAL_DATE_TIME))) {
