@@ -1,6 +1,6 @@
 package dev.lockstep.embedded;
 
-import dev.lockstep.server.disk.Fsync;
+import dev.lockstep.server.disk.AtomicFile;
 import dev.lockstep.server.disk.PrivateFiles;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeConfig.Member;
@@ -18,7 +18,6 @@ import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -201,9 +200,7 @@ final class Home {
       properties.store(writer, "The embedded node of this directory.");
     }
     // Without it the log could not be used any more.
-    Fsync.force(unfinished);
-    Files.move(unfinished, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
-    Fsync.force(directory);
+    AtomicFile.move(unfinished, directory.resolve(FILE));
   }
 
   static int freePort() throws IOException {

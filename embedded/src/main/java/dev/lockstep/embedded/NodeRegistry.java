@@ -5,6 +5,7 @@ import dev.lockstep.server.node.LockstepNode;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.Secret;
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -147,14 +148,7 @@ final class NodeRegistry {
       hooked = true;
     }
     if (watch == null) {
-      watch =
-          new ScheduledThreadPoolExecutor(
-              1,
-              task -> {
-                Thread thread = new Thread(task, "lockstep-embedded");
-                thread.setDaemon(true);
-                return thread;
-              });
+      watch = new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("lockstep-embedded"));
       watch.scheduleWithFixedDelay(
           () -> stopUnused(System.nanoTime()), LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }

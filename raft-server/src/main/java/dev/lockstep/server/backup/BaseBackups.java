@@ -6,6 +6,7 @@ import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.disk.PrivateFiles;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.store.ObjectStore;
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,8 +79,7 @@ final class BaseBackups implements AutoCloseable {
     this.options = options;
     this.startIndex = replica.appliedIndex();
     this.skipped = replica.skipsAhead();
-    this.thread = new Thread(this::run, "lockstep-base-backup-" + origin.database());
-    thread.setDaemon(true);
+    this.thread = DaemonThreads.create("lockstep-base-backup-" + origin.database(), this::run);
   }
 
   void start() {

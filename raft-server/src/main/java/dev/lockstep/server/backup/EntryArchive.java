@@ -4,6 +4,7 @@ import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.disk.DiskSpace;
 import dev.lockstep.server.disk.PrivateFiles;
 import dev.lockstep.server.log.CommittedEntry;
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,8 +104,7 @@ final class EntryArchive implements AutoCloseable {
     this.cluster = cluster;
     this.database = database;
     this.gap = gap;
-    this.thread = new Thread(this::run, "lockstep-archive-" + database);
-    thread.setDaemon(true);
+    this.thread = DaemonThreads.create("lockstep-archive-" + database, this::run);
   }
 
   /** Begins; returns when it is known what is archived, or cannot be found out soon. */

@@ -3,6 +3,7 @@ package dev.lockstep.server.backup;
 import dev.lockstep.server.disk.PrivateFiles;
 import dev.lockstep.server.state.snapshot.StateCopy;
 import dev.lockstep.server.store.ObjectStore;
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,8 +69,7 @@ final class SegmentUpload implements AutoCloseable {
   SegmentUpload(Path spool, ObjectStore store, String database) {
     this.spool = spool;
     this.store = store;
-    this.thread = new Thread(this::run, "lockstep-archive-upload-" + database);
-    thread.setDaemon(true);
+    this.thread = DaemonThreads.create("lockstep-archive-upload-" + database, this::run);
   }
 
   void start() {

@@ -13,12 +13,12 @@ import dev.lockstep.server.cli.admin.VerifyCommand;
 import dev.lockstep.server.cli.common.ArgumentEncoding;
 import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
-import dev.lockstep.server.cli.common.NearestName;
 import dev.lockstep.server.cli.common.Settings;
 import dev.lockstep.server.cli.doctor.DoctorCommand;
 import dev.lockstep.server.cli.start.SettingsCommand;
 import dev.lockstep.server.cli.start.StartCommand;
 import dev.lockstep.server.disk.NativeLibraries;
+import dev.lockstep.sql.text.NearestNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -200,7 +200,7 @@ public final class Main {
     }
     String typed = optionName(unmatched.getUnmatched().get(0));
     CommandSpec command = wrong.getCommandLine().getCommandSpec();
-    return NearestName.of(
+    return NearestNames.best(
             typed,
             typed.startsWith("-") ? command.optionsMap().keySet() : command.subcommands().keySet())
         .map(name -> "; did you mean " + name + "?")

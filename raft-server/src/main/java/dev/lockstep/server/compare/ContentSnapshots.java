@@ -3,6 +3,7 @@ package dev.lockstep.server.compare;
 import dev.lockstep.protocol.ProtocolException;
 import dev.lockstep.server.command.Checkpoint;
 import dev.lockstep.server.state.AppliedState;
+import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.sql.error.SqlErrors;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -62,8 +63,7 @@ public final class ContentSnapshots implements AutoCloseable {
    */
   public ContentSnapshots(String database, Consumer<String> damaged) {
     this.damaged = damaged;
-    this.thread = new Thread(this::run, "lockstep-digest-" + database);
-    thread.setDaemon(true);
+    this.thread = DaemonThreads.create("lockstep-digest-" + database, this::run);
     thread.start();
   }
 

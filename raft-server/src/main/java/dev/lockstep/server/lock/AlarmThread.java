@@ -1,5 +1,6 @@
 package dev.lockstep.server.lock;
 
+import dev.lockstep.server.thread.DaemonThreads;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -14,14 +15,7 @@ public final class AlarmThread implements Alarm {
   private final ScheduledThreadPoolExecutor timer;
 
   public AlarmThread(String database) {
-    timer =
-        new ScheduledThreadPoolExecutor(
-            1,
-            task -> {
-              Thread thread = new Thread(task, "lockstep-locks-" + database);
-              thread.setDaemon(true);
-              return thread;
-            });
+    timer = new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("lockstep-locks-" + database));
     timer.setKeepAliveTime(THREAD_IDLE_SECONDS, TimeUnit.SECONDS);
     timer.allowCoreThreadTimeOut(true);
     timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);

@@ -1,5 +1,6 @@
 package dev.lockstep.server.log;
 
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.ByteBuffer;
@@ -229,9 +230,7 @@ public final class RecoveringLog implements ReplicatedLog {
   private void engineStopped(String reason) {
     pause = "the log of " + group + " has stopped: " + reason;
     machine.leadershipLost(status());
-    Thread thread = new Thread(() -> recover(reason), "lockstep-log-recovery-" + group);
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.create("lockstep-log-recovery-" + group, () -> recover(reason)).start();
   }
 
   private void recover(String reason) {

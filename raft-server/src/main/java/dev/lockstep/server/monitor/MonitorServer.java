@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.lockstep.server.metrics.MetricsCollector;
 import dev.lockstep.server.node.NodeHealth;
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -49,11 +50,7 @@ public final class MonitorServer implements AutoCloseable {
     this.threads =
         Executors.newFixedThreadPool(
             THREADS,
-            task -> {
-              Thread thread = new Thread(task, "lockstep-http-" + number.incrementAndGet());
-              thread.setDaemon(true);
-              return thread;
-            });
+            task -> DaemonThreads.create("lockstep-http-" + number.incrementAndGet(), task));
   }
 
   /**

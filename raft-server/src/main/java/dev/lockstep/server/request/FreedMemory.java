@@ -1,5 +1,6 @@
 package dev.lockstep.server.request;
 
+import dev.lockstep.server.thread.DaemonThreads;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.management.JMException;
@@ -30,9 +31,7 @@ public final class FreedMemory {
       return false;
     }
     try {
-      Thread thread = new Thread(FreedMemory::giveBackNow, "lockstep-trim");
-      thread.setDaemon(true);
-      thread.start();
+      DaemonThreads.create("lockstep-trim", FreedMemory::giveBackNow).start();
       return true;
     } catch (OutOfMemoryError noThread) {
       GIVING.set(false);

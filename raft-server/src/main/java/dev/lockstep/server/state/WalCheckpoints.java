@@ -1,5 +1,6 @@
 package dev.lockstep.server.state;
 
+import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.file.SqliteCheckpoint;
@@ -62,8 +63,7 @@ public final class WalCheckpoints implements AutoCloseable {
    */
   public WalCheckpoints(String database, Consumer<ReplicaFault> onFault) {
     this.onFault = onFault;
-    thread = new Thread(this::run, "lockstep-checkpoint-" + database);
-    thread.setDaemon(true);
+    thread = DaemonThreads.create("lockstep-checkpoint-" + database, this::run);
     thread.start();
   }
 

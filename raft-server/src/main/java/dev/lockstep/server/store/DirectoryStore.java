@@ -1,6 +1,6 @@
 package dev.lockstep.server.store;
 
-import dev.lockstep.server.disk.Fsync;
+import dev.lockstep.server.disk.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,9 +30,7 @@ public final class DirectoryStore implements ObjectStore {
 
   @Override
   public void put(String name, Path file) throws IOException {
-    Fsync.force(file);
-    Files.move(file, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-    Fsync.force(directory);
+    AtomicFile.move(file, directory.resolve(name));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.lockstep.server.tls;
 
+import dev.lockstep.server.thread.DaemonThreads;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,9 +77,7 @@ public final class NodeTls {
     long now = System.nanoTime();
     if (now - last > LOOK_NANOS && lastLook.compareAndSet(last, now)) {
       // The caller may be an event loop, and the disk slow.
-      Thread look = new Thread(this::readIfChanged, "lockstep-tls");
-      look.setDaemon(true);
-      look.start();
+      DaemonThreads.create("lockstep-tls", this::readIfChanged).start();
     }
     return material;
   }

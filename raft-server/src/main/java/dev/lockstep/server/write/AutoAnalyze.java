@@ -12,6 +12,7 @@ import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.file.TableStatistics;
 import java.sql.SQLException;
@@ -42,12 +43,7 @@ public final class AutoAnalyze implements AutoCloseable {
 
   private final ServedDatabase database;
   private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(
-          task -> {
-            Thread made = new Thread(task, "lockstep-analyze");
-            made.setDaemon(true);
-            return made;
-          });
+      Executors.newSingleThreadExecutor(DaemonThreads.factory("lockstep-analyze"));
 
   /** Done when the last table is measured, and the log has decided about its entry. */
   private CompletableFuture<?> work = CompletableFuture.completedFuture(null);

@@ -14,6 +14,7 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.QueryMemoryGuard;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.server.transaction.BlockingBudget;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.WriteTrial;
@@ -77,11 +78,7 @@ final class LongWrites {
             THREAD_IDLE_SECONDS,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            task -> {
-              Thread made = new Thread(task, "lockstep-long-write");
-              made.setDaemon(true);
-              return made;
-            });
+            DaemonThreads.factory("lockstep-long-write"));
     thread.allowCoreThreadTimeOut(true);
   }
 

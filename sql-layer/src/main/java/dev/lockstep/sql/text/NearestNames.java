@@ -1,8 +1,10 @@
 package dev.lockstep.sql.text;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /** Finds names that a misspelt one may have been meant to be. */
@@ -39,6 +41,18 @@ public final class NearestNames {
       }
     }
     return nearest.size() > NAMES_MAX ? List.of() : List.copyOf(nearest);
+  }
+
+  /** Returns the single most similar name, unless more than a third of it differs. */
+  public static Optional<String> best(String wrong, Collection<String> names) {
+    if (wrong.length() > CHARS_MAX) {
+      return Optional.empty();
+    }
+    return names.stream()
+        .filter(name -> distance(wrong, name) <= Math.max(1, name.length() / 3))
+        .min(
+            Comparator.<String>comparingInt(name -> distance(wrong, name))
+                .thenComparing(name -> name));
   }
 
   /**

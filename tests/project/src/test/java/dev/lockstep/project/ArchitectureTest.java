@@ -120,6 +120,7 @@ final class ArchitectureTest {
   @Test
   void packagesOfTheServerUseOnlyLowerOnes() {
     String[] floors = {
+      "thread",
       "disk",
       "tls",
       "log",

@@ -1,5 +1,6 @@
 package dev.lockstep.server.cli.common;
 
+import dev.lockstep.sql.text.NearestNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -146,7 +147,7 @@ public final class Settings implements IDefaultValueProvider {
   private static ParameterException unknown(
       CommandLine command, String what, String option, UnaryOperator<String> name) {
     String nearest =
-        NearestName.of(option, settings(command).map(OptionSpec::longestName).toList())
+        NearestNames.best(option, settings(command).map(OptionSpec::longestName).toList())
             .map(suggestion -> "; did you mean " + name.apply(suggestion) + "?")
             .orElse("");
     return new ParameterException(command, what + " is not a setting" + nearest);

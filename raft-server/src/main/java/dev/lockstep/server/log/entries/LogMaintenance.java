@@ -1,6 +1,7 @@
 package dev.lockstep.server.log.entries;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -22,8 +23,7 @@ public final class LogMaintenance implements AutoCloseable {
    * @param whenFailed is told once if the log is damaged or cannot be written; the thread ends then
    */
   public LogMaintenance(EntryLog log, String name, Consumer<Exception> whenFailed) {
-    thread = new Thread(() -> run(log, whenFailed), "lockstep-segments-" + name);
-    thread.setDaemon(true);
+    thread = DaemonThreads.create("lockstep-segments-" + name, () -> run(log, whenFailed));
     thread.start();
   }
 

@@ -40,6 +40,7 @@ import dev.lockstep.server.log.jraft.transport.PeerGreeting;
 import dev.lockstep.server.log.jraft.transport.PeerServer;
 import dev.lockstep.server.log.jraft.transport.Peers;
 import dev.lockstep.server.log.jraft.transport.RaftRpcClient;
+import dev.lockstep.server.thread.DaemonThreads;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -128,7 +129,8 @@ public final class JRaftLog implements ReplicatedLog {
     this.server =
         PeerServer.acquire(peers.self().getEndpoint(), options.cluster(), options.group(), access);
     this.background =
-        new ScheduledThreadPoolExecutor(1, task -> daemon(task, "lockstep-log-" + options.group()));
+        new ScheduledThreadPoolExecutor(
+            1, DaemonThreads.factory("lockstep-log-" + options.group()));
     this.copier =
         new ThreadPoolExecutor(
             1,
@@ -136,7 +138,7 @@ public final class JRaftLog implements ReplicatedLog {
             THREAD_IDLE_SECONDS,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            task -> daemon(task, "lockstep-snapshot-" + options.group()));
+            DaemonThreads.factory("lockstep-snapshot-" + options.group()));
     copier.allowCoreThreadTimeOut(true);
     this.storage = new EngineStorage(options, machine);
     this.callbacks =
@@ -236,12 +238,6 @@ public final class JRaftLog implements ReplicatedLog {
       LogOptions options, Path state, long index, long term, LogMembers members)
       throws IOException {
     SnapshotReplacement.run(options, state, index, term, members);
-  }
-
-  private static Thread daemon(Runnable task, String name) {
-    Thread thread = new Thread(task, name);
-    thread.setDaemon(true);
-    return thread;
   }
 
   private MemberOptions engineOptions() {

@@ -1,6 +1,7 @@
 package dev.lockstep.server.node.admin;
 
 import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -35,9 +36,7 @@ public final class PeerPorts {
     for (InetSocketAddress address : addresses) {
       FutureTask<String> attempt = new FutureTask<>(() -> attempt(address));
       attempts.add(attempt);
-      Thread thread = new Thread(attempt, "lockstep-reach-" + address.getHostString());
-      thread.setDaemon(true);
-      thread.start();
+      DaemonThreads.create("lockstep-reach-" + address.getHostString(), attempt).start();
     }
     Map<InetSocketAddress, String> results = new LinkedHashMap<>();
     for (int i = 0; i < attempts.size(); i++) {

@@ -1,6 +1,6 @@
 package dev.lockstep.server.node.directory;
 
-import dev.lockstep.server.disk.Fsync;
+import dev.lockstep.server.disk.AtomicFile;
 import dev.lockstep.server.disk.PrivateFiles;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
@@ -8,15 +8,12 @@ import dev.lockstep.server.node.NodeStartException.Reason;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Properties;
@@ -375,28 +372,6 @@ public final class DataDirectory implements AutoCloseable {
     identity.write(properties);
     StringWriter text = new StringWriter();
     properties.store(text, "Whose data this directory holds. Do not change.");
-    replace(path.resolve(IDENTITY_FILE), path.resolve(NEW_IDENTITY_FILE), text.toString());
-  }
-
-  /**
-   * Writes a file whole or not at all, on the disk when it returns.
-   *
-   * @param written where it is written first, in the same directory
-   */
-  static void replace(Path file, Path written, String text) throws IOException {
-    try (FileChannel channel =
-        FileChannel.open(
-            written,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
-      ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
-      channel.force(true);
-    }
-    Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
-    Fsync.force(file.getParent());
+    AtomicFile.write(path.resolve(IDENTITY_FILE), path.resolve(NEW_IDENTITY_FILE), text.toString());
   }
 }

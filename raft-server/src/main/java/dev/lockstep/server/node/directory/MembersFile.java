@@ -1,6 +1,7 @@
 package dev.lockstep.server.node.directory;
 
 import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.server.disk.AtomicFile;
 import dev.lockstep.server.state.MemberList;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,6 +71,6 @@ public final class MembersFile {
       text.append(member.incarnation().isEmpty() ? NOTHING : member.incarnation()).append('\n');
     }
     Files.createDirectories(file.getParent());
-    DataDirectory.replace(file, file.resolveSibling("members.new"), text.toString());
+    AtomicFile.write(file, file.resolveSibling("members.new"), text.toString());
   }
 }

@@ -1,15 +1,11 @@
 package dev.lockstep.server.node.directory;
 
+import dev.lockstep.server.disk.AtomicFile;
 import dev.lockstep.server.disk.Fsync;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 
 /**
  * A file that says that a database's state is wrong and is to be replaced by another node's. It
@@ -35,21 +31,7 @@ public final class RebuildMark {
   /** Sets the mark, on the disk when it returns. */
   public void write(String reason) throws IOException {
     Files.createDirectories(file.getParent());
-    Path written = unfinished();
-    try (FileChannel channel =
-        FileChannel.open(
-            written,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
-      ByteBuffer bytes = StandardCharsets.UTF_8.encode(reason + "\n");
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
-      channel.force(true);
-    }
-    Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
-    Fsync.force(file.getParent());
+    AtomicFile.write(file, unfinished(), reason + "\n");
   }
 
   private Path unfinished() {

@@ -3,6 +3,7 @@ package dev.lockstep.server.node.membership;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.request.DatabaseClock;
+import dev.lockstep.server.thread.DaemonThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,8 +55,7 @@ public final class ClockSkewMonitor implements AutoCloseable {
     this.statuses = statuses;
     this.clock = clock;
     this.appliedIndex = appliedIndex;
-    this.thread = new Thread(this::run, "lockstep-clock-" + config.database());
-    thread.setDaemon(true);
+    this.thread = DaemonThreads.create("lockstep-clock-" + config.database(), this::run);
   }
 
   public void start() {

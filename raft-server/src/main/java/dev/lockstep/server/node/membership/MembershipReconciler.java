@@ -18,6 +18,7 @@ import dev.lockstep.server.node.admin.LeaderCall;
 import dev.lockstep.server.node.directory.Identity;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.state.MemberList;
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -113,8 +114,7 @@ public final class MembershipReconciler implements AutoCloseable {
     this.ledger = ledger;
     this.formats = formats;
     this.statuses = statuses;
-    this.thread = new Thread(this::run, "lockstep-members-" + config.database());
-    thread.setDaemon(true);
+    this.thread = DaemonThreads.create("lockstep-members-" + config.database(), this::run);
   }
 
   public void start() {

@@ -8,6 +8,7 @@ import dev.lockstep.server.node.NodeSecurity;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.request.NodeStatuses;
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -61,15 +62,13 @@ public final class PeerStatuses implements NodeStatuses {
     for (Member member : others) {
       CompletableFuture<T> answer = new CompletableFuture<>();
       answers.add(answer);
-      Thread thread =
-          new Thread(
+      DaemonThreads.create(
+              "lockstep-ask-" + member.id(),
               () ->
                   answer.complete(
                       ask(login, member.id(), member.host(), member.clientPort(), question)
-                          .orElse(null)),
-              "lockstep-ask-" + member.id());
-      thread.setDaemon(true);
-      thread.start();
+                          .orElse(null)))
+          .start();
     }
     Map<String, T> all = new LinkedHashMap<>();
     for (int i = 0; i < others.size(); i++) {

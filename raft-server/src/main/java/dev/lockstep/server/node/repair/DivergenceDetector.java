@@ -16,6 +16,7 @@ import dev.lockstep.server.node.NodeConfig.Member;
 import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.node.membership.PollBackoff;
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -106,8 +107,7 @@ public final class DivergenceDetector implements AutoCloseable {
     this.options = config.checks();
     this.log = log;
     this.replica = replica;
-    this.thread = new Thread(this::run, "lockstep-divergence-" + config.database());
-    thread.setDaemon(true);
+    this.thread = DaemonThreads.create("lockstep-divergence-" + config.database(), this::run);
   }
 
   /** Begins, if there is anybody to compare with, and has not begun; else there will be. */

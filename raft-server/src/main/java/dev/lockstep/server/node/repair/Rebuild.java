@@ -3,6 +3,7 @@ package dev.lockstep.server.node.repair;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.directory.RebuildMark;
 import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -103,8 +104,7 @@ public final class Rebuild implements AutoCloseable {
       return;
     }
     doing = "beginning: " + reason;
-    thread = new Thread(() -> run(reason), "lockstep-rebuild-" + config.database());
-    thread.setDaemon(true);
+    thread = DaemonThreads.create("lockstep-rebuild-" + config.database(), () -> run(reason));
     thread.start();
   }
 

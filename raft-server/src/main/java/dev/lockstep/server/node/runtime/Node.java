@@ -35,6 +35,7 @@ import dev.lockstep.server.state.StateDamagedException;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.state.snapshot.CondemnedStates;
 import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.connection.SqliteVersion;
@@ -311,13 +312,7 @@ public final class Node implements AutoCloseable {
 
   private static ScheduledThreadPoolExecutor newTimer() {
     ScheduledThreadPoolExecutor timer =
-        new ScheduledThreadPoolExecutor(
-            1,
-            task -> {
-              Thread thread = new Thread(task, "lockstep-timer");
-              thread.setDaemon(true);
-              return thread;
-            });
+        new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("lockstep-timer"));
     timer.setRemoveOnCancelPolicy(true);
     timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     return timer;

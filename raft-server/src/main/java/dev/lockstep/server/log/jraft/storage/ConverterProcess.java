@@ -1,5 +1,6 @@
 package dev.lockstep.server.log.jraft.storage;
 
+import dev.lockstep.server.thread.DaemonThreads;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,9 +80,7 @@ final class ConverterProcess {
   }
 
   public static void main(String[] arguments) {
-    Thread watch = new Thread(ConverterProcess::endWithParent, "lockstep-parent");
-    watch.setDaemon(true);
-    watch.start();
+    DaemonThreads.create("lockstep-parent", ConverterProcess::endWithParent).start();
     try {
       LogConverter.run(
           LogConverter.Direction.valueOf(arguments[0]),

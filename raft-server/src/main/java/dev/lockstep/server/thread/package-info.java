@@ -1,0 +1,2 @@
+/** Creates the background threads of a node. */
+package dev.lockstep.server.thread;
