@@ -1,11 +1,13 @@
 package dev.lockstep.server.query;
 
+import com.google.common.collect.Maps;
 import dev.lockstep.protocol.OpenConnection;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.access.Users;
 import dev.lockstep.server.command.StatementCommand.Rows;
 import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.request.NodeStatuses;
+import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.sql.statement.Privilege;
@@ -80,7 +82,8 @@ public final class SystemTables implements SystemContent {
   }
 
   private void nodes(Rows rows) throws SQLException {
-    Map<String, Map<String, String>> statuses = others.ask();
+    Map<String, Map<String, String>> statuses =
+        Maps.transformValues(others.ask(), PeerStatus::values);
     for (Topology.Member member : database.topology().members()) {
       boolean self = member.nodeId().equals(database.options().nodeId());
       Map<String, String> values = self ? status.get() : statuses.get(member.nodeId());

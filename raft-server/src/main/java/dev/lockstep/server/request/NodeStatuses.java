@@ -10,7 +10,7 @@ public interface NodeStatuses {
    * The values of their status by their ids, without those that do not answer in time. Blocks for 1
    * s at most.
    */
-  Map<String, Map<String, String>> ask();
+  Map<String, PeerStatus> ask();
 
   /**
    * Their clients, by the nodes' ids, without those that do not answer in time. Blocks for 1 s at

@@ -2,6 +2,7 @@ package dev.lockstep.server.write;
 
 import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.server.request.NodeStatuses;
+import dev.lockstep.server.request.PeerStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -24,7 +25,7 @@ final class Followers {
    * Blocks for 1 s at most.
    */
   boolean haveApplied(long index) {
-    Map<String, Map<String, String>> statuses = others.ask();
+    Map<String, PeerStatus> statuses = others.ask();
     int voters = 0;
     int applied = 1;
     for (ClusterMember member : members.get()) {
@@ -32,8 +33,8 @@ final class Followers {
         continue;
       }
       voters++;
-      Map<String, String> status = statuses.get(member.id());
-      if (status != null && Long.parseLong(status.getOrDefault("applied.index", "0")) >= index) {
+      PeerStatus status = statuses.get(member.id());
+      if (status != null && status.appliedIndex() >= index) {
         applied++;
       }
     }

@@ -6,6 +6,7 @@ import dev.lockstep.protocol.ClusterMember;
 import dev.lockstep.protocol.ClusterMember.Role;
 import dev.lockstep.protocol.OpenConnection;
 import dev.lockstep.server.request.NodeStatuses;
+import dev.lockstep.server.request.PeerStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Whether a majority has applied what this node, n1, has. */
 final class FollowersTest {
-  private final Map<String, Map<String, String>> statuses = new HashMap<>();
+  private final Map<String, PeerStatus> statuses = new HashMap<>();
 
   private boolean haveApplied(Role... roles) {
     List<ClusterMember> members = new ArrayList<>();
@@ -25,7 +26,7 @@ final class FollowersTest {
   }
 
   private void applied(String node, long index) {
-    statuses.put(node, Map.of("applied.index", String.valueOf(index)));
+    statuses.put(node, PeerStatus.parse(Map.of("applied.index", String.valueOf(index))));
   }
 
   @Test
@@ -48,7 +49,7 @@ final class FollowersTest {
 
   private final class Statuses implements NodeStatuses {
     @Override
-    public Map<String, Map<String, String>> ask() {
+    public Map<String, PeerStatus> ask() {
       return statuses;
     }
 

@@ -3,10 +3,10 @@ package dev.lockstep.server.node.membership;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.request.DatabaseClock;
+import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.thread.DaemonThreads;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -99,11 +99,10 @@ public final class ClockSkewMonitor implements AutoCloseable {
     comparedNanos = System.nanoTime();
     comparedIndex = appliedIndex.getAsLong();
     int count = members.others().size() + 1;
-    for (Map<String, String> status : statuses.ask().values()) {
-      String told = status.getOrDefault("clock.millis", "");
-      if (members.identity().clusterId().equals(status.get("cluster.id")) && !told.isEmpty()) {
+    for (PeerStatus status : statuses.ask().values()) {
+      if (status.belongsTo(members.identity().clusterId()) && status.clockMillis().isPresent()) {
         // It was told within the last second.
-        ahead.add(Long.parseLong(told) - System.currentTimeMillis());
+        ahead.add(status.clockMillis().getAsLong() - System.currentTimeMillis());
       }
     }
     long wrongMillis = clock.compare(ahead, count, System.currentTimeMillis(), System.nanoTime());

@@ -72,15 +72,10 @@ public final class FormatUpgrader {
         .ask()
         .forEach(
             (id, status) -> {
-              if (id.equals(status.get("node")) && clusterId.equals(status.get("cluster.id"))) {
-                reads.put(id, formatIn(status));
+              if (status.isFrom(id, clusterId)) {
+                reads.put(id, status.format());
               }
             });
     return reads;
-  }
-
-  /** The newest format that a node reads, by its status. */
-  static int formatIn(Map<String, String> status) {
-    return Integer.parseInt(status.getOrDefault("format", "1"));
   }
 }

@@ -17,6 +17,7 @@ import dev.lockstep.server.node.admin.LeaderCall;
 import dev.lockstep.server.node.directory.DataDirectory;
 import dev.lockstep.server.node.directory.Identity;
 import dev.lockstep.server.node.directory.MembersFile;
+import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.state.NewerFormatException;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
@@ -137,9 +137,10 @@ public final class KnownCluster {
           if (known.version() > 0) {
             checkFormat(
                 known.cluster(),
-                client
-                    .ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus())
-                    .values());
+                PeerStatus.parse(
+                    client
+                        .ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus())
+                        .values()));
             return known;
           }
           failures.add(node + " is still creating its cluster");
@@ -166,12 +167,11 @@ public final class KnownCluster {
     return null;
   }
 
-  private static void checkFormat(String cluster, Map<String, String> status)
-      throws NodeStartException {
+  private static void checkFormat(String cluster, PeerStatus status) throws NodeStartException {
     try {
       NewerFormatException.check(
-          "cluster " + cluster + ", of Lockstep " + status.get("version.lockstep") + ",",
-          Integer.parseInt(status.getOrDefault("format.agreed", "1")),
+          "cluster " + cluster + ", of Lockstep " + status.version() + ",",
+          status.agreedFormat(),
           Command.FORMAT_VERSION);
     } catch (NewerFormatException e) {
       throw new NodeStartException(Reason.NEWER_FORMAT, "cannot join: " + e.getMessage(), e);

@@ -14,6 +14,7 @@ import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.ProductVersion;
 import dev.lockstep.server.request.MemberChangeException;
 import dev.lockstep.server.request.Membership;
+import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.state.MemberList;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -96,7 +97,7 @@ public final class MemberChanges implements Membership {
 
   private void add(ClusterMember member) throws MemberChangeException {
     checkAddress(member);
-    Map<String, String> status = statusThere(member);
+    PeerStatus status = statusThere(member);
     ClusterMember answering = answering(member, status);
     ledger.write(
         members.identity().clusterId(),
@@ -170,11 +171,10 @@ public final class MemberChanges implements Membership {
 
   /** Two with a copy of the same data would take the place from each other for ever. */
   private void checkGone(ClusterMember former, ClusterMember moved) throws MemberChangeException {
-    Map<String, String> there = statusOf(former);
+    PeerStatus there = statusOf(former);
     boolean runs =
-        former.id().equals(there.get("node"))
-            && members.identity().clusterId().equals(there.get("cluster.id"))
-            && !there.get("start").equals(statusOf(moved).get("start"));
+        there.isFrom(former.id(), members.identity().clusterId())
+            && !there.start().equals(statusOf(moved).start());
     if (runs) {
       throw new MemberChangeException(
           former.id()
@@ -186,10 +186,10 @@ public final class MemberChanges implements Membership {
     }
   }
 
-  private Map<String, String> statusOf(ClusterMember member) {
+  private PeerStatus statusOf(ClusterMember member) {
     return PeerStatuses.ask(
             config.security().login(), member.id(), member.host(), member.clientPort())
-        .orElse(Map.of());
+        .orElse(PeerStatus.UNKNOWN);
   }
 
   private static List<ClusterMember> promote(MemberList list, String id)
@@ -235,7 +235,7 @@ public final class MemberChanges implements Membership {
     if (force) {
       return;
     }
-    Map<String, Map<String, String>> answers = statuses.ask();
+    Map<String, PeerStatus> answers = statuses.ask();
     List<String> silent =
         left.stream()
             .map(ClusterMember::id)
@@ -318,14 +318,13 @@ public final class MemberChanges implements Membership {
   }
 
   /** The log would stop a member that cannot read it. */
-  private void checkReads(ClusterMember member, Map<String, String> status)
-      throws MemberChangeException {
-    int reads = FormatUpgrader.formatIn(status);
+  private void checkReads(ClusterMember member, PeerStatus status) throws MemberChangeException {
+    int reads = status.format();
     if (reads < ledger.format()) {
       throw new MemberChangeException(
           member.id()
               + " runs Lockstep "
-              + status.get("version.lockstep")
+              + status.version()
               + ", which reads up to format "
               + reads
               + ", and the cluster has agreed on format "
@@ -335,7 +334,7 @@ public final class MemberChanges implements Membership {
     }
   }
 
-  private Map<String, String> statusThere(ClusterMember member) throws MemberChangeException {
+  private PeerStatus statusThere(ClusterMember member) throws MemberChangeException {
     return PeerStatuses.ask(
             config.security().login(), member.id(), member.host(), member.clientPort())
         .orElseThrow(
@@ -358,21 +357,20 @@ public final class MemberChanges implements Membership {
    * @param status what answers there says of itself
    * @return the member, with its incarnation
    */
-  private ClusterMember answering(ClusterMember member, Map<String, String> status)
+  private ClusterMember answering(ClusterMember member, PeerStatus status)
       throws MemberChangeException {
-    if (!member.id().equals(status.get("node"))
-        || !members.identity().clusterId().equals(status.get("cluster.id"))) {
+    if (!status.isFrom(member.id(), members.identity().clusterId())) {
       throw new MemberChangeException(
           "at "
               + member.host()
               + ":"
               + member.clientPort()
               + " answers node "
-              + status.get("node")
+              + status.node()
               + " of cluster "
-              + status.get("cluster")
+              + status.cluster()
               + " ("
-              + status.get("cluster.id")
+              + status.clusterId()
               + "), not "
               + member.id());
     }
@@ -394,6 +392,6 @@ public final class MemberChanges implements Membership {
         member.raftPort(),
         member.clientPort(),
         member.role(),
-        status.getOrDefault("incarnation", ""));
+        status.incarnation());
   }
 }

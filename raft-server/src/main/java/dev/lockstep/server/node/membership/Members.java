@@ -453,8 +453,8 @@ public final class Members implements ReplicaListener {
     }
     Address self = new Address(config.self().host(), config.self().raftPort());
     return statuses.ask().values().stream()
-        .filter(status -> identity().clusterId().equals(status.get("cluster.id")))
-        .mapToLong(status -> JRaftLog.acknowledgedIn(status, self))
+        .filter(status -> status.belongsTo(identity().clusterId()))
+        .mapToLong(status -> JRaftLog.acknowledgedIn(status.values(), self))
         .max()
         .orElse(0);
   }

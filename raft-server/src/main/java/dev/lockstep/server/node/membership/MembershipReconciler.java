@@ -17,6 +17,7 @@ import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.node.admin.LeaderCall;
 import dev.lockstep.server.node.directory.Identity;
 import dev.lockstep.server.request.MemberChangeException;
+import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.state.MemberList;
 import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
@@ -270,12 +271,11 @@ public final class MembershipReconciler implements AutoCloseable {
     Optional<String> stranger = Optional.empty();
     for (ClusterMember member : agreed.members()) {
       if (member.incarnation().isEmpty()) {
-        Map<String, String> status = statusOf(member);
-        if (member.id().equals(status.get("node"))
-            && members.identity().clusterId().equals(status.get("cluster.id"))) {
+        PeerStatus status = statusOf(member);
+        if (status.isFrom(member.id(), members.identity().clusterId())) {
           Optional<Boolean> kin = isKin(member);
           if (kin.isPresent() && kin.get()) {
-            learnt.put(member.id(), status.getOrDefault("incarnation", ""));
+            learnt.put(member.id(), status.incarnation());
           } else if (kin.isPresent()) {
             stranger = Optional.of(member.id() + STRANGER + EMPTY_IT);
           }
@@ -310,10 +310,10 @@ public final class MembershipReconciler implements AutoCloseable {
     }
   }
 
-  private Map<String, String> statusOf(ClusterMember member) {
+  private PeerStatus statusOf(ClusterMember member) {
     return PeerStatuses.ask(
             config.security().login(), member.id(), member.host(), member.clientPort())
-        .orElse(Map.of());
+        .orElse(PeerStatus.UNKNOWN);
   }
 
   /**
@@ -348,18 +348,15 @@ public final class MembershipReconciler implements AutoCloseable {
     if (member.id().equals(config.node())) {
       return true;
     }
-    Map<String, String> status = statusOf(member);
-    long applied = Long.parseLong(status.getOrDefault("applied.index", "-1"));
+    PeerStatus status = statusOf(member);
+    long applied = status.appliedIndex();
     boolean caughtUp =
-        members.identity().clusterId().equals(status.get("cluster.id"))
-            && status.getOrDefault("fault", "").isEmpty()
+        status.belongsTo(members.identity().clusterId())
+            && status.fault().isEmpty()
             && applied >= Math.max(version, replica.appliedIndex() - LAG_MAX);
-    if (!caughtUp && !status.isEmpty()) {
+    if (!caughtUp && !status.equals(PeerStatus.UNKNOWN)) {
       waiting.put(
-          member.id(),
-          status.getOrDefault("snapshot.receivedBytes", "0")
-              + "/"
-              + status.getOrDefault("snapshot.expectedBytes", "0"));
+          member.id(), status.snapshotReceivedBytes() + "/" + status.snapshotExpectedBytes());
     }
     return caughtUp;
   }
@@ -479,16 +476,16 @@ public final class MembershipReconciler implements AutoCloseable {
 
   /** Index of the last entry in the log of each member that answers, this one included. */
   private Map<String, Long> logs() {
-    Map<String, Map<String, String>> all = new HashMap<>(statuses.ask());
+    Map<String, PeerStatus> all = new HashMap<>(statuses.ask());
     Map<String, String> own = new HashMap<>(Map.of("cluster.id", members.identity().clusterId()));
     log.describe(own);
-    all.put(config.node(), own);
+    all.put(config.node(), PeerStatus.parse(own));
     Map<String, Long> last = new HashMap<>();
     all.forEach(
         (id, status) -> {
-          if (members.identity().clusterId().equals(status.get("cluster.id"))
-              && status.containsKey("log.last")) {
-            last.put(id, Long.parseLong(status.get("log.last")));
+          if (status.belongsTo(members.identity().clusterId())
+              && status.lastLogIndex().isPresent()) {
+            last.put(id, status.lastLogIndex().getAsLong());
           }
         });
     return last;

@@ -8,6 +8,7 @@ import dev.lockstep.server.node.NodeSecurity;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.request.NodeStatuses;
+import dev.lockstep.server.request.PeerStatus;
 import dev.lockstep.server.thread.DaemonThreads;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ public final class PeerStatuses implements NodeStatuses {
   }
 
   @Override
-  public Map<String, Map<String, String>> ask() {
+  public Map<String, PeerStatus> ask() {
     return askAll(PeerStatuses::status);
   }
 
@@ -110,8 +111,7 @@ public final class PeerStatuses implements NodeStatuses {
   }
 
   /** Asks one node how it is; empty if it does not answer. */
-  static Optional<Map<String, String>> ask(
-      PeerLogin login, String id, String host, int clientPort) {
+  static Optional<PeerStatus> ask(PeerLogin login, String id, String host, int clientPort) {
     return ask(login, id, host, clientPort, PeerStatuses::status);
   }
 
@@ -126,8 +126,9 @@ public final class PeerStatuses implements NodeStatuses {
     }
   }
 
-  private static Map<String, String> status(AdminClient client) throws IOException {
-    return client.ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus()).values();
+  private static PeerStatus status(AdminClient client) throws IOException {
+    return PeerStatus.parse(
+        client.ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus()).values());
   }
 
   private static List<OpenConnection> connections(AdminClient client) throws IOException {
