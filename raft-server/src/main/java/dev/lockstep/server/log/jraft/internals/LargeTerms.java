@@ -1,5 +1,6 @@
 package dev.lockstep.server.log.jraft.internals;
 
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import java.util.NavigableMap;
@@ -12,11 +13,6 @@ import java.util.TreeMap;
  */
 public final class LargeTerms {
   private static final int LARGE_BYTES = 256 << 10;
-
-  /** The method of the engine's LogManagerImpl that takes nothing but the term from an entry. */
-  private static final String ASKS_FOR_TERM = "getTermFromLogStorage";
-
-  private static final int CALLERS_MAX = 4;
 
   /** By index. */
   private final NavigableMap<Long, Long> terms = new TreeMap<>();
@@ -31,7 +27,7 @@ public final class LargeTerms {
 
   /** Notes the term of an entry, unless it is small or may have been replaced since. */
   public void add(LogEntry entry, long versionBefore) {
-    if (entry.estimatedSize() >= LARGE_BYTES) {
+    if (entry.getType() == EntryType.ENTRY_TYPE_DATA && entry.estimatedSize() >= LARGE_BYTES) {
       add(entry.getId(), versionBefore);
     }
   }
@@ -42,26 +38,10 @@ public final class LargeTerms {
     }
   }
 
-  /** Returns an entry without data if the caller wants only a term that is known; else null. */
-  public LogEntry standIn(long index) {
-    Long term = termOf(index);
-    if (term == null || !isAskedForTerm()) {
-      return null;
-    }
-    LogEntry entry = new LogEntry();
-    entry.setId(new LogId(index, term));
-    return entry;
-  }
-
-  private synchronized Long termOf(long index) {
-    return terms.get(index);
-  }
-
-  private static boolean isAskedForTerm() {
-    return StackWalker.getInstance()
-        .walk(
-            callers ->
-                callers.limit(CALLERS_MAX).anyMatch(c -> c.getMethodName().equals(ASKS_FOR_TERM)));
+  /** Returns the id of the large entry at an index, or null if none is known. */
+  public synchronized LogId idOf(long index) {
+    Long term = terms.get(index);
+    return term == null ? null : new LogId(index, term);
   }
 
   public synchronized void removeBefore(long firstKept) {

@@ -3,6 +3,7 @@ package dev.lockstep.server.log.jraft.storage;
 import com.alipay.sofa.jraft.conf.ConfigurationEntry;
 import com.alipay.sofa.jraft.conf.ConfigurationManager;
 import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import dev.lockstep.server.disk.Fsync;
@@ -12,6 +13,7 @@ import dev.lockstep.server.log.entries.Entry;
 import dev.lockstep.server.log.entries.EntryLog;
 import dev.lockstep.server.log.entries.LogMaintenance;
 import dev.lockstep.server.log.jraft.internals.LargeTerms;
+import dev.lockstep.server.log.jraft.internals.LazyEntry;
 import dev.lockstep.server.log.jraft.transport.Peers;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -126,10 +128,12 @@ public final class EntryStorage implements LogStorage {
     if (kept != null) {
       return kept;
     }
-    LogEntry standIn = largeTerms.standIn(index);
-    if (standIn != null) {
-      return standIn;
-    }
+    LogId large = largeTerms.idOf(index);
+    return large == null ? read(index) : new LazyEntry(large, this::read);
+  }
+
+  /** Returns null if the entry is absent or unreadable; the latter stops this member. */
+  private LogEntry read(long index) {
     try {
       long version = largeTerms.version();
       Entry stored = log.read(index);

@@ -173,7 +173,8 @@ final class EntryStorageTest {
       disk.bytesOf(2)[1_000] ^= 1;
 
       assertThat(engine.getTerm(1)).isEqualTo(7);
-      assertThat(log.getEntry(1)).isNull();
+      assertThatThrownBy(() -> log.getEntry(1).getData()).hasMessageContaining("no longer be read");
+      assertThat(log.appendEntry(entry(3, "refused after the damage"))).isFalse();
     } finally {
       engine.shutdown();
       engine.join();
@@ -187,6 +188,7 @@ final class EntryStorageTest {
     LogManager engine = openByEngine();
     try {
       assertThat(engine.getTerm(1)).isEqualTo(7);
+      LogEntry replaced = engine.getEntry(1);
       LogEntry other = entry(1, "other");
       other.getId().setTerm(8);
 
@@ -194,6 +196,7 @@ final class EntryStorageTest {
       log.appendEntries(List.of(other, entry(2, "x".repeat(5 << 20))));
 
       assertThat(engine.getTerm(1)).isEqualTo(8);
+      assertThatThrownBy(replaced::getData).hasMessageContaining("no longer be read");
     } finally {
       engine.shutdown();
       engine.join();

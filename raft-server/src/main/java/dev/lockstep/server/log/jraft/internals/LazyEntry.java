@@ -1,0 +1,68 @@
+package dev.lockstep.server.log.jraft.internals;
+
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
+import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.entity.LogId;
+import java.nio.ByteBuffer;
+import java.util.function.LongFunction;
+
+/**
+ * A data entry that is read from the log only when its data is needed. The engine fetches a whole
+ * entry even if it wants only the term; see {@link LargeTerms}.
+ */
+public final class LazyEntry extends LogEntry {
+  private final LongFunction<LogEntry> log;
+  private boolean loaded;
+
+  /**
+   * @param log reads the entry at an index, or returns null if it cannot
+   */
+  public LazyEntry(LogId id, LongFunction<LogEntry> log) {
+    super(EntryType.ENTRY_TYPE_DATA);
+    setId(id);
+    this.log = log;
+  }
+
+  @Override
+  public ByteBuffer getData() {
+    load();
+    return super.getData();
+  }
+
+  @Override
+  public ByteBuffer sliceData() {
+    load();
+    return super.sliceData();
+  }
+
+  @Override
+  public ByteBuffer getReadOnlyData() {
+    load();
+    return super.getReadOnlyData();
+  }
+
+  @Override
+  public long estimatedSize() {
+    load();
+    return super.estimatedSize();
+  }
+
+  @Override
+  public long checksum() {
+    load();
+    return super.checksum();
+  }
+
+  /** By Raft's log matching property, an entry with the same index and term has the same data. */
+  private synchronized void load() {
+    if (loaded) {
+      return;
+    }
+    LogEntry stored = log.apply(getId().getIndex());
+    if (stored == null || !stored.getId().equals(getId())) {
+      throw new IllegalStateException("the entry " + getId() + " can no longer be read");
+    }
+    setData(stored.getData());
+    loaded = true;
+  }
+}
