@@ -22,6 +22,7 @@ import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.query.SystemTables;
 import dev.lockstep.server.request.DatabaseClock;
 import dev.lockstep.server.request.MemoryBudget;
+import dev.lockstep.server.request.NodePools;
 import dev.lockstep.server.request.NodeStatuses;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.request.ServiceLimits;
@@ -42,17 +43,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Serves one database to the clients of this node. Safe for use by several threads.
  *
- * <p>Owns its workers and readers; log, replica, analyzer and timer are the node's.
+ * <p>Owns its readers, and borrows the workers, the timer and memory from the node.
  */
 public final class DatabaseService implements ClientService, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseService.class);
   private static final long SWEEP_MILLIS = 500;
 
-  /** The other half of the processors is for the event loops. */
-  private static final int QUICK_WORKERS_MAX =
-      Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-
-  private static final long WORKERS_STOP_MILLIS = 5_000;
   private static final int STATE_COPIES_MAX = 2;
 
   private final ServedDatabase database;
@@ -78,16 +74,18 @@ public final class DatabaseService implements ClientService, AutoCloseable {
    * @param measurements is told how long requests take
    */
   public DatabaseService(
-      ServedDatabase database, OwnStatus status, NodeStatuses others, Measurements measurements) {
+      ServedDatabase database,
+      NodePools pools,
+      OwnStatus status,
+      NodeStatuses others,
+      Measurements measurements) {
     ServiceLimits limits = database.limits();
     Replica replica = database.replica();
     Freshness freshness = new Freshness(database);
     StatementStatistics statistics = new StatementStatistics();
     this.database = database;
     this.measurements = measurements;
-    this.workers =
-        new Workers(
-            QUICK_WORKERS_MAX, limits.workersMax(), limits.workQueueMax(), database.timer());
+    this.workers = pools.workers();
     this.readers = new ReaderPool(replica::currentFile, limits.readersMax(), limits.workQueueMax());
     SizeLimit size = new SizeLimit(limits.databaseBytesMax(), readers, workers);
     this.writes = new Writes(database, freshness, size, others, measurements);
@@ -102,7 +100,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
             workers,
             freshness,
             readers,
-            new MemoryBudget(limits.resultBytesMax()),
+            pools.results(),
             statistics,
             new SystemTables(
                 database,
@@ -265,7 +263,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     return conversations.openRequests();
   }
 
-  /** Gives back workers and readers. To be called when the front door is closed. Idempotent. */
+  /** Closes the readers. Call it after the client listener has closed. Idempotent. */
   @Override
   public void close() {
     refuseRequests();
@@ -274,7 +272,6 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     readers.close();
     writes.close();
     autoAnalyze.close();
-    workers.close(WORKERS_STOP_MILLIS);
   }
 
   private void sweep() {

@@ -15,6 +15,7 @@ import dev.lockstep.server.node.membership.Members;
 import dev.lockstep.server.node.repair.Rebuild;
 import dev.lockstep.server.node.repair.StateReceiver;
 import dev.lockstep.server.node.runtime.Node;
+import dev.lockstep.server.node.runtime.NodeContext;
 import dev.lockstep.server.node.runtime.PartOptions;
 import dev.lockstep.server.state.StateDamagedException;
 import dev.lockstep.server.state.snapshot.CondemnedStates;
@@ -188,25 +189,26 @@ public final class LockstepNode implements AutoCloseable {
 
   private Node openParts(String condemned) throws NodeStartException {
     return Node.open(
-        config,
-        directory,
-        members,
-        logs,
-        condemned,
-        condemnedStates,
-        new ReplicaListener() {
-          @Override
-          public void condemned(String reason) {
-            rebuild.begin(reason);
-          }
+        new NodeContext(
+            config,
+            directory,
+            members,
+            logs,
+            condemnedStates,
+            new ReplicaListener() {
+              @Override
+              public void condemned(String reason) {
+                rebuild.begin(reason);
+              }
 
-          @Override
-          public void applied(int entries, long nanos) {
-            measurements.applied(entries, nanos);
-          }
-        },
-        this::values,
-        measurements);
+              @Override
+              public void applied(int entries, long nanos) {
+                measurements.applied(entries, nanos);
+              }
+            },
+            this::values,
+            measurements),
+        condemned);
   }
 
   /** What the status says of the state's health. */
@@ -226,11 +228,11 @@ public final class LockstepNode implements AutoCloseable {
 
   /** The node's file with the replicated state, to be looked at when the node is stopped. */
   public Path databaseFile() {
-    return parts.databaseFile();
+    return parts.database().replica().currentFile();
   }
 
   public NodeStatus status() {
-    return parts.status();
+    return parts.database().status();
   }
 
   /**
@@ -240,7 +242,7 @@ public final class LockstepNode implements AutoCloseable {
    *     ask
    */
   public NodeHealth health(int lagMillisMax) {
-    return parts.health(lagMillisMax);
+    return parts.database().health(lagMillisMax);
   }
 
   /**
@@ -248,7 +250,7 @@ public final class LockstepNode implements AutoCloseable {
    * and only the end of the process helps.
    */
   public boolean isHanging() {
-    return parts.transactions().isHanging();
+    return parts.database().transactions().isHanging();
   }
 
   /**
@@ -259,7 +261,7 @@ public final class LockstepNode implements AutoCloseable {
    * @param reason what is wrong, for the status and the log
    */
   public void rebuild(String reason) {
-    parts.replica().condemn(reason);
+    parts.database().replica().condemn(reason);
   }
 
   /**
@@ -285,7 +287,7 @@ public final class LockstepNode implements AutoCloseable {
           copy.directory(),
           copy.state().index(),
           copy.state().term(),
-          parts.log().membersAt(copy.state().index()));
+          parts.database().log().membersAt(copy.state().index()));
       condemnedStates.setAside(reason);
       condemnedStates.makeRoom(bytes);
       mark.remove();
@@ -302,9 +304,9 @@ public final class LockstepNode implements AutoCloseable {
    */
   private void awaitLog(long index) {
     while (!stopping
-        && parts.replica().givenIndex() < index
-        && parts.log().status().role() != LogStatus.Role.STOPPED) {
-      rebuild.awaitLog(parts.replica().givenIndex(), index);
+        && parts.database().replica().givenIndex() < index
+        && parts.database().log().status().role() != LogStatus.Role.STOPPED) {
+      rebuild.awaitLog(parts.database().replica().givenIndex(), index);
     }
   }
 

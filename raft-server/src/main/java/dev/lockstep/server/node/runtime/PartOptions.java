@@ -65,7 +65,7 @@ public final class PartOptions {
         config.readLease());
   }
 
-  static ListenerOptions frontDoor(NodeConfig config) {
+  static ListenerOptions listener(NodeConfig config) {
     return new ListenerOptions(
         bindHost(config),
         config.self().clientPort(),

@@ -1,0 +1,312 @@
+package dev.lockstep.server.node.runtime;
+
+import dev.lockstep.server.apply.Replica;
+import dev.lockstep.server.backup.Archive;
+import dev.lockstep.server.backup.FormerSpool;
+import dev.lockstep.server.client.DatabaseService;
+import dev.lockstep.server.lock.AlarmThread;
+import dev.lockstep.server.log.RecoveringLog;
+import dev.lockstep.server.log.ReplicatedLog;
+import dev.lockstep.server.net.ClientListener;
+import dev.lockstep.server.node.LogFactory;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeHealth;
+import dev.lockstep.server.node.NodeStatus;
+import dev.lockstep.server.node.ProductVersion;
+import dev.lockstep.server.node.directory.DataDirectory;
+import dev.lockstep.server.node.membership.ClockSkewMonitor;
+import dev.lockstep.server.node.membership.FormatUpgrader;
+import dev.lockstep.server.node.membership.MemberChanges;
+import dev.lockstep.server.node.membership.Members;
+import dev.lockstep.server.node.membership.MembershipProposer;
+import dev.lockstep.server.node.membership.MembershipReconciler;
+import dev.lockstep.server.node.membership.PeerStatuses;
+import dev.lockstep.server.node.repair.CondemnedLeader;
+import dev.lockstep.server.node.repair.DivergenceDetector;
+import dev.lockstep.server.node.repair.DivergenceSearch;
+import dev.lockstep.server.node.repair.LedTerms;
+import dev.lockstep.server.request.NodePools;
+import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.server.request.ServiceOptions;
+import dev.lockstep.server.state.MemberList;
+import dev.lockstep.server.state.StateException;
+import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.server.transaction.TransactionRegistry;
+import dev.lockstep.sql.analysis.StatementAnalyzer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One database on a {@link Node}: its replica, its log, its transactions, and the service that
+ * answers its clients. The node opens and closes it; the accessors are thread-safe.
+ */
+public final class Database {
+  private static final Logger LOG = LoggerFactory.getLogger(Database.class);
+
+  /** How long a graceful stop waits for pending requests. */
+  private static final long DRAIN_MILLIS = 2_000;
+
+  private final NodeContext context;
+  private final NodeConfig config;
+  private final DataDirectory directory;
+  private final Members members;
+  private final ServiceOptions options;
+  private final NodePools pools;
+  private final PeerStatuses statuses;
+
+  // Three layers, closed from the last to the first.
+  private final CloseStack storage = new CloseStack();
+  private final CloseStack replication = new CloseStack();
+  private final CloseStack serving = new CloseStack();
+
+  private Replica replica;
+  private StatementAnalyzer analyzer;
+  private TopologyPush events;
+  private TransactionRegistry transactions;
+  private ReplicatedLog log;
+  private DivergenceDetector divergence;
+  private MembershipProposer proposer;
+  private MembershipReconciler reconciler;
+  private NodeDescription description;
+  private DatabaseService service;
+
+  /** Null if the node does not archive. */
+  private Archive archive;
+
+  Database(NodeContext context, ServiceOptions options, NodePools pools) {
+    this.context = context;
+    this.config = context.config();
+    this.directory = context.directory();
+    this.members = context.members();
+    this.options = options;
+    this.pools = pools;
+    this.statuses = new PeerStatuses(members, config.security());
+  }
+
+  /**
+   * Opens all layers. The caller must close them even if this method fails.
+   *
+   * @param condemned why the stored state must not be served; null to serve it
+   */
+  void open(String condemned) throws IOException, SQLException {
+    openReplica();
+    if (condemned != null) {
+      replica.condemn(condemned);
+    }
+    openLog();
+    openMonitors();
+    openService();
+  }
+
+  private void openReplica() throws IOException, SQLException {
+    StateCopy.remove(directory.copiesOf(config.database()));
+    StateCopy.remove(directory.receivedOf(config.database()));
+    replica = storage.push(Replica.open(PartOptions.state(config, directory)));
+    replica.room().watch(directory.logOf(config.database()));
+    analyzer = storage.push(StatementAnalyzer.open(replica.currentFile()));
+    events = new TopologyPush(config.node(), analyzer, pools.timer());
+    checkCluster(replica.members());
+    members.membersChanged(replica.members());
+    replica.addListener(events);
+    transactions =
+        replication.push(
+            TransactionRegistry.open(
+                config.database(),
+                replica,
+                analyzer,
+                config.transactions(),
+                System::nanoTime,
+                new AlarmThread(config.database())));
+    replica.addListener(members);
+    replica.addListener(context.listener());
+  }
+
+  private void openLog() throws IOException {
+    if (config.archive().isOn()) {
+      archive = replication.push(openArchive());
+    }
+    Path spool = directory.spoolOf(config.database());
+    if (!config.archive().uses(spool)) {
+      replication.push(FormerSpool.remove(spool, pools.timer()));
+    }
+    Set<Long> skips = replica.skipsAhead();
+    long acknowledged = members.acknowledgedIndex(statuses);
+    LogFactory logs = context.logs();
+    log =
+        replication.push(
+            RecoveringLog.open(
+                config.database(),
+                machine ->
+                    logs.open(
+                        PartOptions.log(config, members, directory).withAcknowledged(acknowledged),
+                        machine),
+                archive == null ? replica : archive.stateMachine()));
+    skips.forEach(index -> QuorumLossRecovery.snapshotAfter(index, replica, log));
+  }
+
+  private void openMonitors() {
+    replication.push(CondemnedLeader.watch(config.node(), replica, log, pools.timer()));
+    DivergenceSearch search =
+        new DivergenceSearch(
+            config,
+            replica,
+            LedTerms.watch(config.node(), replica, log),
+            context.condemnedStates());
+    divergence =
+        replication.push(
+            new DivergenceDetector(config, members, log, replica, transactions::count, search));
+    proposer = new MembershipProposer(config.database(), log, replica);
+    FormatUpgrader formats =
+        new FormatUpgrader(config, members.identity().clusterId(), replica, proposer, statuses);
+    reconciler =
+        replication.push(
+            new MembershipReconciler(config, members, log, replica, proposer, formats, statuses));
+  }
+
+  private void openService() {
+    description =
+        new NodeDescription(
+            config, members, log, replica, options.sqliteVersion(), context.measurements());
+    description.add(values -> values.putAll(context.extraStatus().get()));
+    description.add(divergence::describe);
+    description.add(reconciler::describe);
+    if (archive != null) {
+      description.add(archive::describe);
+    }
+    MemberChanges changes = new MemberChanges(config, members, log, proposer, statuses);
+    ServedDatabase served =
+        new ServedDatabase(options, changes, log, replica, transactions, analyzer, pools.timer());
+    service =
+        serving.push(
+            new DatabaseService(served, pools, description, statuses, context.measurements()));
+    description.add(service::describe);
+  }
+
+  /** Starts the background work, once clients can reach the database through the listener. */
+  void start(ClientListener listener) {
+    description.add(listener::describe);
+    serving
+        .push(
+            new ClockSkewMonitor(
+                config, members, log, statuses, service.clock(), replica::appliedIndex))
+        .start();
+    divergence.start();
+    reconciler.start();
+    Runnable pushTopology = () -> listener.push(service.topology());
+    members.replaceListener(
+        () -> {
+          log.name(members.forLog());
+          pushTopology.run();
+          divergence.start();
+        });
+    events.to(pushTopology);
+    pushTopology.run();
+  }
+
+  DatabaseService service() {
+    return service;
+  }
+
+  private Archive openArchive() throws IOException {
+    return Archive.open(
+        replica,
+        config
+            .archive()
+            .ofNode(
+                config.cluster() + "/" + config.node() + "-" + members.identity().incarnation(),
+                directory.spoolOf(config.database())),
+        config.cluster(),
+        config.database(),
+        config.node(),
+        options.sqliteVersion(),
+        ProductVersion.get());
+  }
+
+  /** A state that was copied here from another cluster is not to be mixed with this one's. */
+  private void checkCluster(MemberList stored) {
+    if (!members.identity().accepts(stored.clusterId())) {
+      throw new StateException(
+          "the state belongs to the cluster with id "
+              + stored.clusterId()
+              + ", the data directory to that with id "
+              + members.identity().clusterId());
+    }
+  }
+
+  public TransactionRegistry transactions() {
+    return transactions;
+  }
+
+  public Replica replica() {
+    return replica;
+  }
+
+  public ReplicatedLog log() {
+    return log;
+  }
+
+  public NodeStatus status() {
+    return description.status();
+  }
+
+  public NodeHealth health(int lagMillisMax) {
+    return NodeHealth.of(log, replica, lagMillisMax);
+  }
+
+  /** A membership change in progress needs the leadership, so it ends before the transfer. */
+  private void stopReconciler() {
+    try {
+      reconciler.close();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Transfers the leadership, so that clients are redirected instead of disconnected. */
+  private void transferLeadership() {
+    if (!log.status().leads() || members.isAlone()) {
+      return;
+    }
+    CountDownLatch done = new CountDownLatch(1);
+    log.transferLeadership("", failure -> done.countDown());
+    try {
+      if (!done.await(4L * config.electionTimeoutMillis(), TimeUnit.MILLISECONDS)) {
+        LOG.warn("the leadership of {} was not handed over in time", config.node());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Gives up the leadership, and answers all pending requests. */
+  void drain() {
+    stopReconciler();
+    transferLeadership();
+    service.refuseRequests();
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(DRAIN_MILLIS);
+    while (service.openRequests() > 0 && System.nanoTime() - deadline < 0) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+    }
+    // Fails the remaining writes while their clients are still connected.
+    log.close();
+  }
+
+  void closeService() {
+    serving.close();
+  }
+
+  void closeLog() {
+    replication.close();
+  }
+
+  void closeStorage() {
+    storage.close();
+  }
+}

@@ -1,0 +1,43 @@
+package dev.lockstep.server.request;
+
+import dev.lockstep.server.thread.DaemonThreads;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The threads and the memory that belong to a node, and that its database borrows.
+ *
+ * @param results memory for large answers until their clients have read them
+ */
+public record NodePools(ScheduledThreadPoolExecutor timer, Workers workers, MemoryBudget results) {
+  /** The other half of the processors is for the event loops. */
+  private static final int QUICK_WORKERS_MAX =
+      Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+
+  private static final long WORKERS_STOP_MILLIS = 5_000;
+  private static final long TIMER_STOP_MILLIS = 2_000;
+
+  public static NodePools open(ServiceLimits limits) {
+    ScheduledThreadPoolExecutor timer =
+        new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("lockstep-timer"));
+    timer.setRemoveOnCancelPolicy(true);
+    timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    return new NodePools(
+        timer,
+        new Workers(QUICK_WORKERS_MAX, limits.workersMax(), limits.workQueueMax(), timer),
+        new MemoryBudget(limits.resultBytesMax()));
+  }
+
+  /** Stops the workers, after a bounded wait for the requests that are running. */
+  public void stopWorkers() {
+    workers.close(WORKERS_STOP_MILLIS);
+  }
+
+  /** Stops the timer, after a bounded wait for the task that is running. */
+  public void stopTimer() throws InterruptedException {
+    timer.shutdown();
+    if (!timer.awaitTermination(TIMER_STOP_MILLIS, TimeUnit.MILLISECONDS)) {
+      timer.shutdownNow();
+    }
+  }
+}
