@@ -124,7 +124,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
     base = base.toAbsolutePath();
     List<Map<String, Object>> all = new ArrayList<>();
     boolean failed = false;
-    try (LocalCluster cluster = new LocalCluster(base, port, nodeOptions)) {
+    try (BenchmarkCluster cluster = new BenchmarkCluster(base, port, nodeOptions)) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-nodes"));
       cluster.start();
       System.out.println("Three nodes, data in " + base + ", " + cluster.url());

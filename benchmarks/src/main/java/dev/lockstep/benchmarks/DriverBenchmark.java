@@ -110,10 +110,10 @@ public final class DriverBenchmark implements Callable<Integer> {
                     + LocalDateTime.now()
                         .format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT)))
             .toAbsolutePath();
-    try (LocalCluster cluster = new LocalCluster(base, port, List.of("-Xmx1g"))) {
+    try (BenchmarkCluster cluster = new BenchmarkCluster(base, port, List.of("-Xmx1g"))) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-nodes"));
       cluster.start();
-      String one = "jdbc:lockstep://127.0.0.1:" + port + "/" + LocalCluster.DATABASE;
+      String one = "jdbc:lockstep://127.0.0.1:" + port + "/" + BenchmarkCluster.DATABASE;
       String local = one + "?readConsistency=local&targetServerType=any&readOnly=true";
       try (Connection writer = DriverManager.getConnection(cluster.url());
           Connection reader = DriverManager.getConnection(local);

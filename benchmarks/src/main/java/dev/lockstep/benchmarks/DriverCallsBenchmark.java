@@ -37,7 +37,7 @@ public class DriverCallsBenchmark {
   @Param({"lockstep", "sqlite"})
   public String driver;
 
-  private LocalCluster cluster;
+  private BenchmarkCluster cluster;
   private Connection reader;
   private Connection writer;
   private PreparedStatement byKey;
@@ -46,7 +46,7 @@ public class DriverCallsBenchmark {
   public void start() throws Exception {
     Path parent = Files.createDirectories(Path.of("benchmarks", "target").toAbsolutePath());
     Path base = Files.createTempDirectory(parent, "driver-calls-");
-    cluster = new LocalCluster(base, PORT, List.of("-Xmx1g"));
+    cluster = new BenchmarkCluster(base, PORT, List.of("-Xmx1g"));
     Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-nodes"));
     cluster.start();
     writer = DriverManager.getConnection(cluster.url());
@@ -56,7 +56,7 @@ public class DriverCallsBenchmark {
             "jdbc:lockstep://127.0.0.1:"
                 + PORT
                 + "/"
-                + LocalCluster.DATABASE
+                + BenchmarkCluster.DATABASE
                 + "?readConsistency=local&targetServerType=any&readOnly=true");
     DriverWork.await(reader, "SELECT count(*) FROM sqlite_schema WHERE name = 'bench_account'", 1);
     DriverWork.await(reader, "SELECT count(*) FROM bench_account", DriverWork.ROWS);
@@ -72,7 +72,7 @@ public class DriverCallsBenchmark {
 
   @TearDown
   public void stop() throws Exception {
-    try (LocalCluster ended = cluster;
+    try (BenchmarkCluster ended = cluster;
         Connection ofWriter = writer;
         Connection ofReader = reader;
         PreparedStatement statement = byKey) {

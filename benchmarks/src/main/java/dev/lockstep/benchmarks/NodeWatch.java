@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class NodeWatch implements AutoCloseable {
   private static final long INTERVAL_MILLIS = 100;
 
-  private final LocalCluster cluster;
+  private final BenchmarkCluster cluster;
   private final Thread thread = new Thread(this::run, "node-watch");
   private final TreeSet<String> snapshots = new TreeSet<>();
 
@@ -27,9 +27,9 @@ final class NodeWatch implements AutoCloseable {
   private long walMax;
   private long logMax;
 
-  NodeWatch(LocalCluster cluster) {
+  NodeWatch(BenchmarkCluster cluster) {
     this.cluster = cluster;
-    for (int node = 0; node < LocalCluster.NODES; node++) {
+    for (int node = 0; node < BenchmarkCluster.NODES; node++) {
       snapshots.addAll(completeSnapshots(node));
     }
     before = snapshots.size();
@@ -40,7 +40,7 @@ final class NodeWatch implements AutoCloseable {
     while (!closed) {
       looks++;
       boolean copies = false;
-      for (int node = 0; node < LocalCluster.NODES; node++) {
+      for (int node = 0; node < BenchmarkCluster.NODES; node++) {
         residentMax = Math.max(residentMax, resident(cluster.pid(node)));
         walMax = Math.max(walMax, bytes(cluster.directory(node).resolve("state"), "-wal"));
         logMax =

@@ -98,7 +98,7 @@ public final class PostgresBenchmark implements Callable<Integer> {
     List<Workload> reusing = workloads.stream().filter(Workload::reusesTables).toList();
     Scale scale = Scale.of(ROWS, warehouses);
 
-    try (LocalCluster cluster = new LocalCluster(data, port, List.of("-Xmx1g"))) {
+    try (BenchmarkCluster cluster = new BenchmarkCluster(data, port, List.of("-Xmx1g"))) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-nodes"));
       cluster.start();
       List<String> urls = List.of(cluster.url(), postgresUrl);

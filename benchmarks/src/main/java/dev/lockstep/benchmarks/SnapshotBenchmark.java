@@ -104,7 +104,7 @@ public final class SnapshotBenchmark implements Callable<Integer> {
     if (!installationOnly) {
       withoutSnapshots();
     }
-    try (LocalCluster cluster =
+    try (BenchmarkCluster cluster =
         cluster("--snapshot-entries", "" + entries, "--snapshot-mib-per-second", "" + rate)) {
       cluster.start();
       if (!installationOnly) {
@@ -116,7 +116,7 @@ public final class SnapshotBenchmark implements Callable<Integer> {
   }
 
   private void withoutSnapshots() throws Exception {
-    try (LocalCluster cluster = cluster("--snapshot-mib-per-second", "" + rate)) {
+    try (BenchmarkCluster cluster = cluster("--snapshot-mib-per-second", "" + rate)) {
       cluster.start();
       long begun = System.nanoTime();
       fill(cluster);
@@ -125,21 +125,21 @@ public final class SnapshotBenchmark implements Callable<Integer> {
           NodeWatch.bytes(cluster.directory(0).resolve("state"), ".db") >> 20,
           TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun));
     }
-    try (LocalCluster cluster = cluster("--snapshot-log-mib", "0")) {
+    try (BenchmarkCluster cluster = cluster("--snapshot-log-mib", "0")) {
       cluster.start();
       load(cluster, seconds / 4, () -> false);
       measure("no snapshot", cluster, seconds, () -> false);
     }
   }
 
-  private LocalCluster cluster(String... arguments) {
-    LocalCluster cluster =
-        new LocalCluster(data.toAbsolutePath(), port, List.of("-Xmx512m"), List.of(arguments));
+  private BenchmarkCluster cluster(String... arguments) {
+    BenchmarkCluster cluster =
+        new BenchmarkCluster(data.toAbsolutePath(), port, List.of("-Xmx512m"), List.of(arguments));
     Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "stop-nodes"));
     return cluster;
   }
 
-  private void fill(LocalCluster cluster) throws SQLException {
+  private void fill(BenchmarkCluster cluster) throws SQLException {
     try (Connection connection = DriverManager.getConnection(cluster.url());
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE large(id INTEGER PRIMARY KEY, n INTEGER, v BLOB)");
@@ -156,7 +156,7 @@ public final class SnapshotBenchmark implements Callable<Integer> {
     }
   }
 
-  private void measure(String what, LocalCluster cluster, int limit, BooleanSupplier done)
+  private void measure(String what, BenchmarkCluster cluster, int limit, BooleanSupplier done)
       throws Exception {
     DiskRate disk = DiskRate.measure(data);
     NodeWatch watch = new NodeWatch(cluster);
@@ -181,7 +181,8 @@ public final class SnapshotBenchmark implements Callable<Integer> {
   }
 
   /** Random rows are updated, by as many clients as there are threads. */
-  private Histogram load(LocalCluster cluster, int limit, BooleanSupplier done) throws Exception {
+  private Histogram load(BenchmarkCluster cluster, int limit, BooleanSupplier done)
+      throws Exception {
     Histogram micros = new ConcurrentHistogram(TimeUnit.MINUTES.toMicros(PATIENCE_MINUTES), 3);
     AtomicReference<Exception> failure = new AtomicReference<>();
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(limit);
@@ -211,7 +212,7 @@ public final class SnapshotBenchmark implements Callable<Integer> {
   }
 
   private void write(
-      LocalCluster cluster, Random random, long end, BooleanSupplier done, Histogram micros)
+      BenchmarkCluster cluster, Random random, long end, BooleanSupplier done, Histogram micros)
       throws SQLException {
     try (Connection connection = DriverManager.getConnection(cluster.url());
         PreparedStatement update =
@@ -226,8 +227,8 @@ public final class SnapshotBenchmark implements Callable<Integer> {
   }
 
   /** The last node is away until the others have dropped the log that it needs. */
-  private void installation(LocalCluster cluster) throws Exception {
-    int away = LocalCluster.NODES - 1;
+  private void installation(BenchmarkCluster cluster) throws Exception {
+    int away = BenchmarkCluster.NODES - 1;
     cluster.kill(away);
     int limit = (int) TimeUnit.MINUTES.toSeconds(PATIENCE_MINUTES);
     // The first may have been begun before, and the log is kept back to the last but one.

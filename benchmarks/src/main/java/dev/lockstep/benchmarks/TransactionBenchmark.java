@@ -83,7 +83,7 @@ public final class TransactionBenchmark implements Callable<Integer> {
       description = "Print this and end.")
   private boolean help;
 
-  private LocalCluster cluster;
+  private BenchmarkCluster cluster;
   private Path base;
 
   /** What is measured, and all that was. */
@@ -172,7 +172,7 @@ public final class TransactionBenchmark implements Callable<Integer> {
                         .format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT)))
             .toAbsolutePath();
     boolean failed = false;
-    try (LocalCluster started = new LocalCluster(base, port, List.of("-Xmx1g"))) {
+    try (BenchmarkCluster started = new BenchmarkCluster(base, port, List.of("-Xmx1g"))) {
       cluster = started;
       Runtime.getRuntime().addShutdownHook(new Thread(started::close, "stop-nodes"));
       started.start();

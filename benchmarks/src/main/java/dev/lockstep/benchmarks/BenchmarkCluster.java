@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Three nodes on this machine, each a process. Closing it ends them. */
-final class LocalCluster implements AutoCloseable {
+final class BenchmarkCluster implements AutoCloseable {
   static final int NODES = 3;
   private static final int RAFT_PORT_OFFSET = 10;
   private static final int STOP_SECONDS = 10;
@@ -32,14 +32,14 @@ final class LocalCluster implements AutoCloseable {
    * @param base a directory for data and logs
    * @param firstPort client port of the first node; the others take the next ones
    */
-  LocalCluster(Path base, int firstPort, List<String> jvmOptions) {
+  BenchmarkCluster(Path base, int firstPort, List<String> jvmOptions) {
     this(base, firstPort, jvmOptions, List.of());
   }
 
   /**
    * @param arguments more of the command that starts a node
    */
-  LocalCluster(Path base, int firstPort, List<String> jvmOptions, List<String> arguments) {
+  BenchmarkCluster(Path base, int firstPort, List<String> jvmOptions, List<String> arguments) {
     this.arguments = List.copyOf(arguments);
     this.base = base;
     this.firstPort = firstPort;
