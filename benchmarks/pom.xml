@@ -65,7 +65,6 @@
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-test</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -1,5 +1,8 @@
 package dev.lockstep.benchmarks;
 
+import com.google.common.collect.Lists;
+import dev.lockstep.server.node.NodeConfig.Member;
+import dev.lockstep.testkit.ProcessNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -17,7 +21,6 @@ import java.util.stream.IntStream;
 final class BenchmarkCluster implements AutoCloseable {
   static final int NODES = 3;
   private static final int RAFT_PORT_OFFSET = 10;
-  private static final int STOP_SECONDS = 10;
   private static final int START_SECONDS = 60;
   private static final String HOST = "127.0.0.1";
   static final String DATABASE = "bench";
@@ -26,7 +29,7 @@ final class BenchmarkCluster implements AutoCloseable {
   private final int firstPort;
   private final List<String> jvmOptions;
   private final List<String> arguments;
-  private final List<Process> processes = new ArrayList<>();
+  private final List<ProcessNode> nodes = new ArrayList<>();
 
   /**
    * @param base a directory for data and logs
@@ -54,7 +57,11 @@ final class BenchmarkCluster implements AutoCloseable {
 
   /** What the nodes and this process, with its clients, use of the processor. */
   CpuClock cpu() {
-    return CpuClock.ofThisAnd(processes);
+    return CpuClock.ofThisAnd(processes());
+  }
+
+  private List<Process> processes() {
+    return Lists.transform(nodes, ProcessNode::process);
   }
 
   /**
@@ -65,7 +72,7 @@ final class BenchmarkCluster implements AutoCloseable {
   void start() throws IOException, InterruptedException {
     Files.createDirectories(base);
     for (int i = 0; i < NODES; i++) {
-      processes.add(startNode(i));
+      nodes.add(startNode(i));
     }
     awaitWritable();
   }
@@ -85,33 +92,28 @@ final class BenchmarkCluster implements AutoCloseable {
   }
 
   long pid(int node) {
-    return processes.get(node).pid();
+    return nodes.get(node).process().pid();
   }
 
   /** Ends a node's process at once, without its doing. */
   synchronized void kill(int node) throws InterruptedException {
-    processes.get(node).destroyForcibly().waitFor();
+    nodes.get(node).kill();
   }
 
   /** Starts a node again, with the data it has. */
   synchronized void restart(int node) throws IOException {
-    processes.set(node, startNode(node));
+    nodes.get(node).start();
   }
 
   private static String id(int node) {
     return "n" + (node + 1);
   }
 
-  private Process startNode(int node) throws IOException {
+  private ProcessNode startNode(int node) throws IOException {
     String id = id(node);
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(jvmOptions);
     command.addAll(
         List.of(
-            "-cp",
-            System.getProperty("java.class.path"),
-            "dev.lockstep.server.cli.Main",
             "start",
             "--cluster",
             "benchmark",
@@ -124,10 +126,12 @@ final class BenchmarkCluster implements AutoCloseable {
             "--database",
             DATABASE));
     command.addAll(arguments);
-    return new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(ProcessBuilder.Redirect.appendTo(base.resolve(id + ".log").toFile()))
-        .start();
+    Member member = new Member(id, HOST, firstPort + node + RAFT_PORT_OFFSET, firstPort + node);
+    ProcessNode started =
+        new ProcessNode(
+            member, base.resolve(id + ".log"), Map.of(), ProcessNode.command(jvmOptions, command));
+    started.start();
+    return started;
   }
 
   private void awaitWritable() throws InterruptedException {
@@ -138,7 +142,7 @@ final class BenchmarkCluster implements AutoCloseable {
         statement.execute("CREATE TABLE IF NOT EXISTS bench_ready (id INTEGER PRIMARY KEY)");
         return;
       } catch (SQLException e) {
-        boolean ended = processes.stream().anyMatch(process -> !process.isAlive());
+        boolean ended = !nodes.stream().allMatch(ProcessNode::isRunning);
         if (ended || System.nanoTime() - deadline > 0) {
           throw new IllegalStateException(
               (ended ? "A node has ended" : "The cluster takes no write")
@@ -154,14 +158,12 @@ final class BenchmarkCluster implements AutoCloseable {
   /** Called by the main thread and by the shutdown hook. */
   @Override
   public synchronized void close() {
-    processes.forEach(Process::destroy);
-    for (Process process : processes) {
+    processes().forEach(Process::destroy);
+    for (ProcessNode node : nodes) {
       try {
-        if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
-          process.destroyForcibly();
-        }
+        node.stop();
       } catch (InterruptedException e) {
-        process.destroyForcibly();
+        node.process().destroyForcibly();
         Thread.currentThread().interrupt();
       }
     }

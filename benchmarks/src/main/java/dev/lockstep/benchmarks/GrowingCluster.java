@@ -2,13 +2,13 @@ package dev.lockstep.benchmarks;
 
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.runtime.NewCluster;
+import dev.lockstep.testkit.ProcessNode;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -106,13 +106,8 @@ final class GrowingCluster implements AutoCloseable {
   }
 
   private ProcessBuilder command(String... arguments) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(jvmOptions);
-    command.addAll(
-        List.of("-cp", System.getProperty("java.class.path"), "dev.lockstep.server.cli.Main"));
-    command.addAll(List.of(arguments));
-    return new ProcessBuilder(command).redirectErrorStream(true);
+    return new ProcessBuilder(ProcessNode.command(jvmOptions, List.of(arguments)))
+        .redirectErrorStream(true);
   }
 
   private Path data(int node) {

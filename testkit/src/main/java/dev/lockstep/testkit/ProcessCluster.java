@@ -23,6 +23,10 @@ public final class ProcessCluster implements AutoCloseable {
   /** Name of the cluster's one database. */
   public static final String DATABASE = "shop";
 
+  /** Nodes of tests live for seconds; these options halve the processor time of their start. */
+  private static final List<String> JVM_OPTIONS =
+      List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+
   private final Path directory;
   private final Map<String, ProcessNode> nodes = new TreeMap<>();
   private final Thread lastResort = new Thread(this::killAll, "process-cluster-end");
@@ -128,14 +132,6 @@ public final class ProcessCluster implements AutoCloseable {
     List<String> command =
         new ArrayList<>(
             List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                // Nodes of tests live for seconds: they start with half of the processor time.
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "dev.lockstep.server.cli.Main",
                 "start",
                 "--node",
                 member.id(),
@@ -145,7 +141,10 @@ public final class ProcessCluster implements AutoCloseable {
     command.addAll(List.of(nodeOptions));
     ProcessNode node =
         new ProcessNode(
-            member, directory.resolve(member.id() + ".log"), environment, List.copyOf(command));
+            member,
+            directory.resolve(member.id() + ".log"),
+            environment,
+            ProcessNode.command(JVM_OPTIONS, command));
     nodes.put(member.id(), node);
     node.start();
   }

@@ -3,12 +3,13 @@ package dev.lockstep.testkit;
 import dev.lockstep.server.node.NodeConfig.Member;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A node in a process of its own. Not safe for use by several threads. */
-final class ProcessNode {
+public final class ProcessNode {
   private static final int STOP_SECONDS = 60;
 
   private final Member member;
@@ -20,22 +21,39 @@ final class ProcessNode {
   /**
    * @param environment variables beside those of this process; {@code {node}} stands for the id
    */
-  ProcessNode(Member member, Path log, Map<String, String> environment, List<String> command) {
+  public ProcessNode(
+      Member member, Path log, Map<String, String> environment, List<String> command) {
     this.member = member;
     this.log = log;
     this.environment = environment;
     this.command = command;
   }
 
+  /** Returns the command line that runs {@code lockstep} with this JVM's Java and class path. */
+  public static List<String> command(List<String> jvmOptions, List<String> arguments) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(jvmOptions);
+    command.addAll(
+        List.of("-cp", System.getProperty("java.class.path"), "dev.lockstep.server.cli.Main"));
+    command.addAll(arguments);
+    return List.copyOf(command);
+  }
+
+  /** Returns the process that was started last, or null before the first start. */
+  public Process process() {
+    return process;
+  }
+
   Member member() {
     return member;
   }
 
-  boolean isRunning() {
+  public boolean isRunning() {
     return process != null && process.isAlive();
   }
 
-  void start() throws IOException {
+  public void start() throws IOException {
     if (isRunning()) {
       throw new IllegalStateException(member.id() + " is running");
     }
@@ -49,14 +67,14 @@ final class ProcessNode {
   }
 
   /** SIGKILL; returns when the process has gone. */
-  void kill() throws InterruptedException {
+  public void kill() throws InterruptedException {
     if (process != null) {
       process.destroyForcibly().waitFor();
     }
   }
 
   /** SIGTERM; the process has gone when this returns, by force if it takes too long. */
-  void stop() throws InterruptedException {
+  public void stop() throws InterruptedException {
     if (process != null) {
       process.destroy();
       if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
