@@ -2,7 +2,9 @@ package dev.lockstep.sql.function;
 
 import dev.lockstep.sql.error.SqlErrors;
 import java.sql.SQLException;
+import java.util.Objects;
 import org.sqlite.Function;
+import org.sqlite.core.Codes;
 
 /**
  * A function that is computed here. Where Java's heap has no room for a value that is the node's
@@ -23,6 +25,32 @@ abstract class JavaFunction extends Function {
         throw e;
       }
       error(SqlErrors.NO_HEAP);
+    }
+  }
+
+  /** An argument as null, Long, Double, String or byte[]. */
+  final Object valueAt(int index) throws SQLException {
+    return switch (value_type(index)) {
+      case Codes.SQLITE_INTEGER -> value_long(index);
+      case Codes.SQLITE_FLOAT -> value_double(index);
+      case Codes.SQLITE_TEXT -> value_text(index);
+      // sqlite-jdbc returns null for an empty blob.
+      case Codes.SQLITE_BLOB -> Objects.requireNonNullElse(value_blob(index), new byte[0]);
+      default -> null;
+    };
+  }
+
+  final void returnValue(Object value) throws SQLException {
+    if (value instanceof Long integer) {
+      result(integer.longValue());
+    } else if (value instanceof Double real) {
+      result(real.doubleValue());
+    } else if (value instanceof String text) {
+      result(text);
+    } else if (value instanceof byte[] bytes) {
+      result(bytes);
+    } else {
+      result();
     }
   }
 }

@@ -58,6 +58,7 @@ public final class ReplacedFunctions implements AutoCloseable {
       functions.registerSession(connection, session);
       registerRefused(connection, session);
       CoercionFunction.register(connection);
+      ScalarFunction.register(connection);
       LockFunction.register(connection, context);
       StatisticFunction.register(connection);
       ErrorFunction.register(connection);

@@ -27,7 +27,9 @@ final class CostEstimator {
                   + " datetime floor glob instr json_array_length json_type json_valid julianday"
                   + " last_insert_rowid length like lockstep_lock lockstep_unlock mod nextval"
                   + " octet_length random round sign sum time total total_changes trunc typeof"
-                  + " unicode unixepoch")
+                  + " unicode unixepoch"
+                  + " lockstep_number lockstep_sum lockstep_avg lockstep_datetime lockstep_field"
+                  + " lockstep_date_trunc lockstep_digits")
               .split(" "));
 
   /** The root pages of the stored b-trees, by the cursors of the present program. */

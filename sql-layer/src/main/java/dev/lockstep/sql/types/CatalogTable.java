@@ -10,7 +10,8 @@ import java.util.List;
  * @param columns all of them in their order
  * @param view the text of the view's definition; null if it is none
  */
-public record CatalogTable(String name, List<Column> columns, String view) {
+public record CatalogTable(
+    String name, List<Column> columns, String view, boolean strict, boolean virtual) {
   /**
    * A column.
    *
@@ -47,7 +48,7 @@ public record CatalogTable(String name, List<Column> columns, String view) {
   }
 
   /** Those that an INSERT without a list of columns gives values to. */
-  List<Column> insertable() {
+  public List<Column> insertable() {
     return columns.stream().filter(column -> !column.hidden() && !column.generated()).toList();
   }
 }

@@ -71,7 +71,21 @@ public final class SqlCatalog {
       return null;
     }
     String[] declared = declared(name);
-    return new CatalogTable(declared[0], columns, declared[1]);
+    try (PreparedStatement statement =
+        connection.prepareStatement(
+            "SELECT strict, type = 'virtual' FROM pragma_table_list(?) WHERE schema = 'main'")) {
+      statement.setString(1, name);
+      try (ResultSet row = statement.executeQuery()) {
+        // Table-valued functions are not listed.
+        boolean listed = row.next();
+        return new CatalogTable(
+            declared[0],
+            columns,
+            declared[1],
+            listed && row.getBoolean(1),
+            !listed || row.getBoolean(2));
+      }
+    }
   }
 
   /** The name as declared, and the text of a view. */

@@ -100,7 +100,7 @@ public final class Decimals {
         nearestReal(stripped.round(new MathContext(DIGITS_MAX, RoundingMode.FLOOR))));
   }
 
-  static double nearestReal(BigDecimal decimal) {
+  public static double nearestReal(BigDecimal decimal) {
     int scale = decimal.scale();
     return decimal.precision() <= DIGITS_MAX && scale >= 0 && scale < POWERS_OF_TEN.length
         ? (double) decimal.scaleByPowerOfTen(scale).longValue() / POWERS_OF_TEN[scale]

@@ -1,0 +1,41 @@
+package dev.lockstep.sql.compute;
+
+import dev.lockstep.sql.value.InvalidValueException;
+
+/** Turns patterns of LIKE into patterns of SQLite's GLOB, which tells upper from lower case. */
+public final class LikePattern {
+  /** PostgreSQL's escape character where a statement names none. */
+  public static final String DEFAULT_ESCAPE = "\\";
+
+  private static final String INVALID_ESCAPE = "22025";
+
+  private LikePattern() {}
+
+  /**
+   * The pattern of GLOB that matches the same texts.
+   *
+   * @param escape one character, or the empty text for none
+   */
+  public static String toGlob(String pattern, String escape) throws InvalidValueException {
+    if (escape.codePointCount(0, escape.length()) > 1) {
+      throw new InvalidValueException(INVALID_ESCAPE, "ESCAPE takes one character at most");
+    }
+    StringBuilder glob = new StringBuilder();
+    for (int i = 0; i < pattern.length(); i++) {
+      boolean escaped = !escape.isEmpty() && pattern.startsWith(escape, i);
+      i += escaped ? escape.length() : 0;
+      if (i == pattern.length()) {
+        throw new InvalidValueException(
+            INVALID_ESCAPE, "a LIKE pattern must not end with its escape character");
+      }
+      char c = pattern.charAt(i);
+      switch (c) {
+        case '%' -> glob.append(escaped ? c : '*');
+        case '_' -> glob.append(escaped ? c : '?');
+        case '*', '?', '[' -> glob.append('[').append(c).append(']');
+        default -> glob.append(c);
+      }
+    }
+    return glob.toString();
+  }
+}

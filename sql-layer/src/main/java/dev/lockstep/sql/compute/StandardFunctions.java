@@ -1,0 +1,122 @@
+package dev.lockstep.sql.compute;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.value.Coercion;
+import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.value.Decimals;
+import dev.lockstep.sql.value.InvalidValueException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import org.sqlite.Function;
+
+/** The list of the functions that rewritten statements call. */
+public final class StandardFunctions {
+  /** The number of arguments of a function that takes any number. */
+  private static final int VARIADIC = -1;
+
+  private static final int SCALE_MAX = 1000;
+
+  /** Computes a result from SQLite's values: null, Long, Double, String and byte[]. */
+  public interface Body {
+    Object apply(Object[] arguments) throws InvalidValueException;
+  }
+
+  /** Makes a deterministic scalar function known to SQLite. */
+  public interface Registry {
+    void add(String name, int argumentCount, Body body) throws SQLException;
+  }
+
+  private StandardFunctions() {}
+
+  public static void register(Connection connection, Registry scalars) throws SQLException {
+    Function.create(connection, "lockstep_sum", new ExactSum(false), 1, 0);
+    Function.create(connection, "lockstep_avg", new ExactSum(true), 1, 0);
+    scalars.add("lockstep_greatest", VARIADIC, values -> extreme(values, 1));
+    scalars.add("lockstep_least", VARIADIC, values -> extreme(values, -1));
+
+    Registry strict = (name, count, body) -> scalars.add(name, count, nullOnNull(body));
+    strict.add("lockstep_number", VARIADIC, Formula::evaluate);
+    strict.add("lockstep_digits", 2, a -> digits(a[0], a[1]));
+    strict.add("lockstep_datetime", 3, a -> DateArithmetic.apply(text(a[0]), a[1], a[2]));
+    strict.add("lockstep_field", 2, a -> DateFields.extract(text(a[0]), text(a[1])));
+    strict.add("lockstep_date_trunc", 2, a -> DateFields.truncate(text(a[0]), text(a[1])));
+    strict.add("lockstep_time_text", 1, a -> withoutTrailingZeros(text(a[0])));
+    // The table is loaded here, where a lack of memory is not a statement's error.
+    for (LetterCase letterCase : LetterCase.values()) {
+      strict.add(
+          "lockstep_" + SqlNames.lower(letterCase.name()), 1, a -> letterCase.apply(text(a[0])));
+    }
+    strict.add("lockstep_glob", 2, a -> LikePattern.toGlob(text(a[0]), text(a[1])));
+
+    // SQLite compiles a statement with these before the rewriter replaces them.
+    scalars.add("lockstep_ilike", 0, StandardFunctions::notRewritten);
+    scalars.add("lockstep_interval", 1, StandardFunctions::notRewritten);
+    scalars.add("lockstep_extract", 2, StandardFunctions::notRewritten);
+    scalars.add("lockstep_date_part", 2, StandardFunctions::notRewritten);
+    scalars.add("lockstep_trunc", 1, StandardFunctions::notRewritten);
+    scalars.add("lockstep_trunc", 2, StandardFunctions::notRewritten);
+  }
+
+  private static Body nullOnNull(Body body) {
+    return arguments -> Arrays.asList(arguments).contains(null) ? null : body.apply(arguments);
+  }
+
+  private static Object notRewritten(Object[] arguments) throws InvalidValueException {
+    throw new InvalidValueException(
+        Refusal.UNSUPPORTED, "ILIKE, INTERVAL, EXTRACT and trunc() cannot be used in this place");
+  }
+
+  /** The greatest or least of the values that are not NULL. */
+  private static Object extreme(Object[] values, int direction) throws InvalidValueException {
+    Object best = null;
+    for (Object value : values) {
+      if (value != null && (best == null || Integer.signum(compare(value, best)) == direction)) {
+        best = value;
+      }
+    }
+    return best;
+  }
+
+  private static int compare(Object left, Object right) throws InvalidValueException {
+    if (left instanceof String one && right instanceof String other) {
+      return compare(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
+    } else if (left instanceof byte[] one && right instanceof byte[] other) {
+      return Arrays.compareUnsigned(one, other);
+    }
+    return TypedNumber.ofAny(left).value().compareTo(TypedNumber.ofAny(right).value());
+  }
+
+  /** A decimal as a text, filled with zeros up to a scale. */
+  private static String digits(Object value, Object scale) throws InvalidValueException {
+    if (!(scale instanceof Long digits) || digits < 0 || digits > SCALE_MAX) {
+      throw invalidArgument("a scale must be between 0 and " + SCALE_MAX);
+    }
+    BigDecimal decimal = Decimals.of(value);
+    return decimal.setScale(Math.max(decimal.scale(), digits.intValue())).toPlainString();
+  }
+
+  private static String withoutTrailingZeros(String time) {
+    int end = time.length();
+    if (time.contains(".")) {
+      while (time.charAt(end - 1) == '0') {
+        end--;
+      }
+    }
+    return time.substring(0, end);
+  }
+
+  static String text(Object value) throws InvalidValueException {
+    if (Coercion.assign(value, ColumnType.TEXT, null) instanceof String text) {
+      return text;
+    }
+    throw invalidArgument("expected a text, but found a blob");
+  }
+
+  static InvalidValueException invalidArgument(String message) {
+    return new InvalidValueException("22023", message);
+  }
+}

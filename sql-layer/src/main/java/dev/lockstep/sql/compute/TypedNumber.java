@@ -1,0 +1,201 @@
+package dev.lockstep.sql.compute;
+
+import dev.lockstep.sql.value.Decimals;
+import dev.lockstep.sql.value.InvalidValueException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+
+/**
+ * A number during a calculation, with PostgreSQL's arithmetic for its type.
+ *
+ * @param value exact also for a floating-point number
+ * @param approximate whether digits were lost before, so that the result may be rounded too
+ */
+record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
+  /** An operation has the later kind of its two operands. */
+  enum Kind {
+    INTEGER,
+    /** A decimal whose type the statement does not show. It is told from integers as a REAL. */
+    DYNAMIC_DECIMAL,
+    DECIMAL,
+    FLOAT
+  }
+
+  private static final String DIVISION_BY_ZERO = "22012";
+  private static final MathContext RESULT_DIGITS =
+      new MathContext(Decimals.DIGITS_MAX, RoundingMode.HALF_UP);
+
+  /** Limits the work of one operation. */
+  private static final int DIGITS_MAX = 2000;
+
+  /** A quotient has 15 digits, of which the last few may be zeros. */
+  private static final int QUOTIENT_DIGITS_MIN = 11;
+
+  static TypedNumber integer(long value) {
+    return new TypedNumber(Kind.INTEGER, BigDecimal.valueOf(value), false);
+  }
+
+  /** A value of an integer expression, which SQLite turns into a REAL when it overflows. */
+  static TypedNumber ofInteger(Object value) throws InvalidValueException {
+    if (value instanceof Long integer) {
+      return integer(integer);
+    }
+    throw outOfRange("integer overflow");
+  }
+
+  static TypedNumber ofDecimal(Object value) throws InvalidValueException {
+    return new TypedNumber(Kind.DECIMAL, Decimals.of(value), false);
+  }
+
+  /** A decimal without a declared scale, which may be a rounded quotient. */
+  static TypedNumber ofUnscaled(Object value) throws InvalidValueException {
+    BigDecimal decimal = Decimals.of(value);
+    return new TypedNumber(Kind.DECIMAL, decimal, looksRounded(decimal));
+  }
+
+  static TypedNumber ofFloat(Object value) throws InvalidValueException {
+    double real = value instanceof Double given ? given : toDouble(Decimals.of(value));
+    if (!Double.isFinite(real)) {
+      throw outOfRange("the number is not finite");
+    }
+    return new TypedNumber(Kind.FLOAT, new BigDecimal(real), true);
+  }
+
+  /** A value without a declared type, such as a parameter. */
+  static TypedNumber ofAny(Object value) throws InvalidValueException {
+    if (value instanceof Long integer) {
+      return integer(integer);
+    }
+    BigDecimal decimal = Decimals.of(value);
+    if (value instanceof Double real && toDouble(decimal) != real) {
+      return ofFloat(real);
+    }
+    return value instanceof String && decimal.scale() == 0 && fitsLong(decimal)
+        ? integer(decimal.longValue())
+        : new TypedNumber(Kind.DYNAMIC_DECIMAL, decimal, looksRounded(decimal));
+  }
+
+  private static boolean looksRounded(BigDecimal decimal) {
+    return decimal.scale() > 0 && decimal.precision() >= QUOTIENT_DIGITS_MIN;
+  }
+
+  /** Applies one of {@code + - * / %}. */
+  TypedNumber apply(char operator, TypedNumber right) throws InvalidValueException {
+    if ((operator == '/' || operator == '%') && right.value.signum() == 0) {
+      throw new InvalidValueException(DIVISION_BY_ZERO, "division by zero");
+    }
+    Kind wider = kind.compareTo(right.kind) > 0 ? kind : right.kind;
+    if (wider == Kind.FLOAT) {
+      return ofFloat(applyToFloats(operator, toDouble(value), toDouble(right.value)));
+    }
+    BigDecimal result =
+        switch (operator) {
+          case '+' -> value.add(right.value);
+          case '-' -> value.subtract(right.value);
+          case '*' -> value.multiply(right.value);
+          case '%' -> value.subtract(wholeQuotient(right).multiply(right.value));
+          default -> wider == Kind.INTEGER ? wholeQuotient(right) : quotient(value, right.value);
+        };
+    boolean divided = operator == '/' && wider != Kind.INTEGER;
+    return new TypedNumber(wider, result, approximate || right.approximate || divided).checked();
+  }
+
+  private static double applyToFloats(char operator, double left, double right) {
+    return switch (operator) {
+      case '+' -> left + right;
+      case '-' -> left - right;
+      case '*' -> left * right;
+      case '%' -> left % right;
+      default -> left / right;
+    };
+  }
+
+  private BigDecimal wholeQuotient(TypedNumber divisor) {
+    return value.divide(divisor.value, 0, RoundingMode.DOWN);
+  }
+
+  /**
+   * Divides to the scale that PostgreSQL chooses: at least 16 digits, counted in groups of four.
+   * With another scale, {@code floor(10 / 3.0 * 3)} or a difference of quotients would differ.
+   */
+  private static BigDecimal quotient(BigDecimal dividend, BigDecimal divisor) {
+    int groups = groups(dividend) - groups(divisor);
+    groups -= firstGroup(dividend) <= firstGroup(divisor) ? 1 : 0;
+    int scale = Math.max(Math.max(16 - 4 * groups, 0), Math.max(dividend.scale(), divisor.scale()));
+    return dividend.divide(divisor, scale, RoundingMode.HALF_UP);
+  }
+
+  private static int groups(BigDecimal number) {
+    return number.signum() == 0 ? 0 : Math.floorDiv(number.precision() - number.scale() - 1, 4);
+  }
+
+  private static int firstGroup(BigDecimal number) {
+    return number.abs().scaleByPowerOfTen(-4 * groups(number)).intValue();
+  }
+
+  TypedNumber negate() throws InvalidValueException {
+    return new TypedNumber(kind, value.negate(), approximate).checked();
+  }
+
+  TypedNumber abs() throws InvalidValueException {
+    return value.signum() < 0 ? negate() : this;
+  }
+
+  /** Rounds to a whole number. PostgreSQL rounds the halves of floating-point numbers to even. */
+  TypedNumber toWhole(RoundingMode mode) {
+    boolean toEven = kind == Kind.FLOAT && mode == RoundingMode.HALF_UP;
+    return new TypedNumber(kind, value.setScale(0, toEven ? RoundingMode.HALF_EVEN : mode), false);
+  }
+
+  /** Rounds to a decimal with so many digits after the point. */
+  TypedNumber toScale(TypedNumber digits, RoundingMode mode) throws InvalidValueException {
+    if (digits.value.abs().compareTo(BigDecimal.valueOf(DIGITS_MAX)) > 0) {
+      throw outOfRange("cannot round to more than " + DIGITS_MAX + " digits");
+    }
+    BigDecimal decimal = kind == Kind.FLOAT ? Decimals.of(toDouble(value)) : value;
+    return new TypedNumber(Kind.DECIMAL, decimal.setScale(digits.value.intValue(), mode), false);
+  }
+
+  private TypedNumber checked() throws InvalidValueException {
+    if (kind == Kind.INTEGER && !fitsLong(value)) {
+      throw outOfRange("integer overflow");
+    }
+    if (value.precision() > DIGITS_MAX || Math.abs(value.scale()) > DIGITS_MAX) {
+      throw outOfRange("an intermediate result has more than " + DIGITS_MAX + " digits");
+    }
+    return this;
+  }
+
+  /** The Long or Double for SQLite. Fails if that would lose digits of an exact number. */
+  Object result() throws InvalidValueException {
+    if (kind == Kind.INTEGER) {
+      return value.longValue();
+    } else if (kind == Kind.FLOAT) {
+      return toDouble(value);
+    }
+    BigDecimal kept = approximate ? value.round(RESULT_DIGITS) : value;
+    Object stored;
+    try {
+      stored = Decimals.stored(kept);
+    } catch (InvalidValueException e) {
+      throw outOfRange("cannot return a decimal exactly: " + e.getMessage() + "; use round()");
+    }
+    if (kind == Kind.DYNAMIC_DECIMAL && kept.precision() - kept.scale() <= Decimals.DIGITS_MAX) {
+      return ((Number) stored).doubleValue();
+    }
+    return stored;
+  }
+
+  private static boolean fitsLong(BigDecimal whole) {
+    return whole.precision() < 19 || whole.toBigInteger().bitLength() < Long.SIZE;
+  }
+
+  private static double toDouble(BigDecimal decimal) {
+    return Decimals.nearestReal(decimal);
+  }
+
+  private static InvalidValueException outOfRange(String message) {
+    return new InvalidValueException(InvalidValueException.OUT_OF_RANGE, message);
+  }
+}

@@ -1,0 +1,37 @@
+package dev.lockstep.sql.function;
+
+import dev.lockstep.sql.compute.StandardFunctions;
+import dev.lockstep.sql.value.InvalidValueException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.sqlite.Function;
+
+/** Connects one of the {@link StandardFunctions} to SQLite. */
+final class ScalarFunction extends JavaFunction {
+  private final StandardFunctions.Body body;
+
+  private ScalarFunction(StandardFunctions.Body body) {
+    this.body = body;
+  }
+
+  static void register(Connection connection) throws SQLException {
+    StandardFunctions.register(
+        connection,
+        (name, count, body) ->
+            Function.create(
+                connection, name, new ScalarFunction(body), count, Function.FLAG_DETERMINISTIC));
+  }
+
+  @Override
+  void call() throws SQLException {
+    Object[] arguments = new Object[args()];
+    for (int i = 0; i < arguments.length; i++) {
+      arguments[i] = valueAt(i);
+    }
+    try {
+      returnValue(body.apply(arguments));
+    } catch (InvalidValueException e) {
+      error(e.encoded());
+    }
+  }
+}

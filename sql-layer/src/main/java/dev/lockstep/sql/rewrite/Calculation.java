@@ -1,0 +1,263 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.rewrite.OperandType.Kind;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.value.Decimals;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * An exact calculation, in two forms. For {@code price * qty} with a price of scale 2 they are:
+ *
+ * <ul>
+ *   <li>whole units, {@code CAST(round(price * 100) AS INTEGER) * qty}. SQLite computes them
+ *       quickly and without our functions, but only sums and products of known scales;
+ *   <li>a formula, {@code lockstep_number('d i *', price, qty)}, which can do everything.
+ * </ul>
+ *
+ * @param units the value times ten to the type's scale, as an integer; null if there is no such
+ *     form
+ * @param mayOverflow whether a step of the units may exceed 64 bits, which makes them a REAL
+ * @param repeatable see {@link Operand#isRepeatable}
+ */
+record Calculation(
+    OperandType type,
+    String formula,
+    List<String> arguments,
+    String units,
+    boolean mayOverflow,
+    boolean repeatable) {
+
+  /** The target of the cast to units. It names the scale that the text relies on. */
+  static final String UNITS_TYPE = "LOCKSTEP_INTEGER_UNITS";
+
+  /** Fails with "integer overflow" in every SQLite. */
+  static final String OVERFLOW = "abs(-9223372036854775808)";
+
+  private static final int UNITS_SCALE_MAX = 12;
+  private static final int SCALE_MAX = 300;
+
+  /** Twice as many must stay below the limits of SQLite and of lockstep_number(). */
+  private static final int ARGUMENTS_MAX = 45;
+
+  private static final int FORMULA_CHARACTERS_MAX = 1500;
+
+  Calculation {
+    if (type.scale() < 0 || type.scale() > UNITS_SCALE_MAX) {
+      units = null;
+    } else {
+      mayOverflow |=
+          type.magnitude().movePointRight(type.scale()).compareTo(OperandType.LONG_MAGNITUDE) > 0;
+    }
+  }
+
+  /** The calculation that led to an operand, or one that begins with the operand. */
+  static Calculation of(Operand operand) {
+    Calculation before = operand.calculation();
+    if (before != null
+        && before.arguments.size() <= ARGUMENTS_MAX
+        && before.formula.length() <= FORMULA_CHARACTERS_MAX) {
+      return before;
+    } else if (operand.literal() instanceof Number number) {
+      return constant(number);
+    }
+    OperandType type = operand.type();
+    String letter =
+        switch (type.kind()) {
+          case BOOLEAN, INTEGER -> "i";
+          case DECIMAL -> type.scale() < 0 ? "q" : "d";
+          case REAL -> "f";
+          default -> "x";
+        };
+    return new Calculation(
+        type.isNumber() ? type : OperandType.ANY,
+        letter,
+        List.of(operand.sql()),
+        unitsOf(operand),
+        false,
+        operand.isRepeatable());
+  }
+
+  private static String unitsOf(Operand operand) {
+    OperandType type = operand.type();
+    if (type.isInteger()) {
+      return "(" + operand.sql() + ")";
+    } else if (!type.is(Kind.DECIMAL) || type.scale() < 0 || !isRepresentable(type)) {
+      return null;
+    }
+    String whole =
+        type.scale() == 0
+            ? operand.sql()
+            : "round((" + operand.sql() + ") * " + powerOfTen(type.scale()) + ")";
+    return "CAST(" + whole + " AS " + UNITS_TYPE + "(" + type.scale() + "))";
+  }
+
+  /** A Long or a BigDecimal. */
+  static Calculation constant(Number number) {
+    BigDecimal value =
+        number instanceof BigDecimal decimal ? decimal : BigDecimal.valueOf(number.longValue());
+    int bits = value.unscaledValue().bitLength();
+    OperandType type =
+        number instanceof Long
+            ? OperandType.integer(bits < Integer.SIZE ? Integer.SIZE : Long.SIZE, value.abs())
+            : OperandType.decimal(value.scale(), value.abs());
+    String point = type.is(Kind.DECIMAL) && value.scale() == 0 ? "." : "";
+    String units = bits < Long.SIZE ? value.unscaledValue().toString() : null;
+    return new Calculation(type, value.toPlainString() + point, List.of(), units, false, true);
+  }
+
+  /** The decimal of which an integer expression gives the units. */
+  static Calculation ofUnits(String units, int scale, boolean repeatable) {
+    String unit = scale == 0 ? "1." : BigDecimal.ONE.movePointLeft(scale).toPlainString();
+    OperandType type = OperandType.decimal(scale, OperandType.LONG_MAGNITUDE.movePointLeft(scale));
+    return new Calculation(type, "i " + unit + " *", List.of(units), units, true, repeatable);
+  }
+
+  /** Applies one of {@code + - * / %}. */
+  Calculation apply(String operator, Calculation right) {
+    OperandType result = resultType(operator, type, right.type);
+    String combined = null;
+    if (units != null && right.units != null && result.scale() >= 0) {
+      int scale = result.scale();
+      if (operator.equals("*")) {
+        combined = "(" + units + " * " + right.units + ")";
+      } else if (operator.equals("+") || operator.equals("-") || right.isNonZeroConstant()) {
+        combined = "(" + unitsAt(scale) + " " + operator + " " + right.unitsAt(scale) + ")";
+      }
+    }
+    return then(right, operator, result, combined);
+  }
+
+  private static OperandType resultType(String operator, OperandType left, OperandType right) {
+    if (left.is(Kind.REAL) || right.is(Kind.REAL)) {
+      return OperandType.REAL;
+    }
+    BigDecimal magnitude =
+        switch (operator) {
+          case "*" -> left.magnitude().multiply(right.magnitude());
+          case "+", "-" -> left.magnitude().add(right.magnitude());
+          default -> left.magnitude().max(right.magnitude());
+        };
+    if (left.isInteger() && right.isInteger()) {
+      return OperandType.integer(Math.max(left.size(), right.size()), magnitude);
+    } else if (!left.is(Kind.DECIMAL) && !right.is(Kind.DECIMAL)) {
+      return OperandType.ANY;
+    }
+    int scale =
+        operator.equals("*") ? left.scale() + right.scale() : Math.max(left.scale(), right.scale());
+    return operator.equals("/") || left.scale() < 0 || right.scale() < 0 || scale > SCALE_MAX
+        ? OperandType.NUMERIC
+        : OperandType.decimal(scale, magnitude);
+  }
+
+  /** Whether a division by this can neither fail nor overflow. */
+  boolean isNonZeroConstant() {
+    return arguments.isEmpty()
+        && !formula.contains(" ")
+        && !formula.equals("-1")
+        && type.magnitude().signum() != 0;
+  }
+
+  /** Applies {@code round} or {@code trunc} to a fixed number of digits. */
+  Calculation toScale(String step, long digits) {
+    if (digits < 0 || digits > SCALE_MAX) {
+      return then(constant(digits), step, OperandType.NUMERIC, null);
+    }
+    int scale = (int) digits;
+    String rounded = null;
+    if (units != null && scale >= type.scale()) {
+      rounded = unitsAt(scale);
+    } else if (units != null && step.equals("trunc")) {
+      rounded = "(" + units + " / " + powerOfTen(type.scale() - scale) + ")";
+    } else if (canRepeatUnits()) {
+      String half = "5" + "0".repeat(type.scale() - scale - 1);
+      rounded =
+          "((%1$s + CASE WHEN %1$s < 0 THEN -%2$s ELSE %2$s END) / %3$s)"
+              .formatted(units, half, powerOfTen(type.scale() - scale));
+    }
+    BigDecimal magnitude = type.magnitude().setScale(scale, RoundingMode.UP);
+    return then(constant(digits), step, OperandType.decimal(scale, magnitude), rounded);
+  }
+
+  /** Appends a step with two operands. */
+  Calculation then(Calculation right, String step, OperandType result, String resultUnits) {
+    return new Calculation(
+        result,
+        formula + " " + right.formula + " " + step,
+        Stream.concat(arguments.stream(), right.arguments.stream()).toList(),
+        resultUnits,
+        mayOverflow || right.mayOverflow,
+        repeatable && right.repeatable);
+  }
+
+  /** Appends a step with one operand. */
+  Calculation then(String step, OperandType result, String resultUnits) {
+    return new Calculation(
+        result, formula + " " + step, arguments, resultUnits, mayOverflow, repeatable);
+  }
+
+  /**
+   * Writes the calculation in its cheapest form.
+   *
+   * @param stored whether the text goes into the schema, where other programs should be able to
+   *     compute it. A result that is too large for units then fails instead of using the formula
+   */
+  Operand write(Expression node, boolean stored) {
+    OperandType result = type;
+    String sql = call();
+    if (units != null && !mayOverflow && isRepresentable(type)) {
+      sql = value();
+    } else if (canRepeatUnits()) {
+      String tooLarge = "typeof(" + units + ") = 'real'";
+      if (type.scale() > 0) {
+        tooLarge += " OR abs(" + units + ") >= " + powerOfTen(Decimals.DIGITS_MAX);
+      }
+      sql =
+          "CASE WHEN %s THEN %s ELSE %s END".formatted(tooLarge, stored ? OVERFLOW : sql, value());
+      result = stored ? bounded() : type;
+    }
+    result = type.isInteger() ? bounded() : result;
+    return new Operand(node, TypeMarker.around(sql, result), result, this, null, null);
+  }
+
+  private OperandType bounded() {
+    return type.withMagnitude(type.magnitude().min(representable(type.scale())));
+  }
+
+  private boolean canRepeatUnits() {
+    return units != null && repeatable && units.length() <= Operand.REPEATED_CHARACTERS_MAX;
+  }
+
+  private String call() {
+    return Stream.concat(Stream.of("'" + formula + "'"), arguments.stream())
+        .collect(Collectors.joining(", ", "lockstep_number(", ")"));
+  }
+
+  private String value() {
+    return type.scale() == 0 ? units : units + " / " + powerOfTen(type.scale()) + ".0";
+  }
+
+  private String unitsAt(int scale) {
+    return scale == type.scale()
+        ? units
+        : "(" + units + " * " + powerOfTen(scale - type.scale()) + ")";
+  }
+
+  /** Whether every value of a type can be turned into units and back without loss. */
+  private static boolean isRepresentable(OperandType type) {
+    return type.magnitude().compareTo(representable(type.scale())) <= 0;
+  }
+
+  private static BigDecimal representable(int scale) {
+    return scale == 0
+        ? OperandType.LONG_MAGNITUDE
+        : OperandType.largest(Decimals.DIGITS_MAX, scale);
+  }
+
+  private static String powerOfTen(int exponent) {
+    return "1" + "0".repeat(exponent);
+  }
+}

@@ -1,0 +1,193 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.OperandType.Kind;
+import dev.lockstep.sql.rewrite.RewriteContext.Destination;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.value.Coercion;
+import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.value.Decimals;
+import dev.lockstep.sql.value.InvalidValueException;
+import dev.lockstep.sql.value.ParameterCoercion.Use;
+import java.math.BigDecimal;
+import java.util.Objects;
+
+/** Converts operands to declared types, for assignments and casts. */
+final class CastRules {
+  private final RewriteContext context;
+
+  CastRules(RewriteContext context) {
+    this.context = context;
+  }
+
+  /**
+   * Converts a literal now, a parameter when it is bound, and anything else by a function. The
+   * first two stay bare, so that the plan and the locked key ranges stay the same.
+   */
+  String convert(Operand operand, ColumnType type, Use use, String column)
+      throws StatementException {
+    Object literal = operand.literal();
+    if (literal != null) {
+      try {
+        Object value = use.convert(literal, type, column);
+        return isSame(value, literal) ? operand.sql() : Coercion.literal(value);
+      } catch (InvalidValueException e) {
+        throw TypeErrors.invalid(e);
+      }
+    } else if (operand.is(Form.PARAMETER)
+        && context.convertParameter(operand.node().ungrouped(), type, use, column)) {
+      return operand.sql();
+    }
+    String arguments = operand.sql() + ", '" + type.sql() + "'";
+    return switch (use) {
+      case ASSIGN -> "lockstep_as(" + arguments + ", " + Coercion.literal(column) + ")";
+      case CAST -> "lockstep_cast(" + arguments + ")";
+      case COMPARE -> "lockstep_comparand(" + arguments + ")";
+    };
+  }
+
+  private static boolean isSame(Object value, Object literal) {
+    return value.equals(literal)
+        || (value instanceof Double real
+            && literal instanceof BigDecimal decimal
+            && decimal.precision() <= Decimals.DIGITS_MAX
+            && Decimals.nearestReal(decimal) == real);
+  }
+
+  /**
+   * The value that a column gets.
+   *
+   * @param checked whether the column's CHECK fails the statement for a number that is too large
+   */
+  Operand assign(Operand operand, ColumnType target, String column, boolean checked)
+      throws StatementException {
+    TypeErrors.refuseInterval(operand.type());
+    OperandType type = OperandType.of(target);
+    if (type.is(Kind.ANY) || operand.is(Kind.NULL)) {
+      return operand;
+    } else if (!isConvertible(operand.type(), type)) {
+      throw TypeErrors.mismatch(
+          operand, "a value of column " + column + " of type " + target.sql());
+    } else if (operand.literal() != null || operand.is(Form.PARAMETER)) {
+      return operand.with(convert(operand, target, Use.ASSIGN, column), type);
+    }
+    Operand value = approach(operand, type);
+    // A generated column cannot call our functions, so it leaves all it can to the CHECK.
+    boolean inTable = context.destination == Destination.TABLE;
+    if (fits(value.type(), type, type.isNumber() ? checked : inTable)
+        || (inTable && type.isNumber() && value.type().isUntyped())) {
+      return value.with(Objects.requireNonNullElse(value.constant(), value.sql()), type);
+    }
+    return value.with(convert(value, target, Use.ASSIGN, column), type);
+  }
+
+  Operand cast(Expression node, Operand operand) throws StatementException {
+    TypeErrors.refuseInterval(operand.type());
+    ColumnType target = ColumnType.of(node.name());
+    OperandType type = OperandType.of(target);
+    if (type.is(Kind.ANY)) {
+      return castToUnchecked(node, operand);
+    } else if (!isConvertible(operand.type(), type)) {
+      throw TypeErrors.mismatch(operand, target.sql());
+    } else if (operand.literal() != null || operand.is(Form.PARAMETER)) {
+      String constant = convert(operand, target, Use.CAST, null);
+      return new Operand(node, TypeMarker.around(constant, type), type, null, null, constant);
+    } else if (target.equals(ColumnType.NUMERIC) && operand.is(Kind.DECIMAL)) {
+      return operand.at(node, "(" + operand.sql() + ")");
+    } else if (target.equals(ColumnType.NUMERIC) && operand.type().isInteger()) {
+      return Calculation.of(operand).toScale("round", 0).write(node, context.isStored());
+    }
+    Operand value = approach(operand, type);
+    boolean fits = value.is(Kind.NULL) || fits(value.type(), type, false);
+    String sql = fits ? value.sql() : convert(value, target, Use.CAST, null);
+    return new Operand(node, TypeMarker.around(sql, type), type);
+  }
+
+  /** SQLite would make a number of every type that it does not know. */
+  private Operand castToUnchecked(Expression node, Operand operand) throws StatementException {
+    return switch (SqlNames.upper(node.name()).replaceFirst("(?s)\\s*\\(.*", "")) {
+      case "BLOB" -> context.keep(node, OperandType.ANY);
+      case "BYTEA", "BINARY", "VARBINARY", "LONGVARBINARY" -> {
+        if (operand.literal() instanceof String text && text.contains("\\")) {
+          throw Refusal.unsupported("bytes cannot be written with backslashes; write x'00ff'");
+        }
+        yield new Operand(node, "CAST(" + operand.sql() + " AS BLOB)", OperandType.ANY);
+      }
+      case "JSON", "JSONB" -> new Operand(node, "json(" + operand.sql() + ")", OperandType.TEXT);
+      default -> throw Refusal.unsupported("cannot cast to the type " + node.name());
+    };
+  }
+
+  private static boolean isConvertible(OperandType from, OperandType to) {
+    return from.isUntyped()
+        || to.is(Kind.TEXT)
+        || from.matches(to)
+        || (from.is(Kind.TIMESTAMP) && to.is(Kind.TIME));
+  }
+
+  /** Does the part of a conversion that depends on the operand's static type. */
+  private Operand approach(Operand operand, OperandType target) throws StatementException {
+    OperandType type = operand.type();
+    boolean rounds = target.is(Kind.INTEGER) || (target.is(Kind.DECIMAL) && target.scale() >= 0);
+    if (target.is(Kind.TEXT)) {
+      return toText(operand);
+    } else if (type.is(Kind.REAL) && target.is(Kind.INTEGER)) {
+      return Calculation.of(operand).then("nearest", type, null).write(operand.node(), false);
+    } else if (rounds
+        && (type.is(Kind.DECIMAL) || operand.calculation() != null)
+        && (type.scale() < 0 || type.scale() > target.scale())) {
+      return Calculation.of(operand)
+          .toScale("round", target.scale())
+          .write(operand.node(), context.isStored());
+    } else if (type.equals(OperandType.DATE) && target.is(Kind.TIMESTAMP)) {
+      return operand.marked("(" + operand.sql() + ") || ' 00:00:00'", target.withScale(0));
+    } else if (type.is(Kind.TIMESTAMP) && target.is(Kind.DATE)) {
+      return operand.marked("substr(" + operand.sql() + ", 1, 10)", target);
+    }
+    return target.is(Kind.INTEGER) ? operand : withoutOverflow(operand);
+  }
+
+  /** Whether all values of one type are values of another as they are. */
+  private static boolean fits(OperandType from, OperandType to, boolean sizeChecked) {
+    boolean small = sizeChecked || from.magnitude().compareTo(to.magnitude()) <= 0;
+    return switch (to.kind()) {
+      case INTEGER, DECIMAL ->
+          (from.isInteger() || from.is(Kind.DECIMAL))
+              && from.scale() >= 0
+              && (to.scale() < 0 || (from.scale() <= to.scale() && small));
+      case BOOLEAN -> from.is(Kind.BOOLEAN) || (from.is(Kind.INTEGER) && sizeChecked);
+      case REAL -> from.isNumber() || (from.is(Kind.ANY) && sizeChecked);
+      case TEXT ->
+          to.size() < 0
+              || sizeChecked
+              || (from.is(Kind.TEXT) && from.size() >= 0 && from.size() <= to.size());
+      default -> from.is(to.kind()) && from.scale() <= to.scale();
+    };
+  }
+
+  /** An operand in a form that SQLite turns into the same text as PostgreSQL. */
+  Operand toText(Operand operand) throws StatementException {
+    TypeErrors.refuseInterval(operand.type());
+    int scale = Math.max(0, operand.type().scale());
+    String sql = operand.sql();
+    return switch (operand.type().kind()) {
+      case DECIMAL -> operand.with("lockstep_digits(" + sql + ", " + scale + ")", OperandType.TEXT);
+      case BOOLEAN ->
+          operand.with(
+              "CASE " + sql + " WHEN 1 THEN 'true' WHEN 0 THEN 'false' END", OperandType.TEXT);
+      case TIME, TIMESTAMP ->
+          scale == 0 ? operand : operand.with("lockstep_time_text(" + sql + ")", OperandType.TEXT);
+      default -> withoutOverflow(operand);
+    };
+  }
+
+  /** Makes an integer expression fail where SQLite would go on with a rounded REAL. */
+  Operand withoutOverflow(Operand operand) {
+    return operand.type().mayOverflow()
+        ? Calculation.of(operand).write(operand.node(), true)
+        : operand;
+  }
+}

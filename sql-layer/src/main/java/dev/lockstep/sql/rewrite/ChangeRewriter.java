@@ -1,0 +1,111 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.RewriteContext.Destination;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.syntax.StatementTree.Assignment;
+import dev.lockstep.sql.types.CatalogTable;
+import dev.lockstep.sql.value.ColumnType;
+import java.sql.SQLException;
+import java.util.List;
+
+/** Rewrites one INSERT, UPDATE or DELETE, and converts the values to their columns' types. */
+final class ChangeRewriter {
+  private final RewriteContext context;
+  private final SchemaTypes schema;
+  private final SelectRewriter queries;
+  private final ExpressionRewriter expressions;
+  private final StatementTree.Target target;
+  private final CatalogTable table;
+  private final Relation columns;
+  private final NameScope outer;
+
+  ChangeRewriter(
+      RewriteContext context, SchemaTypes schema, StatementTree.Target target, NameScope scope)
+      throws StatementException, SQLException {
+    this.context = context;
+    this.schema = schema;
+    this.queries = new SelectRewriter(context, schema);
+    this.expressions = queries.expressions;
+    this.target = target;
+    this.table = schema.table(target.table());
+    this.columns = queries.table(target.table());
+    this.outer = queries.with(target.with(), scope);
+  }
+
+  /** Returns the columns of RETURNING. */
+  Relation insert(StatementTree.Insert insert) throws StatementException, SQLException {
+    List<String> names =
+        insert.columns().isEmpty()
+            ? table.insertable().stream().map(CatalogTable.Column::name).toList()
+            : insert.columns();
+    QueryTree rows = insert.rows();
+    if (rows != null && rows.isValues()) {
+      NameScope scope = queries.with(rows.with(), outer);
+      for (QueryTree.Select row : rows.selects()) {
+        List<Expression> values = row.outputs().stream().map(QueryTree.Output::expression).toList();
+        assign(names, RowOperand.of(expressions.rewriteAll(values, scope)));
+      }
+    } else if (rows != null) {
+      assign(names, RowOperand.ofQuery(rows, queries.query(rows, outer)));
+    }
+    for (StatementTree.Upsert upsert : insert.upserts()) {
+      upsert(upsert);
+    }
+    return queries.returning(insert.returning(), scopeOfTable(target.table()));
+  }
+
+  private void upsert(StatementTree.Upsert upsert) throws StatementException, SQLException {
+    NameScope scope = scopeOfTable(target.alias());
+    // SQLite finds the index only if its expressions are written in the same way.
+    Destination destination = context.destination;
+    context.destination = Destination.TABLE;
+    expressions.rewriteAll(upsert.index(), scope);
+    context.destination = destination;
+    scope.addQualified("excluded", columns);
+    set(upsert.assignments(), scope);
+    expressions.rewriteAll(upsert.clauses(), scope);
+  }
+
+  /** Returns the columns of RETURNING. */
+  Relation update(StatementTree.Update update) throws StatementException, SQLException {
+    NameScope joined = new NameScope(outer);
+    List<Expression> conditions = queries.from(update.from(), joined, outer);
+    joined.add(target.alias(), columns, List.of());
+    expressions.rewriteAll(conditions, joined);
+    set(update.assignments(), joined);
+    expressions.rewriteAll(update.clauses(), joined);
+    return queries.returning(update.returning(), scopeOfTable(target.table()));
+  }
+
+  private NameScope scopeOfTable(String alias) {
+    NameScope scope = new NameScope(outer);
+    scope.add(alias, columns, List.of());
+    return scope;
+  }
+
+  private void set(List<Assignment> assignments, NameScope scope)
+      throws StatementException, SQLException {
+    for (Assignment assignment : assignments) {
+      RowOperand values =
+          assignment.columns().size() == 1
+              ? RowOperand.of(List.of(expressions.rewrite(assignment.value(), scope)))
+              : expressions.row(assignment.value(), scope);
+      assign(assignment.columns(), values);
+    }
+  }
+
+  private void assign(List<String> names, RowOperand row) throws StatementException, SQLException {
+    // OR IGNORE skips a row that fails a CHECK, and triggers inherit it from their statement.
+    boolean checked =
+        !target.orIgnore() && context.destination != Destination.TRIGGER && table.view() == null;
+    for (int i = 0; i < Math.min(names.size(), row.width()); i++) {
+      ColumnType type = schema.targetType(table, names.get(i));
+      String label = table.name() + "." + names.get(i);
+      row.set(i, expressions.casts.assign(row.get(i), type, label, checked));
+    }
+    row.write(context);
+  }
+}

@@ -1,0 +1,84 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.QueryTree;
+import java.sql.SQLException;
+
+/**
+ * The columns of a common table expression. They are worked out at the first use, because the
+ * tables of one WITH clause may refer to each other in any order.
+ */
+final class CommonTableType {
+  private final QueryTree.CommonTable table;
+  private final NameScope scope;
+  private boolean started;
+  private Relation firstSelect;
+  private Relation assumed;
+  private Relation result;
+
+  CommonTableType(QueryTree.CommonTable table, NameScope scope) {
+    this.table = table;
+    this.scope = scope;
+  }
+
+  Relation relation(SelectRewriter queries) throws StatementException, SQLException {
+    if (result != null) {
+      return result;
+    } else if (started) {
+      return assumeForRecursion();
+    }
+    started = true;
+    result =
+        queries
+            .query(table.query(), scope, first -> firstSelect = first.renamed(table.columns()))
+            .renamed(table.columns());
+    if (assumed != null) {
+      checkAssumption();
+    }
+    return result;
+  }
+
+  /** The recursive part sees the kinds of the first SELECT, but its values may grow. */
+  private Relation assumeForRecursion() throws StatementException {
+    if (firstSelect == null) {
+      throw Refusal.of("42P19", "circular reference: " + table.name());
+    }
+    assumed =
+        new Relation(
+            firstSelect.columns().stream().map(each -> each.withType(grown(each.type()))).toList(),
+            firstSelect.complete());
+    return assumed;
+  }
+
+  private static OperandType grown(OperandType type) {
+    return switch (type.kind()) {
+      case NULL -> OperandType.ANY;
+      case BOOLEAN, DATE -> type;
+      case INTEGER -> type.withMagnitude(OperandType.LONG_MAGNITUDE);
+      case TIME, TIMESTAMP -> type.withScale(Math.max(type.scale(), OperandType.TIME.scale()));
+      default -> OperandType.of(type.kind());
+    };
+  }
+
+  private void checkAssumption() throws StatementException {
+    for (int i = 0; i < assumed.columns().size(); i++) {
+      OperandType first = assumed.type(i);
+      OperandType all = result.type(i);
+      boolean holds =
+          first.isUntyped()
+              ? !all.is(OperandType.Kind.DECIMAL) && !all.isInterval()
+              : all.isUntyped() || all.is(first.kind());
+      if (!holds) {
+        throw Refusal.of(
+            "42804",
+            "column %s of the recursive query %s begins as %s but becomes %s; cast its first value"
+                .formatted(
+                    assumed.columns().get(i).name(),
+                    table.name(),
+                    first.description(),
+                    all.description()));
+      }
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.OperandType.Kind;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.value.Decimals;
+import dev.lockstep.sql.value.ParameterCoercion.Use;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Brings operands to one type without rounding them: the sides of a comparison, and the
+ * alternatives of CASE, UNION and {@code coalesce}.
+ */
+final class ComparisonRules {
+  private final RewriteContext context;
+  private final CastRules casts;
+
+  ComparisonRules(RewriteContext context, CastRules casts) {
+    this.context = context;
+    this.casts = casts;
+  }
+
+  /**
+   * Converts the operands of a comparison of the first with the others, in the text too. A column
+   * stays as it is where that is possible, so that its index is used.
+   */
+  List<Operand> compare(String operator, List<Operand> operands) throws StatementException {
+    Operand anchor = anchor(operands);
+    if (anchor.is(Kind.PERIOD)) {
+      TypeErrors.refuseInterval(anchor.type());
+    } else if (anchor.adapts() || anchor.is(Kind.ANY) || anchor.is(Kind.NULL)) {
+      return operands;
+    }
+    List<Operand> converted = new ArrayList<>();
+    for (Operand operand : operands) {
+      if (!isCompatible(operand, anchor.type())) {
+        throw TypeErrors.noOperator(anchor, operator, operand);
+      }
+      // Dates in a TEXT column have no fixed spelling, and a function would hide its index.
+      boolean stays = operand.is(Kind.TEXT) && operand.column() != null;
+      converted.add(stays ? operand : context.put(adapt(operand, anchor.type(), anchor.column())));
+    }
+    return converted;
+  }
+
+  /** The operand whose type the others take. */
+  private static Operand anchor(List<Operand> operands) {
+    Operand first = operands.get(0);
+    if (!first.type().isUntyped() && (first.column() != null || operands.size() > 2)) {
+      return first;
+    }
+    return Collections.max(
+        operands,
+        Comparator.comparing((Operand operand) -> !operand.adapts())
+            .thenComparing(operand -> !operand.type().isUntyped())
+            .thenComparing(operand -> operand.column() != null && operands.size() == 2)
+            .thenComparing(operand -> operand.type().kind()));
+  }
+
+  /** A computed text may spell a date, because SQLite's date functions return texts. */
+  private static boolean isCompatible(Operand operand, OperandType type) {
+    if (type.isInterval()) {
+      return operand.is(type.kind()) || operand.is(Kind.NULL);
+    }
+    return operand.adapts()
+        || operand.type().matches(type)
+        || (operand.type().isUntyped() && !(operand.is(Kind.TEXT) && type.isNumber()));
+  }
+
+  private Operand adapt(Operand operand, OperandType type, String column)
+      throws StatementException {
+    if (operand.is(Kind.TIMESTAMP) && type.is(Kind.DATE)) {
+      // The text of any later moment sorts between the texts of two dates.
+      return operand.marked("replace(" + operand.sql() + ", ' 00:00:00', '')", type);
+    } else if (operand.type().equals(OperandType.DATE) && type.is(Kind.TIMESTAMP)) {
+      return operand.marked("(" + operand.sql() + ") || ' 00:00:00'", type);
+    } else if (operand.constant() != null && operand.is(type.kind()) && column != null) {
+      return operand.with(operand.constant(), type);
+    }
+    boolean spelled = type.isMoment() || type.is(Kind.UUID);
+    boolean longLiteral =
+        operand.literal() instanceof BigDecimal decimal
+            && decimal.precision() > Decimals.DIGITS_MAX
+            && column != null;
+    if (operand.adapts()
+        || longLiteral
+        || (spelled && !operand.is(type.kind()) && !operand.is(Kind.NULL))) {
+      // PostgreSQL reads a literal as a date, and ignores its time of day.
+      Use use = type.is(Kind.DATE) && operand.is(Form.STRING) ? Use.CAST : Use.COMPARE;
+      return operand.with(casts.convert(operand, type.toColumnType(), use, column), type);
+    }
+    return operand;
+  }
+
+  /** Converts alternative values to their common type, in the text too, and returns the type. */
+  OperandType unify(List<Operand> alternatives) throws StatementException {
+    OperandType common = commonType(alternatives);
+    if (common.isUntyped()) {
+      return common;
+    }
+    OperandType result = common;
+    for (Operand operand : alternatives) {
+      if (!isCompatible(operand, common)) {
+        throw TypeErrors.mismatch(operand, "an alternative to " + common.description());
+      }
+      Operand converted = context.put(adapt(operand, common, null));
+      if (operand.node() == null && !converted.sql().equals(operand.sql())) {
+        throw TypeErrors.mismatch(
+            operand, common.description() + " here; name and cast the column");
+      }
+      if (operand.is(Kind.ANY) || operand.is(Kind.TEXT)) {
+        result = withUnknownValue(result, operand);
+      }
+    }
+    return result;
+  }
+
+  private static OperandType commonType(List<Operand> alternatives) {
+    OperandType common = OperandType.NULL;
+    for (Operand operand : alternatives) {
+      OperandType type = operand.type();
+      if (common.matches(type)) {
+        common = common.or(type);
+      } else if (common.is(Kind.NULL) || (common.isUntyped() && !type.isUntyped())) {
+        common = type;
+      } else if (common.isUntyped() && !type.is(Kind.NULL)) {
+        common = OperandType.ANY;
+      }
+    }
+    return common;
+  }
+
+  /** What is still known of a type after a value of unknown size and scale has joined it. */
+  private static OperandType withUnknownValue(OperandType type, Operand value) {
+    return switch (type.kind()) {
+      case BOOLEAN -> value.adapts() ? type : OperandType.ANY;
+      case INTEGER -> OperandType.ANY;
+      case DECIMAL -> OperandType.NUMERIC;
+      case DATE -> value.is(Form.STRING) ? type : type.withScale(OperandType.TIMESTAMP.scale());
+      case TIME, TIMESTAMP -> type.withScale(Math.max(type.scale(), OperandType.TIMESTAMP.scale()));
+      default -> type;
+    };
+  }
+}

@@ -1,0 +1,246 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.OperandType.Kind;
+import dev.lockstep.sql.rewrite.RewriteContext.Destination;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Walks an expression from the leaves up, and hands each node to the rules for its form. */
+final class ExpressionRewriter {
+  final CastRules casts;
+  final ComparisonRules comparisons;
+  private final RewriteContext context;
+  private final SelectRewriter queries;
+  private final NumberRules numbers;
+  private final DateTimeRules dates;
+  private final CallRules calls;
+
+  ExpressionRewriter(RewriteContext context, SelectRewriter queries) {
+    this.context = context;
+    this.queries = queries;
+    casts = new CastRules(context);
+    comparisons = new ComparisonRules(context, casts);
+    numbers = new NumberRules(context);
+    dates = new DateTimeRules(context, casts);
+    calls = new CallRules(context, casts, comparisons, numbers, dates);
+  }
+
+  List<Operand> rewriteAll(List<Expression> nodes, NameScope scope)
+      throws StatementException, SQLException {
+    List<Operand> operands = new ArrayList<>();
+    for (Expression node : nodes) {
+      operands.add(rewrite(node, scope));
+    }
+    return operands;
+  }
+
+  /** Rewrites an expression in the text, and returns it with its type. */
+  Operand rewrite(Expression node, NameScope scope) throws StatementException, SQLException {
+    OperandType marked = node.form() == Form.CAST ? TypeMarker.read(node.name()) : null;
+    if (marked != null) {
+      checkRewritten(node, scope);
+      return context.keep(node, marked);
+    } else if (node.form() == Form.COMPARISON) {
+      return comparison(node, scope);
+    }
+    List<Operand> operands = rewriteAll(node.operands(), scope);
+    rewriteAll(node.clauses(), scope);
+    return context.put(apply(node, operands, scope));
+  }
+
+  private Operand apply(Expression node, List<Operand> operands, NameScope scope)
+      throws StatementException, SQLException {
+    return switch (node.form()) {
+      case NULL -> context.keep(node, OperandType.NULL);
+      case NUMBER -> numbers.literal(node);
+      case STRING -> context.keep(node, OperandType.TEXT);
+      case BLOB, JSON_PATH, ROW, STAR -> context.keep(node, OperandType.ANY);
+      case PARAMETER -> {
+        context.noteParameter(node);
+        yield context.keep(node, OperandType.ANY);
+      }
+      case NOW -> {
+        String function = SqlNames.lower(node.name().substring("CURRENT_".length()));
+        yield context.keep(node, DateTimeRules.typeOfSqliteFunction(function, List.of()));
+      }
+      case COLUMN -> column(node, scope);
+      case GROUP -> operands.get(0).at(node, context.text.current(node.span()));
+      case COLLATE -> context.keep(node, operands.get(0).type());
+      case SIGN -> sign(node, operands.get(0));
+      case ARITHMETIC -> arithmetic(node, operands.get(0), operands.get(1));
+      case BITWISE -> bitwise(node, operands);
+      case CONCATENATION -> concatenation(node, operands);
+      case LIKE -> LikeRules.like(node, toTexts(operands));
+      case PREDICATE, COMPARISON -> context.keep(node, OperandType.BOOLEAN);
+      case SEARCHED_CASE -> context.keep(node, comparisons.unify(CallRules.results(operands)));
+      case SIMPLE_CASE -> simpleCase(node, operands);
+      case CAST ->
+          SqlNames.same("INTERVAL", node.name())
+              ? dates.interval(node, operands.get(0))
+              : casts.cast(node, operands.get(0));
+      case CALL -> calls.call(node, operands);
+      case WINDOW -> window(node, operands);
+      case SUBQUERY, EXISTS -> {
+        OperandType first = queries.query(node.query(), scope).type(0);
+        yield context.keep(node, node.form() == Form.EXISTS ? OperandType.BOOLEAN : first);
+      }
+    };
+  }
+
+  private Operand column(Expression node, NameScope scope) throws StatementException {
+    String sql = context.text.original(node.span());
+    Relation.Column column = scope.resolve(node.qualifier(), node.name());
+    if (column == null && (SqlNames.same(sql, "true") || SqlNames.same(sql, "false"))) {
+      return new Operand(node, sql, OperandType.BOOLEAN);
+    }
+    boolean mayPassForText = node.qualifier() == null && sql.startsWith("\"");
+    if (column == null) {
+      String advice = mayPassForText ? "; a text needs single quotes" : "";
+      throw Refusal.of(Refusal.NO_SUCH_COLUMN, "no such column: " + sql + advice);
+    } else if (mayPassForText && context.destination != Destination.TABLE) {
+      // In backticks SQLite checks the name too, also against tables whose columns we do not know.
+      sql = "`" + node.name().replace("`", "``") + "`";
+    }
+    return new Operand(node, sql, column.type(), null, column.label(), null);
+  }
+
+  /** Resolves the names inside a {@link TypeMarker}, and checks that their scales still hold. */
+  private void checkRewritten(Expression node, NameScope scope)
+      throws StatementException, SQLException {
+    if (node.form() == Form.COLUMN || node.form() == Form.PARAMETER || node.query() != null) {
+      rewrite(node, scope);
+    } else if (node.form() == Form.CAST && node.name().startsWith(Calculation.UNITS_TYPE)) {
+      checkUnits(node, scope);
+    }
+    for (List<Expression> children : List.of(node.operands(), node.clauses())) {
+      for (Expression child : children) {
+        checkRewritten(child, scope);
+      }
+    }
+  }
+
+  private void checkUnits(Expression cast, NameScope scope) throws StatementException {
+    Expression value = cast.operand(0);
+    while (!value.operands().isEmpty()
+        && (value.isCallOf("round") || value.name().equals("*") || value.form() == Form.GROUP)) {
+      value = value.operand(0);
+    }
+    if (value.form() == Form.COLUMN) {
+      Operand column = column(value, scope);
+      if (!cast.name().endsWith("(" + column.type().scale() + ")")) {
+        throw Refusal.of(
+            "2BP01",
+            "a stored expression was written for another scale of "
+                + column.column()
+                + "; drop its view, trigger, index or constraint, and create it again");
+      }
+    }
+  }
+
+  private Operand sign(Expression node, Operand operand) throws StatementException {
+    if (node.name().equals("+")) {
+      return context.keep(node, operand.type());
+    }
+    return operand.type().isInterval()
+        ? dates.negate(node, operand)
+        : numbers.changeSign(node, "negate", operand);
+  }
+
+  private Operand arithmetic(Expression node, Operand left, Operand right)
+      throws StatementException {
+    if (node.operands().stream().anyMatch(side -> side.form() == Form.CONCATENATION)) {
+      throw Refusal.unsupported(
+          "SQLite computes || before " + node.name() + ", and PostgreSQL after; add parentheses");
+    }
+    return DateTimeRules.isTemporal(left) || DateTimeRules.isTemporal(right)
+        ? dates.arithmetic(node, left, right)
+        : numbers.arithmetic(node, node.name(), left, right);
+  }
+
+  private Operand bitwise(Expression node, List<Operand> operands) throws StatementException {
+    for (Operand operand : operands) {
+      if (DateTimeRules.isTemporal(operand) || operand.type().scale() > 0) {
+        throw TypeErrors.noFunction(node.name(), operand);
+      }
+    }
+    return context.keep(node, OperandType.INTEGER.withMagnitude(OperandType.LONG_MAGNITUDE));
+  }
+
+  private Operand concatenation(Expression node, List<Operand> operands) throws StatementException {
+    List<Operand> texts = toTexts(operands);
+    return LikeRules.isIlikeMarker(node)
+        ? new Operand(node, texts.get(1).sql(), OperandType.TEXT)
+        : context.keep(node, OperandType.TEXT);
+  }
+
+  private List<Operand> toTexts(List<Operand> operands) throws StatementException {
+    List<Operand> texts = new ArrayList<>();
+    for (Operand operand : operands) {
+      texts.add(context.put(casts.toText(operand)));
+    }
+    return texts;
+  }
+
+  private Operand simpleCase(Expression node, List<Operand> operands) throws StatementException {
+    List<Operand> compared = new ArrayList<>(operands.subList(0, 1));
+    for (int when = 1; when < operands.size() - 1; when += 2) {
+      compared.add(operands.get(when));
+    }
+    comparisons.compare("=", compared);
+    return context.keep(
+        node, comparisons.unify(CallRules.results(operands.subList(1, operands.size()))));
+  }
+
+  private Operand window(Expression node, List<Operand> keys) throws StatementException {
+    if (node.name().equals("RANGE") && !keys.isEmpty()) {
+      Operand key = keys.get(keys.size() - 1);
+      if (DateTimeRules.isTemporal(key) || (key.is(Kind.DECIMAL) && key.type().scale() != 0)) {
+        throw Refusal.unsupported(
+            "RANGE with an offset cannot be ordered by a "
+                + key.type().description()
+                + "; order by whole days, seconds or cents");
+      }
+    }
+    return context.keep(node, OperandType.ANY);
+  }
+
+  /** Compares rows column by column. A single value is a row of one column. */
+  private Operand comparison(Expression node, NameScope scope)
+      throws StatementException, SQLException {
+    List<RowOperand> rows = new ArrayList<>();
+    for (Expression side : node.operands()) {
+      rows.add(row(side, scope));
+    }
+    int width = rows.stream().mapToInt(RowOperand::width).min().orElse(0);
+    for (int i = 0; i < width; i++) {
+      List<Operand> column = new ArrayList<>();
+      for (RowOperand row : rows) {
+        column.add(row.get(i));
+      }
+      List<Operand> converted = comparisons.compare(node.name(), column);
+      for (int side = 0; side < rows.size(); side++) {
+        rows.get(side).set(i, converted.get(side));
+      }
+    }
+    for (RowOperand row : rows) {
+      row.write(context);
+    }
+    return context.keep(node, OperandType.BOOLEAN);
+  }
+
+  /** Rewrites an expression that may have several columns. */
+  RowOperand row(Expression node, NameScope scope) throws StatementException, SQLException {
+    Expression inner = node.ungrouped();
+    return switch (inner.form()) {
+      case SUBQUERY -> RowOperand.ofQuery(inner.query(), queries.query(inner.query(), scope));
+      case ROW -> RowOperand.of(rewriteAll(inner.operands(), scope));
+      default -> RowOperand.of(List.of(rewrite(node, scope)));
+    };
+  }
+}

@@ -1,0 +1,61 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.compute.LikePattern;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.StandardSyntax;
+import dev.lockstep.sql.value.Coercion;
+import dev.lockstep.sql.value.InvalidValueException;
+import java.util.List;
+
+/** Rewrites LIKE and ILIKE to GLOB, because SQLite's LIKE ignores the case of exactly A to Z. */
+final class LikeRules {
+  private LikeRules() {}
+
+  /** Whether a node is the {@code lockstep_ilike() || x} with which a pattern of ILIKE begins. */
+  static boolean isIlikeMarker(Expression node) {
+    return node.form() == Form.CONCATENATION
+        && node.operand(0).isCallOf(StandardSyntax.ILIKE_MARKER);
+  }
+
+  /**
+   * Rewrites the operator.
+   *
+   * @param operands the text, the pattern, and perhaps the escape character
+   */
+  static Operand like(Expression node, List<Operand> operands) throws StatementException {
+    boolean ignoresCase = beginsWithMarker(node.operand(1));
+    Operand pattern = operands.get(1);
+    Operand escape = operands.size() > 2 ? operands.get(2) : null;
+    String glob;
+    if (pattern.literal() instanceof String text && (escape == null || escape.is(Form.STRING))) {
+      glob = literal(text, escape == null ? LikePattern.DEFAULT_ESCAPE : (String) escape.literal());
+    } else {
+      String character =
+          escape == null ? Coercion.literal(LikePattern.DEFAULT_ESCAPE) : escape.sql();
+      glob = "lockstep_glob(" + pattern.sql() + ", " + character + ")";
+    }
+    String template = ignoresCase ? "lockstep_lower(%s) %s lockstep_lower(%s)" : "%s %s %s";
+    String operator = node.name().replace("LIKE", "GLOB");
+    return new Operand(
+        node, template.formatted(operands.get(0).sql(), operator, glob), OperandType.BOOLEAN);
+  }
+
+  private static boolean beginsWithMarker(Expression pattern) {
+    return switch (pattern.form()) {
+      case GROUP, CONCATENATION, JSON_PATH ->
+          isIlikeMarker(pattern) || beginsWithMarker(pattern.operand(0));
+      default -> false;
+    };
+  }
+
+  /** A literal pattern lets SQLite search its prefix in an index. */
+  private static String literal(String pattern, String escape) throws StatementException {
+    try {
+      return Coercion.literal(LikePattern.toGlob(pattern, escape));
+    } catch (InvalidValueException e) {
+      throw TypeErrors.invalid(e);
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.rewrite.Relation.Column;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The names that an expression can use: those of its own query, then those of the queries around.
+ */
+final class NameScope {
+  private static final Set<String> ROWID = Set.of("rowid", "oid", "_rowid_");
+
+  private record Entry(String alias, Relation relation) {}
+
+  private final NameScope outer;
+  private final List<Entry> entries = new ArrayList<>();
+  private final Map<String, CommonTableType> commonTables = new HashMap<>();
+
+  /** The columns that need no qualifier. A column of USING is there once. */
+  private final List<Column> columns = new ArrayList<>();
+
+  private Relation aliases = Relation.UNKNOWN;
+  private boolean complete = true;
+
+  /**
+   * @param outer null for a statement
+   */
+  NameScope(NameScope outer) {
+    this.outer = outer;
+  }
+
+  /** Adds an entry of FROM, without the columns that USING merges with earlier ones. */
+  void add(String alias, Relation relation, List<String> merged) {
+    addQualified(alias, relation);
+    complete &= relation.complete();
+    for (Column column : relation.columns()) {
+      if (merged.stream().noneMatch(name -> SqlNames.same(name, column.name()))) {
+        columns.add(column);
+      }
+    }
+  }
+
+  /** Adds a row whose columns need the qualifier, such as {@code new} or {@code excluded}. */
+  void addQualified(String alias, Relation relation) {
+    entries.add(new Entry(alias, relation));
+  }
+
+  /** Makes the tables inside a parenthesized join visible. */
+  void addQualified(NameScope nested) {
+    entries.addAll(nested.entries);
+  }
+
+  void retype(Column column, OperandType type) {
+    columns.set(columns.indexOf(column), column.withType(type));
+  }
+
+  /** Makes the query's results visible, for the clauses behind its list of results. */
+  void setAliases(Relation results) {
+    aliases = results;
+  }
+
+  void addCommonTable(String name, CommonTableType table) {
+    commonTables.put(SqlNames.lower(name), table);
+  }
+
+  /** Null if no WITH clause defines the name. */
+  CommonTableType commonTable(String name) {
+    CommonTableType table = commonTables.get(SqlNames.lower(name));
+    return table != null || outer == null ? table : outer.commonTable(name);
+  }
+
+  /** The columns of one entry of FROM, or of all entries if the qualifier is null. */
+  Relation relation(String qualifier) {
+    if (qualifier == null) {
+      return new Relation(columns, complete);
+    }
+    List<Column> found = new ArrayList<>();
+    boolean known = true;
+    for (Entry entry : entries) {
+      if (SqlNames.same(qualifier, entry.alias())) {
+        found.addAll(entry.relation().columns());
+        known &= entry.relation().complete();
+      }
+    }
+    return new Relation(found, known);
+  }
+
+  /** Looks a name up in SQLite's order; null if there is no such column. */
+  Column resolve(String qualifier, String name) {
+    Relation relation = relation(qualifier);
+    Column column = relation.column(name);
+    if (column == null && !relation.columns().isEmpty() && ROWID.contains(SqlNames.lower(name))) {
+      column = new Column(name, OperandType.BIGINT);
+    }
+    if (column == null && qualifier == null) {
+      column = aliases.column(name);
+    }
+    if (column == null && outer != null) {
+      column = outer.resolve(qualifier, name);
+    }
+    return column == null && !relation.complete() ? new Column(name, OperandType.ANY) : column;
+  }
+}

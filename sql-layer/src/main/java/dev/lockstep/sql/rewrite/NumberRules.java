@@ -1,0 +1,197 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.OperandType.Kind;
+import dev.lockstep.sql.rewrite.RewriteContext.Destination;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.text.SqlNames;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+
+/** Rewrites the operators, functions and aggregates of numbers. */
+final class NumberRules {
+  private final RewriteContext context;
+
+  NumberRules(RewriteContext context) {
+    this.context = context;
+  }
+
+  Operand literal(Expression node) {
+    if (Operand.parseNumber(node.name()) instanceof Number number) {
+      return context.keep(node, Calculation.constant(number).type());
+    }
+    boolean hexadecimal = SqlNames.lower(node.name()).contains("x");
+    return context.keep(node, hexadecimal ? OperandType.BIGINT : OperandType.REAL);
+  }
+
+  Operand arithmetic(Expression node, String operator, Operand left, Operand right)
+      throws StatementException {
+    if (!mayBeNumber(left) || !mayBeNumber(right)) {
+      throw TypeErrors.noOperator(left, operator, right);
+    } else if (left.is(Kind.NULL) || right.is(Kind.NULL)) {
+      return context.keep(node, OperandType.NULL);
+    }
+    Calculation second = Calculation.of(right);
+    Calculation result = Calculation.of(left).apply(operator, second);
+    OperandType type = result.type();
+    boolean divides = operator.equals("/") || operator.equals("%");
+    boolean cannotFail = !divides || second.isNonZeroConstant() || isNullIfZero(right);
+    if (cannotFail && node.form() == Expression.Form.ARITHMETIC) {
+      if (type.is(Kind.INTEGER) || (type.is(Kind.REAL) && !divides) || staysDynamic(type)) {
+        return context.keep(node, type);
+      } else if (type.is(Kind.REAL) && operator.equals("/")) {
+        // Both values may be integers, as in coalesce(weight, 1) / 2.
+        String sql = "CAST(" + left.sql() + " AS REAL) / " + right.sql();
+        return new Operand(node, TypeMarker.around(sql, type), type);
+      }
+    }
+    return write(node, result);
+  }
+
+  /** A table's definition cannot call our functions, and has no parameters that need them. */
+  private boolean staysDynamic(OperandType type) {
+    return type.is(Kind.ANY) && context.destination == Destination.TABLE;
+  }
+
+  private static boolean isNullIfZero(Operand divisor) {
+    Expression node = divisor.node().ungrouped();
+    return node.isCallOf("nullif")
+        && node.operands().size() == 2
+        && node.operand(1).form() == Expression.Form.NUMBER
+        && node.operand(1).name().equals("0");
+  }
+
+  /** The minus sign or {@code abs}; the step is {@code negate} or {@code abs}. */
+  Operand changeSign(Expression node, String step, Operand operand) throws StatementException {
+    requireNumber(node, operand);
+    OperandType type = operand.type();
+    boolean negates = step.equals("negate");
+    if (operand.calculation() == null && type.isInteger()) {
+      BigDecimal magnitude = type.magnitude().add(negates ? BigDecimal.ONE : BigDecimal.ZERO);
+      return context.keep(node, OperandType.integer(type.size(), magnitude));
+    } else if (operand.calculation() == null && (type.isNumber() || staysDynamic(type))) {
+      return context.keep(node, type);
+    }
+    Calculation value = Calculation.of(operand);
+    String units = value.units() == null ? null : (negates ? "(- " : "abs(") + value.units() + ")";
+    return write(node, value.then(step, value.type(), units));
+  }
+
+  /** {@code floor} or {@code ceil}. As in PostgreSQL, an integer gives a floating-point number. */
+  Operand toWhole(Expression node, String step, Operand operand) throws StatementException {
+    requireNumber(node, operand);
+    OperandType type =
+        operand.is(Kind.DECIMAL)
+            ? OperandType.decimal(0, operand.type().magnitude().setScale(0, RoundingMode.UP))
+            : OperandType.REAL;
+    Calculation value = operand.calculation();
+    return value == null || value.units() != null
+        ? context.keep(node, type)
+        : write(node, value.then(step, type, null));
+  }
+
+  /** {@code round} or {@code trunc}, with one or two arguments. */
+  Operand toScale(Expression node, String step, List<Operand> arguments) throws StatementException {
+    Operand operand = arguments.get(0);
+    requireNumber(node, operand);
+    Calculation value = Calculation.of(operand);
+    boolean rounds = step.equals("round");
+    boolean toWhole = arguments.size() == 1;
+    if (operand.is(Kind.REAL) && rounds && toWhole) {
+      return write(node, value.then("nearest", OperandType.REAL, null));
+    } else if ((operand.type().isInteger() && toWhole)
+        || ((operand.is(Kind.REAL) || staysDynamic(operand.type())) && (rounds || toWhole))) {
+      return new Operand(node, context.renamed(node, step), OperandType.REAL);
+    } else if (toWhole) {
+      return write(node, value.toScale(step, 0));
+    } else if (arguments.get(1).literal() instanceof Long digits) {
+      return write(node, value.toScale(step, digits));
+    }
+    return write(
+        node, value.then(Calculation.of(arguments.get(1)), step, OperandType.NUMERIC, null));
+  }
+
+  /** Powers, roots and logarithms are decimals of 15 digits if their arguments are decimals. */
+  Operand transcendental(Expression node, List<Operand> arguments) throws StatementException {
+    for (Operand argument : arguments) {
+      requireNumber(node, argument);
+    }
+    boolean decimal =
+        arguments.stream().anyMatch(argument -> argument.is(Kind.DECIMAL))
+            && arguments.stream().noneMatch(argument -> argument.is(Kind.REAL));
+    return decimal
+        ? write(node, Calculation.of(context.keep(node, OperandType.NUMERIC)))
+        : context.keep(node, OperandType.REAL);
+  }
+
+  Operand sum(Expression node, Operand term) throws StatementException {
+    OperandType type = term.type();
+    if (type.is(Kind.REAL) || type.is(Kind.DURATION)) {
+      return context.keep(node, OperandType.of(type.kind()));
+    } else if (type.isInteger()) {
+      // SQLite's sum fails when it overflows. In PostgreSQL, a sum of BIGINT is a decimal.
+      OperandType sum =
+          type.size() == Long.SIZE
+              ? OperandType.decimal(0, OperandType.LONG_MAGNITUDE)
+              : OperandType.BIGINT;
+      if (!type.mayOverflow()) {
+        return context.keep(node, sum);
+      } else if (sum.isInteger()) {
+        return context.keep(node, sum.withMagnitude(type.magnitude()));
+      }
+    }
+    requireNumber(node, term);
+    Operand units = overUnits(node, term);
+    if (units == null) {
+      OperandType sum =
+          type.is(Kind.DECIMAL) ? type.withMagnitude(OperandType.UNBOUNDED) : OperandType.ANY;
+      return new Operand(node, TypeMarker.around(context.renamed(node, "lockstep_sum"), sum), sum);
+    }
+    // The formula runs once for a group, and is shorter than the check in plain SQL.
+    boolean repeatable = context.isStored() && units.isRepeatable();
+    return write(node, Calculation.ofUnits(units.sql(), type.scale(), repeatable));
+  }
+
+  Operand average(Expression node, Operand term) throws StatementException {
+    if (term.is(Kind.DURATION)) {
+      Operand micros = context.keep(node, OperandType.REAL);
+      return micros.marked(
+          "CAST(lockstep_number('f nearest', " + micros.sql() + ") AS INTEGER)",
+          OperandType.DURATION);
+    } else if (term.is(Kind.REAL) || term.type().isInteger()) {
+      return context.keep(node, term.is(Kind.REAL) ? OperandType.REAL : OperandType.NUMERIC);
+    }
+    requireNumber(node, term);
+    Operand units = overUnits(node, term);
+    if (units == null) {
+      return new Operand(node, context.renamed(node, "lockstep_avg"), OperandType.NUMERIC);
+    }
+    Calculation unit = Calculation.constant(BigDecimal.ONE.movePointLeft(term.type().scale()));
+    return write(node, Calculation.of(units).apply("*", unit));
+  }
+
+  /** An aggregate over the whole units of its argument; null if the argument has none. */
+  private Operand overUnits(Expression aggregate, Operand term) {
+    String units = Calculation.of(term).units();
+    if (units == null) {
+      return null;
+    }
+    context.put(term.with(units, OperandType.BIGINT));
+    return context.keep(aggregate, OperandType.NUMERIC);
+  }
+
+  private Operand write(Expression node, Calculation calculation) {
+    return calculation.write(node, context.isStored());
+  }
+
+  private static void requireNumber(Expression node, Operand operand) throws StatementException {
+    if (!mayBeNumber(operand)) {
+      throw TypeErrors.noFunction(node.name(), operand);
+    }
+  }
+
+  private static boolean mayBeNumber(Operand operand) {
+    return operand.type().isNumber() || operand.type().isUntyped();
+  }
+}

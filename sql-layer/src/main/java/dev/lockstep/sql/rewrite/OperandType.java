@@ -1,0 +1,186 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.value.Decimals;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+
+/**
+ * The static type of an expression.
+ *
+ * @param size the bits of an integer, or the most characters of a text
+ * @param scale the most digits after the point, of a number or of seconds. A date has a positive
+ *     scale if its value came from a parameter and may have a time of day
+ * @param magnitude an upper bound of a number's absolute value. It tells where no overflow can
+ *     happen, so that the rewritten text needs no check
+ */
+record OperandType(Kind kind, int size, int scale, BigDecimal magnitude) {
+  /** Of two kinds of numbers, or of DATE and TIMESTAMP, the later one holds both. */
+  enum Kind {
+    NULL,
+    /** Only the value tells: a parameter, a column without a type, or a part of JSON. */
+    ANY,
+    BOOLEAN,
+    INTEGER,
+    DECIMAL,
+    REAL,
+    TEXT,
+    UUID,
+    TIME,
+    DATE,
+    TIMESTAMP,
+    /** An interval without months, as an integer of microseconds. */
+    DURATION,
+    /** An interval that may have months, as a text. It cannot be compared. */
+    PERIOD
+  }
+
+  static final int UNLIMITED = ColumnType.UNLIMITED;
+  static final BigDecimal UNBOUNDED = BigDecimal.ONE.scaleByPowerOfTen(400);
+  static final BigDecimal LONG_MAGNITUDE = BigDecimal.valueOf(Long.MIN_VALUE).negate();
+  private static final MathContext MAGNITUDE_DIGITS = new MathContext(40, RoundingMode.UP);
+
+  static final OperandType NULL = of(Kind.NULL);
+  static final OperandType ANY = of(Kind.ANY);
+  static final OperandType BOOLEAN = of(ColumnType.BOOLEAN);
+  static final OperandType INTEGER = of(ColumnType.INTEGER);
+  static final OperandType BIGINT = of(ColumnType.BIGINT);
+  static final OperandType NUMERIC = of(Kind.DECIMAL);
+  static final OperandType REAL = of(Kind.REAL);
+  static final OperandType TEXT = of(Kind.TEXT);
+  static final OperandType DATE = of(Kind.DATE);
+  static final OperandType TIME = of(ColumnType.TIME);
+  static final OperandType TIMESTAMP = of(ColumnType.TIMESTAMP);
+  static final OperandType DURATION = of(Kind.DURATION);
+  static final OperandType PERIOD = of(Kind.PERIOD);
+
+  OperandType {
+    magnitude = magnitude.min(UNBOUNDED).round(MAGNITUDE_DIGITS);
+  }
+
+  static OperandType of(Kind kind) {
+    return new OperandType(kind, UNLIMITED, UNLIMITED, UNBOUNDED);
+  }
+
+  /** What the CHECK of a column of this type guarantees. */
+  static OperandType of(ColumnType type) {
+    return switch (type.kind()) {
+      case BOOLEAN -> new OperandType(Kind.BOOLEAN, Integer.SIZE, 0, BigDecimal.ONE);
+      case INTEGER -> integer(type.size(), BigDecimal.valueOf(2).pow(type.size() - 1));
+      case DECIMAL -> {
+        int digits =
+            type.hasWholeUnits() ? Math.min(type.size(), Decimals.DIGITS_MAX) : type.size();
+        BigDecimal largest = digits == UNLIMITED ? UNBOUNDED : largest(digits, type.scale());
+        yield decimal(type.scale(), type.scale() == 0 ? largest.min(LONG_MAGNITUDE) : largest);
+      }
+      default ->
+          new OperandType(Kind.valueOf(type.kind().name()), type.size(), type.scale(), UNBOUNDED);
+    };
+  }
+
+  static OperandType integer(int bits, BigDecimal magnitude) {
+    return new OperandType(Kind.INTEGER, bits, 0, magnitude);
+  }
+
+  static OperandType decimal(int scale, BigDecimal magnitude) {
+    return new OperandType(
+        Kind.DECIMAL, UNLIMITED, scale, scale == UNLIMITED ? UNBOUNDED : magnitude);
+  }
+
+  /** The largest decimal of a precision and scale. */
+  static BigDecimal largest(int precision, int scale) {
+    return BigDecimal.TEN.pow(precision).subtract(BigDecimal.ONE).movePointLeft(scale);
+  }
+
+  OperandType withMagnitude(BigDecimal bound) {
+    return new OperandType(kind, size, scale, bound);
+  }
+
+  OperandType withScale(int digits) {
+    return new OperandType(kind, size, digits, magnitude);
+  }
+
+  boolean is(Kind other) {
+    return kind == other;
+  }
+
+  /** Booleans count, because frameworks write them as 0 and 1 for SQLite. */
+  boolean isInteger() {
+    return kind == Kind.INTEGER || kind == Kind.BOOLEAN;
+  }
+
+  boolean isNumber() {
+    return isInteger() || kind == Kind.DECIMAL || kind == Kind.REAL;
+  }
+
+  boolean hasDate() {
+    return kind == Kind.DATE || kind == Kind.TIMESTAMP;
+  }
+
+  boolean isMoment() {
+    return hasDate() || kind == Kind.TIME;
+  }
+
+  boolean isInterval() {
+    return kind == Kind.DURATION || kind == Kind.PERIOD;
+  }
+
+  /** Whether a value may stand for one of any other type. */
+  boolean isUntyped() {
+    return kind == Kind.ANY || kind == Kind.TEXT || kind == Kind.NULL;
+  }
+
+  /** Whether SQLite may have turned this integer into a REAL. */
+  boolean mayOverflow() {
+    return kind == Kind.INTEGER && magnitude.compareTo(LONG_MAGNITUDE) > 0;
+  }
+
+  /** Whether values of the two types can be compared and mixed. */
+  boolean matches(OperandType other) {
+    return kind == other.kind || (isNumber() && other.isNumber()) || (hasDate() && other.hasDate());
+  }
+
+  /** The type that holds the values of this type and of a {@linkplain #matches matching} one. */
+  OperandType or(OperandType other) {
+    return new OperandType(
+        kind.compareTo(other.kind) > 0 ? kind : other.kind,
+        wider(size, other.size),
+        isMoment() ? Math.max(scale, other.scale) : wider(scale, other.scale),
+        magnitude.max(other.magnitude));
+  }
+
+  private static int wider(int one, int other) {
+    return one == UNLIMITED || other == UNLIMITED ? UNLIMITED : Math.max(one, other);
+  }
+
+  /** The digits that the largest value of a decimal with a scale has. */
+  int precision() {
+    return Math.max(1, magnitude.precision() - magnitude.scale() + scale);
+  }
+
+  ColumnType toColumnType() {
+    return switch (kind) {
+      case NULL, ANY, DURATION, PERIOD -> ColumnType.ANY;
+      case BOOLEAN -> ColumnType.BOOLEAN;
+      case REAL -> ColumnType.REAL;
+      case DATE -> ColumnType.DATE;
+      case INTEGER ->
+          magnitude.compareTo(BigDecimal.valueOf(2).pow(size - 1)) > 0
+              ? ColumnType.BIGINT
+              : new ColumnType(ColumnType.Kind.INTEGER, size, 0);
+      case DECIMAL ->
+          scale == UNLIMITED
+              ? ColumnType.NUMERIC
+              : ColumnType.decimal(Math.max(Math.min(precision(), 38), scale), scale);
+      case TEXT, UUID, TIME, TIMESTAMP ->
+          new ColumnType(ColumnType.Kind.valueOf(kind.name()), size, scale);
+    };
+  }
+
+  /** The name for messages. */
+  String description() {
+    return isInterval() ? "interval" : is(Kind.ANY) ? "unknown" : SqlNames.lower(kind.name());
+  }
+}

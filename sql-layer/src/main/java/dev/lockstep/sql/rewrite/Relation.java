@@ -1,0 +1,60 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.text.SqlNames;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The columns of a table, view or query.
+ *
+ * @param complete false if the columns are not known, as for a system table
+ */
+record Relation(List<Column> columns, boolean complete) {
+  static final Relation UNKNOWN = new Relation(List.of(), false);
+
+  /**
+   * A column.
+   *
+   * @param label the name for messages
+   * @param hidden whether {@code *} leaves the column out
+   */
+  record Column(String name, String label, OperandType type, boolean hidden) {
+    Column(String name, OperandType type) {
+      this(name, name, type, false);
+    }
+
+    Column withType(OperandType other) {
+      return new Column(name, label, other, hidden);
+    }
+
+    /** The column as an operand that the statement does not spell. */
+    Operand operand(String sql) {
+      return new Operand(null, sql, type, null, label, null);
+    }
+  }
+
+  /** The first column of a name; null if there is none. */
+  Column column(String name) {
+    for (Column column : columns) {
+      if (SqlNames.same(column.name(), name)) {
+        return column;
+      }
+    }
+    return null;
+  }
+
+  OperandType type(int index) {
+    return complete && index < columns.size() ? columns.get(index).type() : OperandType.ANY;
+  }
+
+  /** The same columns under other names; unchanged if there are no names. */
+  Relation renamed(List<String> names) {
+    return names.isEmpty()
+        ? this
+        : new Relation(
+            IntStream.range(0, names.size())
+                .mapToObj(i -> new Column(names.get(i), type(i)))
+                .toList(),
+            true);
+  }
+}

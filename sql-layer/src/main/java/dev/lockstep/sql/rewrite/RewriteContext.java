@@ -1,0 +1,113 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Span;
+import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.value.ParameterCoercion;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The state of one pass over one text. */
+final class RewriteContext {
+  /** Where the rewritten text goes. */
+  enum Destination {
+    STATEMENT,
+    VIEW,
+    TRIGGER,
+    /** A CHECK, default, generated column or index. */
+    TABLE
+  }
+
+  final EditedText text;
+  final Set<String> tables = new HashSet<>();
+  Destination destination;
+
+  private final Set<Integer> unconvertedParameters;
+
+  /** For each parameter, how each of its occurrences wants it converted; null for not at all. */
+  private final Map<Integer, Map<Span, ParameterCoercion>> parameters = new TreeMap<>();
+
+  /**
+   * @param unconvertedParameters the {@link #conflictingParameters} of an earlier pass
+   */
+  RewriteContext(String sql, Destination destination, Set<Integer> unconvertedParameters) {
+    this.text = new EditedText(sql);
+    this.destination = destination;
+    this.unconvertedParameters = unconvertedParameters;
+  }
+
+  /** Whether the text becomes part of the schema. */
+  boolean isStored() {
+    return destination != Destination.STATEMENT;
+  }
+
+  /** A node whose own text stays, with its operands as they have been rewritten. */
+  Operand keep(Expression node, OperandType type) {
+    return new Operand(node, text.current(node.span()), type);
+  }
+
+  /** Writes an operand into the text, in the place of its node. */
+  Operand put(Operand operand) {
+    if (operand.node() != null) {
+      text.replace(operand.node().span(), operand.sql());
+    }
+    return operand;
+  }
+
+  /** The current text of a call with another function's name. */
+  String renamed(Expression call, String function) {
+    String sql = text.current(call.span());
+    return function + sql.substring(SqlTokens.of(sql).get(0).end());
+  }
+
+  void noteParameter(Expression parameter) {
+    occurrences(parameter).putIfAbsent(parameter.span(), null);
+  }
+
+  /** Asks for the conversion of a bound value; false if the text must convert the value itself. */
+  boolean convertParameter(
+      Expression parameter, ColumnType type, ParameterCoercion.Use use, String column) {
+    int number = Integer.parseInt(parameter.name());
+    if (unconvertedParameters.contains(number)
+        || occurrences(parameter).get(parameter.span()) != null) {
+      return false;
+    }
+    occurrences(parameter).put(parameter.span(), new ParameterCoercion(number, type, use, column));
+    return true;
+  }
+
+  private Map<Span, ParameterCoercion> occurrences(Expression parameter) {
+    return parameters.computeIfAbsent(
+        Integer.parseInt(parameter.name()), number -> new LinkedHashMap<>());
+  }
+
+  /** The parameters that occur several times and need different conversions. */
+  Set<Integer> conflictingParameters() {
+    Set<Integer> conflicting = new HashSet<>();
+    parameters.forEach(
+        (number, uses) -> {
+          if (uses.values().stream().map(RewriteContext::effect).distinct().count() > 1) {
+            conflicting.add(number);
+          }
+        });
+    return conflicting;
+  }
+
+  private static List<Object> effect(ParameterCoercion coercion) {
+    return coercion == null ? List.of() : List.of(coercion.use(), coercion.type());
+  }
+
+  List<ParameterCoercion> parameterCoercions() {
+    return parameters.values().stream()
+        .map(uses -> uses.values().iterator().next())
+        .filter(Objects::nonNull)
+        .toList();
+  }
+}

@@ -1,0 +1,20 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.value.ParameterCoercion;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A statement as SQLite must run it in the standard mode. Labels and parameters are unchanged.
+ *
+ * @param parameters the conversions of bound values, at most one for each parameter
+ * @param resultTypes the type of each result column; empty if the columns are not known
+ * @param tables the tables and views whose types the text relies on, in lower case
+ */
+public record RewrittenStatement(
+    String sql,
+    List<ParameterCoercion> parameters,
+    List<ColumnType> resultTypes,
+    Set<String> tables,
+    List<String> warnings) {}

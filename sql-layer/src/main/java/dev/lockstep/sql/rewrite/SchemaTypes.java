@@ -1,0 +1,91 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.RewriteContext.Destination;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.SqliteParser;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.types.CatalogTable;
+import dev.lockstep.sql.types.SqlCatalog;
+import dev.lockstep.sql.value.ColumnType;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The types of the columns of tables and views, for one state of the schema. */
+final class SchemaTypes {
+  private final SqlCatalog catalog;
+  private final Map<String, Relation> relations = new HashMap<>();
+
+  SchemaTypes(SqlCatalog catalog) {
+    this.catalog = catalog;
+  }
+
+  /** SQLite lets a view or trigger name a table that does not exist yet, but we need its types. */
+  CatalogTable table(String name) throws StatementException, SQLException {
+    CatalogTable table = catalog.table(name);
+    if (table == null) {
+      throw Refusal.of("42P01", "no such table: " + name);
+    }
+    return table;
+  }
+
+  /** Whether a name, in lower case, is an ordinary table or a view of the user. */
+  boolean isUserTable(String name) throws SQLException {
+    CatalogTable table = name.startsWith("sqlite_") ? null : catalog.table(name);
+    return table != null && !table.virtual();
+  }
+
+  Relation relation(String name) throws StatementException, SQLException {
+    Relation relation = relations.get(SqlNames.lower(name));
+    if (relation == null) {
+      CatalogTable table = table(name);
+      relation = table.view() == null ? relationOf(table) : ofView(table);
+      relations.put(SqlNames.lower(name), relation);
+    }
+    return relation;
+  }
+
+  static Relation relationOf(CatalogTable table) {
+    List<Relation.Column> columns = new ArrayList<>();
+    for (CatalogTable.Column column : table.columns()) {
+      OperandType type = OperandType.of(declaredType(table, column));
+      String label = table.name() + "." + column.name();
+      columns.add(new Relation.Column(column.name(), label, type, column.hidden()));
+    }
+    return new Relation(columns, true);
+  }
+
+  static ColumnType declaredType(CatalogTable table, CatalogTable.Column column) {
+    return table.virtual()
+        ? ColumnType.ANY
+        : ColumnType.ofColumn(column.declaration(), column.rowid() || table.strict());
+  }
+
+  /** The type to which a statement converts a value for a column. */
+  ColumnType targetType(CatalogTable table, String name) throws StatementException, SQLException {
+    CatalogTable.Column column = table.column(name);
+    if (column == null) {
+      // The rowid, which SQLite checks itself.
+      return ColumnType.ANY;
+    }
+    return table.view() == null
+        ? declaredType(table, column)
+        : relation(table.name()).column(name).type().toColumnType();
+  }
+
+  /** The view was rewritten when it was created, so only the types of this pass are kept. */
+  private Relation ofView(CatalogTable view) throws StatementException, SQLException {
+    SqliteParser parser = new SqliteParser(view.view());
+    QueryTree query = ((StatementTree.CreateView) parser.parseStatement()).query();
+    RewriteContext context = new RewriteContext(view.view(), Destination.VIEW, Set.of());
+    return new SelectRewriter(context, this)
+        .query(query, new NameScope(null))
+        .renamed(view.columns().stream().map(CatalogTable.Column::name).toList());
+  }
+}

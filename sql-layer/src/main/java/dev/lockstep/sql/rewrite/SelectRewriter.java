@@ -1,0 +1,249 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.Relation.Column;
+import dev.lockstep.sql.syntax.Expression;
+import dev.lockstep.sql.syntax.Expression.Form;
+import dev.lockstep.sql.syntax.QueryTree;
+import dev.lockstep.sql.syntax.QueryTree.Join;
+import dev.lockstep.sql.syntax.QueryTree.Output;
+import dev.lockstep.sql.syntax.QueryTree.Select;
+import dev.lockstep.sql.syntax.StandardSyntax;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Walks queries: builds the scopes of their names, and finds the types of their columns. */
+final class SelectRewriter {
+  /** The results of one SELECT, with {@code *} expanded. */
+  private record Results(List<Operand> values, Relation relation) {}
+
+  final ExpressionRewriter expressions;
+  private final RewriteContext context;
+  private final SchemaTypes schema;
+
+  SelectRewriter(RewriteContext context, SchemaTypes schema) {
+    this.context = context;
+    this.schema = schema;
+    this.expressions = new ExpressionRewriter(context, this);
+  }
+
+  Relation query(QueryTree query, NameScope outer) throws StatementException, SQLException {
+    return query(query, outer, first -> {});
+  }
+
+  /**
+   * Rewrites a query in the text, and returns its columns.
+   *
+   * @param afterFirstSelect learns the columns that the rest of a recursive query refers to
+   */
+  Relation query(QueryTree query, NameScope outer, Consumer<Relation> afterFirstSelect)
+      throws StatementException, SQLException {
+    NameScope common = with(query.with(), outer);
+    List<Results> selects = new ArrayList<>();
+    List<NameScope> scopes = new ArrayList<>();
+    for (Select select : query.selects()) {
+      NameScope scope = new NameScope(common);
+      scopes.add(scope);
+      selects.add(select(select, scope, common));
+      if (selects.size() == 1) {
+        afterFirstSelect.accept(selects.get(0).relation());
+      }
+    }
+    Relation result = union(selects);
+    for (Expression key : query.orderBy()) {
+      Operand sorted = expressions.rewrite(key, scopeOfKey(key, scopes));
+      if (sorted.is(OperandType.Kind.PERIOD)) {
+        TypeErrors.refuseInterval(sorted.type());
+      }
+    }
+    expressions.rewriteAll(query.limits(), common);
+    if (!query.selects().get(0).isValues()) {
+      keepLabels(query.selects().get(0).outputs());
+    }
+    return result;
+  }
+
+  /** A key of ORDER BY may name the results of any SELECT of a UNION. */
+  private static NameScope scopeOfKey(Expression key, List<NameScope> scopes) {
+    for (NameScope scope : scopes) {
+      if (!key.contains(
+          part ->
+              part.form() == Form.COLUMN && scope.resolve(part.qualifier(), part.name()) == null)) {
+        return scope;
+      }
+    }
+    return scopes.get(0);
+  }
+
+  /** Rewrites a WITH clause, and returns the scope that has its tables. */
+  NameScope with(List<QueryTree.CommonTable> tables, NameScope outer)
+      throws StatementException, SQLException {
+    NameScope scope = new NameScope(outer);
+    tables.forEach(table -> scope.addCommonTable(table.name(), new CommonTableType(table, scope)));
+    for (QueryTree.CommonTable table : tables) {
+      scope.commonTable(table.name()).relation(this);
+    }
+    return scope;
+  }
+
+  private Results select(Select select, NameScope scope, NameScope outer)
+      throws StatementException, SQLException {
+    List<Expression> conditions = from(select.from(), scope, outer);
+    Results results = results(select.outputs(), select.isValues(), scope);
+    scope.setAliases(results.relation());
+    expressions.rewriteAll(conditions, scope);
+    expressions.rewriteAll(select.clauses(), scope);
+    return results;
+  }
+
+  /**
+   * Adds the entries of FROM to a scope.
+   *
+   * @return the conditions and arguments, which can be rewritten once the scope is complete
+   */
+  List<Expression> from(List<Join> joins, NameScope scope, NameScope outer)
+      throws StatementException, SQLException {
+    List<Expression> pending = new ArrayList<>();
+    for (Join join : joins) {
+      String alias = join.alias();
+      Relation relation;
+      if (join.source() instanceof QueryTree.Named named) {
+        alias = alias == null ? named.name() : alias;
+        relation = named(named, outer);
+        pending.addAll(named.arguments());
+      } else if (join.source() instanceof QueryTree.Derived derived) {
+        relation = query(derived.query(), outer);
+      } else {
+        NameScope nested = new NameScope(outer);
+        pending.addAll(from(((QueryTree.Nested) join.source()).joins(), nested, outer));
+        scope.addQualified(nested);
+        relation = nested.relation(null);
+      }
+      scope.add(alias, relation, merge(join, relation, scope));
+      if (join.on() != null) {
+        pending.add(join.on());
+      }
+    }
+    return pending;
+  }
+
+  private Relation named(QueryTree.Named named, NameScope scope)
+      throws StatementException, SQLException {
+    if (named.schema() == null && scope.commonTable(named.name()) != null) {
+      return scope.commonTable(named.name()).relation(this);
+    }
+    return named.schema() == null || SqlNames.same("main", named.schema())
+        ? table(named.name())
+        : Relation.UNKNOWN;
+  }
+
+  /** The columns of a table or view, on whose types the text now relies. */
+  Relation table(String name) throws StatementException, SQLException {
+    context.tables.add(SqlNames.lower(name));
+    return schema.relation(name);
+  }
+
+  /** Gives the columns of USING or NATURAL their common types, and returns their names. */
+  private List<String> merge(Join join, Relation right, NameScope scope) throws StatementException {
+    List<String> names =
+        join.natural() ? visible(right).stream().map(Column::name).toList() : join.using();
+    List<String> merged = new ArrayList<>();
+    for (String name : names) {
+      Column one = scope.relation(null).column(name);
+      Column other = right.column(name);
+      if (one != null && other != null) {
+        scope.retype(
+            one, expressions.comparisons.unify(List.of(one.operand(name), other.operand(name))));
+        merged.add(name);
+      }
+    }
+    return merged;
+  }
+
+  private static List<Column> visible(Relation relation) {
+    return relation.columns().stream().filter(column -> !column.hidden()).toList();
+  }
+
+  /** Rewrites a RETURNING clause, and returns its columns. */
+  Relation returning(List<Output> outputs, NameScope scope)
+      throws StatementException, SQLException {
+    Relation relation = results(outputs, false, scope).relation();
+    keepLabels(outputs);
+    return relation;
+  }
+
+  private Results results(List<Output> outputs, boolean isValues, NameScope scope)
+      throws StatementException, SQLException {
+    List<Operand> values = new ArrayList<>();
+    List<Column> columns = new ArrayList<>();
+    boolean complete = true;
+    for (Output output : outputs) {
+      Expression node = output.expression();
+      if (node.form() == Form.STAR) {
+        Relation all = scope.relation(node.qualifier());
+        complete &= all.complete();
+        for (Column column : visible(all)) {
+          values.add(column.operand(column.name()));
+          columns.add(column);
+        }
+      } else {
+        Operand value = expressions.rewrite(node, scope);
+        value = context.put(expressions.casts.withoutOverflow(value));
+        values.add(value);
+        columns.add(new Column(isValues ? "column" + values.size() : label(output), value.type()));
+      }
+    }
+    return new Results(values, new Relation(columns, complete));
+  }
+
+  private Relation union(List<Results> selects) throws StatementException {
+    Relation first = selects.get(0).relation();
+    if (selects.size() == 1) {
+      return first;
+    }
+    int width = first.columns().size();
+    List<Results> known =
+        selects.stream()
+            .filter(select -> select.relation().complete() && select.values().size() == width)
+            .toList();
+    List<Column> columns = new ArrayList<>();
+    for (Column column : first.columns()) {
+      OperandType type =
+          expressions.comparisons.unify(
+              known.stream().map(select -> select.values().get(columns.size())).toList());
+      columns.add(column.withType(known.size() == selects.size() ? type : OperandType.ANY));
+    }
+    return new Relation(columns, first.complete());
+  }
+
+  /** SQLite labels an expression with its text, so a rewritten one needs an alias. */
+  private void keepLabels(List<Output> outputs) {
+    for (Output output : outputs) {
+      Expression node = output.expression();
+      String sql = context.text.current(node.span());
+      boolean labelStays =
+          node.form() == Form.STAR
+              || (node.form() == Form.COLUMN && !sql.endsWith(")"))
+              || sql.equals(label(output));
+      if (output.alias() == null && !labelStays) {
+        context.text.replace(node.span(), sql + " AS " + SqlNames.quoted(label(output)));
+      }
+    }
+  }
+
+  private String label(Output output) {
+    if (output.alias() != null) {
+      return output.alias();
+    }
+    Expression inner = output.expression();
+    while (inner.form() == Form.GROUP || inner.form() == Form.COLLATE) {
+      inner = inner.operand(0);
+    }
+    return inner.form() == Form.COLUMN
+        ? inner.name()
+        : StandardSyntax.label(context.text.original(output.expression().span()));
+  }
+}

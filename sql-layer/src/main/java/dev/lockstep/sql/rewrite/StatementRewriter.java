@@ -1,0 +1,164 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.RewriteContext.Destination;
+import dev.lockstep.sql.syntax.SqliteParser;
+import dev.lockstep.sql.syntax.StatementTree;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.types.CatalogTable;
+import dev.lockstep.sql.types.SqlCatalog;
+import dev.lockstep.sql.value.ColumnType;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Rewrites statements that SQLite has accepted, so that each gives PostgreSQL's result or fails.
+ * Rewriting a view, trigger or index a second time keeps its meaning. Valid for one state of the
+ * schema, and for one thread at a time.
+ */
+public final class StatementRewriter {
+  private static final String TOO_COMPLEX = "54001";
+
+  private final SchemaTypes schema;
+
+  public StatementRewriter(SqlCatalog catalog) {
+    this.schema = new SchemaTypes(catalog);
+  }
+
+  /**
+   * Rewrites a query, a change, or the definition of a view, trigger or index. Other statements
+   * come back unchanged. So do queries of the schema, because tools write those for SQLite.
+   *
+   * @param sql one statement after {@link StandardSyntax#desugar}
+   */
+  public RewrittenStatement rewrite(String sql) throws StatementException, SQLException {
+    try {
+      SqliteParser parser = new SqliteParser(sql);
+      StatementTree tree = parser.parseStatement();
+      if (tree == null
+          || (tree instanceof StatementTree.Read
+              && readsOnlySchema(parser.sources())
+              && !callsNodeFunctions(sql))) {
+        return new RewrittenStatement(sql, List.of(), List.of(), Set.of(), List.of());
+      }
+      return rewrite(sql, tree, Set.of());
+    } catch (StackOverflowError e) {
+      throw tooDeep();
+    }
+  }
+
+  private RewrittenStatement rewrite(String sql, StatementTree tree, Set<Integer> unconverted)
+      throws StatementException, SQLException {
+    RewriteContext context = new RewriteContext(sql, Destination.STATEMENT, unconverted);
+    Relation result = statement(tree, context, new NameScope(null));
+    if (!context.conflictingParameters().isEmpty()) {
+      return rewrite(sql, tree, context.conflictingParameters());
+    }
+    List<ColumnType> types = new ArrayList<>();
+    for (Relation.Column column : result.columns()) {
+      TypeErrors.refuseInterval(column.type());
+      types.add(column.type().toColumnType());
+    }
+    String rewritten = context.text.current();
+    return new RewrittenStatement(
+        rewritten,
+        context.parameterCoercions(),
+        result.complete() ? List.copyOf(types) : List.of(),
+        Set.copyOf(context.tables),
+        tree instanceof StatementTree.CreateView view && callsNodeFunctions(rewritten)
+            ? List.of(
+                "the view "
+                    + view.name()
+                    + " needs functions of Lockstep, so other programs that open the file, such as"
+                    + " sqlite3, cannot read it")
+            : List.of());
+  }
+
+  /**
+   * Rewrites an expression in a table's definition.
+   *
+   * @param targetColumn the column whose default or generated value it is; null for a CHECK
+   */
+  public RewrittenExpression rewriteExpression(
+      String expression, CatalogTable table, String targetColumn)
+      throws StatementException, SQLException {
+    RewriteContext context = new RewriteContext(expression, Destination.TABLE, Set.of());
+    ExpressionRewriter expressions = new SelectRewriter(context, schema).expressions;
+    NameScope scope = new NameScope(null);
+    scope.add(table.name(), SchemaTypes.relationOf(table), List.of());
+    try {
+      Operand value = expressions.rewrite(new SqliteParser(expression).parseExpression(), scope);
+      if (targetColumn != null) {
+        ColumnType type = SchemaTypes.declaredType(table, table.column(targetColumn));
+        context.put(expressions.casts.assign(value, type, table.name() + "." + targetColumn, true));
+      }
+    } catch (StackOverflowError e) {
+      throw tooDeep();
+    }
+    String sql = context.text.current();
+    return new RewrittenExpression(sql, callsNodeFunctions(sql));
+  }
+
+  private Relation statement(StatementTree tree, RewriteContext context, NameScope scope)
+      throws StatementException, SQLException {
+    SelectRewriter queries = new SelectRewriter(context, schema);
+    if (tree instanceof StatementTree.Read read) {
+      return queries.query(read.query(), scope);
+    } else if (tree instanceof StatementTree.Insert insert) {
+      return new ChangeRewriter(context, schema, insert.target(), scope).insert(insert);
+    } else if (tree instanceof StatementTree.Update update) {
+      return new ChangeRewriter(context, schema, update.target(), scope).update(update);
+    } else if (tree instanceof StatementTree.CreateTableAs table) {
+      return queries.query(table.query(), scope);
+    } else if (tree instanceof StatementTree.CreateView view) {
+      context.destination = Destination.VIEW;
+      queries.query(view.query(), scope);
+    } else if (tree instanceof StatementTree.CreateIndex index) {
+      context.destination = Destination.TABLE;
+      scope.add(index.table(), queries.table(index.table()), List.of());
+      queries.expressions.rewriteAll(index.expressions(), scope);
+    } else if (tree instanceof StatementTree.CreateTrigger trigger) {
+      context.destination = Destination.TRIGGER;
+      scope.addQualified("new", queries.table(trigger.table()));
+      scope.addQualified("old", queries.table(trigger.table()));
+      if (trigger.when() != null) {
+        queries.expressions.rewrite(trigger.when(), scope);
+      }
+      for (StatementTree step : trigger.body()) {
+        statement(step, context, scope);
+      }
+    }
+    return Relation.UNKNOWN;
+  }
+
+  private boolean readsOnlySchema(Set<String> sources) throws SQLException {
+    boolean readsSchema = false;
+    for (String name : sources) {
+      if (schema.isUserTable(name)) {
+        return false;
+      }
+      readsSchema |= name.startsWith("sqlite_") || name.startsWith("pragma_");
+    }
+    return readsSchema;
+  }
+
+  private static boolean callsNodeFunctions(String sql) {
+    List<SqlToken> tokens = SqlTokens.of(sql);
+    for (int i = 0; i + 1 < tokens.size(); i++) {
+      // The rewriter writes functions in lower case, and the types of markers in upper case.
+      if (sql.startsWith("lockstep_", tokens.get(i).start())
+          && sql.startsWith("(", tokens.get(i).end())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static StatementException tooDeep() {
+    return Refusal.of(TOO_COMPLEX, "the statement is nested too deeply");
+  }
+}

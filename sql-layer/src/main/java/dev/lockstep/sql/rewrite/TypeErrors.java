@@ -1,0 +1,48 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.value.InvalidValueException;
+
+/** The refusals of statements whose types do not fit, with PostgreSQL's SQLSTATEs. */
+final class TypeErrors {
+  private static final String NO_SUCH_OPERATOR = "42883";
+  private static final String MISMATCH = "42804";
+
+  private TypeErrors() {}
+
+  static StatementException noOperator(Operand left, String operator, Operand right) {
+    return Refusal.of(
+        NO_SUCH_OPERATOR,
+        "operator does not exist: " + describe(left) + " " + operator + " " + describe(right));
+  }
+
+  static StatementException noFunction(String name, Operand argument) {
+    return Refusal.of(
+        NO_SUCH_OPERATOR, name.replace("lockstep_", "") + " cannot take " + describe(argument));
+  }
+
+  static StatementException mismatch(Operand operand, String expected) {
+    return Refusal.of(MISMATCH, describe(operand) + " cannot be used as " + expected);
+  }
+
+  static StatementException invalid(InvalidValueException cause) {
+    return Refusal.of(cause.sqlState(), cause.getMessage());
+  }
+
+  /** Intervals exist only inside expressions. */
+  static void refuseInterval(OperandType type) throws StatementException {
+    if (type.isInterval()) {
+      throw Refusal.unsupported(
+          type.is(OperandType.Kind.PERIOD)
+              ? "an interval that may have months can only be added to a date or subtracted from it"
+              : "an interval cannot be returned, stored or used in this place;"
+                  + " EXTRACT(EPOCH FROM interval) gives its seconds");
+    }
+  }
+
+  private static String describe(Operand operand) {
+    return operand.type().description()
+        + (operand.column() == null ? "" : " (" + operand.column() + ")");
+  }
+}

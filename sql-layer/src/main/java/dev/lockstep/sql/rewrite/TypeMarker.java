@@ -1,0 +1,53 @@
+package dev.lockstep.sql.rewrite;
+
+import dev.lockstep.sql.rewrite.OperandType.Kind;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A cast such as {@code CAST(… AS LOCKSTEP_DECIMAL(11,2))} around a rewritten expression. It leaves
+ * the value as it is. When the rewriter meets the text again, in a view or a replayed definition,
+ * it takes the type from the marker and does not rewrite the inside twice.
+ */
+final class TypeMarker {
+  private static final Pattern NAME =
+      Pattern.compile(
+          "LOCKSTEP_(BOOLEAN|INTEGER|DECIMAL|REAL|TEXT|UUID|TIME|DATE|TIMESTAMP|DURATION|PERIOD)"
+              + "(?:_TEXT)?(?:\\((\\d{1,3})(?:, ?(\\d{1,3}))?\\))?");
+
+  private TypeMarker() {}
+
+  static String around(String sql, OperandType type) {
+    // SQLite casts to a number unless the type's name contains TEXT.
+    String suffix =
+        switch (type.kind()) {
+          case NULL, ANY -> null;
+          case BOOLEAN, REAL, TEXT, DURATION -> "";
+          case INTEGER -> "(" + type.toColumnType().size() + ")";
+          case DECIMAL -> type.scale() < 0 ? "" : "(" + type.precision() + "," + type.scale() + ")";
+          case UUID, PERIOD, DATE, TIME, TIMESTAMP ->
+              type.scale() < 0 ? "_TEXT" : "_TEXT(" + type.scale() + ")";
+        };
+    return suffix == null ? sql : "CAST(" + sql + " AS LOCKSTEP_" + type.kind() + suffix + ")";
+  }
+
+  /** The type that the target of a cast marks; null if the cast is no marker. */
+  static OperandType read(String typeName) {
+    Matcher name = NAME.matcher(typeName);
+    if (!name.matches()) {
+      return null;
+    }
+    Kind kind = Kind.valueOf(name.group(1));
+    int first = name.group(2) == null ? OperandType.UNLIMITED : Integer.parseInt(name.group(2));
+    int scale = name.group(3) == null ? 0 : Integer.parseInt(name.group(3));
+    return switch (kind) {
+      case BOOLEAN -> OperandType.BOOLEAN;
+      case INTEGER -> first == Long.SIZE ? OperandType.BIGINT : OperandType.INTEGER;
+      case DECIMAL ->
+          first < 0
+              ? OperandType.NUMERIC
+              : OperandType.decimal(scale, OperandType.largest(first, scale));
+      default -> OperandType.of(kind).withScale(first);
+    };
+  }
+}

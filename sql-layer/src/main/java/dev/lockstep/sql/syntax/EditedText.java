@@ -1,0 +1,65 @@
+package dev.lockstep.sql.syntax;
+
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * A statement's text with replacements. Spans always refer to the original text. A replacement
+ * supersedes those inside its span, so a tree is rewritten from the leaves up.
+ */
+public final class EditedText {
+  private record Replacement(int end, String text) {}
+
+  private final String original;
+  private final NavigableMap<Integer, Replacement> replacements = new TreeMap<>();
+
+  public EditedText(String original) {
+    this.original = original;
+  }
+
+  public String original(Span span) {
+    return original.substring(span.start(), span.end());
+  }
+
+  public void replace(Span span, String text) {
+    replacements.subMap(span.start(), span.end()).clear();
+    if (!text.equals(original(span))) {
+      replacements.put(span.start(), new Replacement(span.end(), text));
+    }
+  }
+
+  /** The text of a span with the replacements inside it. */
+  public String current(Span span) {
+    StringBuilder text = new StringBuilder();
+    int position = span.start();
+    for (Map.Entry<Integer, Replacement> entry :
+        replacements.subMap(span.start(), span.end()).entrySet()) {
+      append(text, original.substring(position, entry.getKey()));
+      append(text, entry.getValue().text());
+      position = entry.getValue().end();
+    }
+    append(text, original.substring(position, span.end()));
+    return text.toString();
+  }
+
+  /** The whole text with all replacements. */
+  public String current() {
+    return replacements.isEmpty() ? original : current(new Span(0, original.length()));
+  }
+
+  /** Adds a blank where two tokens would otherwise merge, as in {@code WHERE(a)*b}. */
+  private static void append(StringBuilder text, String part) {
+    if (!text.isEmpty()
+        && !part.isEmpty()
+        && mayMerge(text.charAt(text.length() - 1))
+        && mayMerge(part.charAt(0))) {
+      text.append(' ');
+    }
+    text.append(part);
+  }
+
+  private static boolean mayMerge(char c) {
+    return c > ' ' && "(),;=<>+*/|".indexOf(c) < 0;
+  }
+}

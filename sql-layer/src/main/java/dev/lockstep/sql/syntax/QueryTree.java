@@ -1,0 +1,52 @@
+package dev.lockstep.sql.syntax;
+
+import java.util.List;
+
+/**
+ * A query.
+ *
+ * @param selects the operands of UNION, INTERSECT and EXCEPT; each row of VALUES is one
+ * @param limits the expressions of LIMIT and OFFSET
+ */
+public record QueryTree(
+    Span span,
+    List<CommonTable> with,
+    List<Select> selects,
+    List<Expression> orderBy,
+    List<Expression> limits) {
+
+  /** A common table expression. The list of columns is empty if the query names them. */
+  public record CommonTable(String name, List<String> columns, QueryTree query) {}
+
+  /**
+   * One SELECT, or one row of VALUES.
+   *
+   * @param clauses the expressions of WHERE, GROUP BY, HAVING and WINDOW
+   */
+  public record Select(
+      boolean isValues, List<Output> outputs, List<Join> from, List<Expression> clauses) {}
+
+  /** An entry in the list of SELECT or RETURNING. The alias may be null. */
+  public record Output(Expression expression, String alias) {}
+
+  /** An entry of FROM, and how it joins the entries before it. Alias and ON may be null. */
+  public record Join(
+      Source source, String alias, boolean natural, List<String> using, Expression on) {}
+
+  /** What FROM takes rows from. */
+  public sealed interface Source {}
+
+  /** A table, view, common table or table-valued function. The schema may be null. */
+  public record Named(String schema, String name, List<Expression> arguments) implements Source {}
+
+  /** A subquery. */
+  public record Derived(QueryTree query) implements Source {}
+
+  /** Joins in parentheses. */
+  public record Nested(List<Join> joins) implements Source {}
+
+  /** Whether the query consists of rows of VALUES alone. */
+  public boolean isValues() {
+    return selects.stream().allMatch(Select::isValues);
+  }
+}

@@ -1,0 +1,277 @@
+package dev.lockstep.sql.syntax;
+
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.value.Coercion;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Spells the typed constructs of standard SQL as casts and calls, which SQLite can parse and the
+ * standard mode then gives their meaning. For example, {@code seen::date + INTERVAL '7' DAY}
+ * becomes {@code CAST(seen AS date) + lockstep_interval('7 DAY')}.
+ *
+ * <p>The translation by Calcite knows these constructs too, but its output has lost their types.
+ */
+public final class StandardSyntax {
+  /** {@code a ILIKE b} becomes {@code a LIKE lockstep_ilike() || b}. */
+  public static final String ILIKE_MARKER = "lockstep_ilike";
+
+  /** A cast to INTERVAL that both SQLite and Calcite can parse. */
+  private static final String INTERVAL_MARKER = "lockstep_interval";
+
+  private static final Pattern RENAMED_FUNCTION =
+      Pattern.compile(
+          "lockstep_(?=(?:greatest|least|date_trunc|date_part|trunc|extract|interval)\\()");
+
+  private static final List<String> UNITS =
+      List.of("YEAR", "MONTH", "DAY", "HOUR", "MINUTE", "SECOND");
+  private static final Set<String> MORE_UNITS = words("QUARTER WEEK MILLISECOND MICROSECOND");
+
+  /** A name behind one of these is a table or an index, even if a parenthesis follows. */
+  private static final Set<String> BEFORE_OBJECTS =
+      words("INTO TABLE VIEW INDEX EXISTS REFERENCES WITH RECURSIVE AS .");
+
+  /** Keywords behind which an expression begins. */
+  private static final Set<String> BEFORE_EXPRESSIONS =
+      words(
+          "SELECT DISTINCT ALL WHERE HAVING ON BY AND OR NOT IS IN BETWEEN LIKE ILIKE GLOB REGEXP"
+              + " MATCH ESCAPE CASE WHEN THEN ELSE LIMIT OFFSET RETURNING DEFAULT USING FROM FOR"
+              + " SET JOIN QUALIFY");
+
+  private final String sql;
+  private final List<SqlToken> tokens;
+  private final EditedText text;
+
+  /** For each parenthesis, CASE and END the index of its counterpart; otherwise -1. */
+  private final int[] partners;
+
+  /** The first token of each replaced construct, by its last token. */
+  private final Map<Integer, Integer> constructs = new HashMap<>();
+
+  private StandardSyntax(String sql) {
+    this.sql = sql;
+    // SQLite's tokenizer would take the type behind "::" for a named parameter.
+    this.tokens = SqlTokens.of(sql.replace("::", "^^"));
+    this.text = new EditedText(sql);
+    this.partners = new int[tokens.size()];
+    Arrays.fill(partners, -1);
+    pair("(", ")");
+    pair("CASE", "END");
+  }
+
+  /** The text without the constructs. Malformed ones stay, so that SQLite reports them. */
+  public static String desugar(String sql) {
+    StandardSyntax syntax = new StandardSyntax(sql);
+    int next = 0;
+    while (next < syntax.tokens.size()) {
+      next = syntax.desugarAt(next) + 1;
+    }
+    return syntax.text.current();
+  }
+
+  /** The label of a result without an alias: its text with the functions' usual names. */
+  public static String label(String desugared) {
+    return RENAMED_FUNCTION.matcher(desugared).replaceAll("");
+  }
+
+  private void pair(String opening, String closing) {
+    Deque<Integer> open = new ArrayDeque<>();
+    for (int i = 0; i < tokens.size(); i++) {
+      if (is(i, opening)) {
+        open.push(i);
+      } else if (is(i, closing) && !is(i - 1, ".") && !open.isEmpty()) {
+        partners[i] = open.pop();
+        partners[partners[i]] = i;
+      }
+    }
+  }
+
+  /** Like the methods that it calls, returns the last token that is dealt with. */
+  private int desugarAt(int i) {
+    if (BEFORE_OBJECTS.contains(word(i - 1)) || isIndexedTable(i)) {
+      return i;
+    }
+    return switch (word(i)) {
+      case ":" -> is(i + 1, ":") ? postfixCast(i) : i;
+      case "DATE", "TIME", "TIMESTAMP", "TIMESTAMPTZ", "DATETIME", "UUID", "NUMERIC", "DECIMAL" ->
+          typedLiteral(i);
+      case "INTERVAL" -> interval(i);
+      case "ILIKE" -> isIlike(i) ? replace(i, i, "LIKE " + ILIKE_MARKER + "() ||") : i;
+      case "NOW" -> is(i + 1, "(") && is(i + 2, ")") ? replace(i, i + 2, "CURRENT_TIMESTAMP") : i;
+      case "EXTRACT" ->
+          is(i + 1, "(") && is(i + 3, "FROM")
+              ? replace(i, i + 3, "lockstep_extract(" + Coercion.literal(unquoted(i + 2)) + ",")
+              : i;
+      case "GREATEST", "LEAST", "DATE_TRUNC", "DATE_PART" ->
+          is(i + 1, "(") ? replace(i, i, "lockstep_" + SqlNames.lower(word(i))) : i;
+      case "TRUNC", "TRUNCATE" -> is(i + 1, "(") ? replace(i, i, "lockstep_trunc") : i;
+      default -> i;
+    };
+  }
+
+  private boolean isIndexedTable(int i) {
+    return is(i - 1, "ON") && is(0, "CREATE") && (is(1, "INDEX") || is(2, "INDEX"));
+  }
+
+  /** Tells the operator from a column or an alias of that name. */
+  private boolean isIlike(int i) {
+    int left = is(i - 1, "NOT") ? i - 2 : i - 1;
+    return (is(left, ")") || isAtom(left))
+        && !Set.of("ADD", "COLUMN", "RENAME", "ALTER").contains(word(left))
+        && (is(i + 1, "(") || is(i + 1, "CASE") || isAtom(i + 1));
+  }
+
+  private int postfixCast(int colon) {
+    int first = operandStart(colon - 1);
+    if (first < 0 || type(colon + 2) != SqlToken.Type.WORD || is(colon + 2, "REGCLASS")) {
+      return colon;
+    }
+    int last = typeEnd(colon + 2);
+    if (last + 1 < tokens.size() && sql.charAt(tokens.get(last + 1).start()) == '[') {
+      return colon;
+    }
+    String operand = text.current(span(first, colon - 1));
+    return replaceValue(
+        first,
+        last,
+        is(colon + 2, "INTERVAL")
+            ? INTERVAL_MARKER + "(" + operand + ")"
+            : "CAST(" + operand + " AS " + typeName(colon + 2, last) + ")");
+  }
+
+  /** The first token of the primary expression that ends with a token; -1 if there is none. */
+  private int operandStart(int last) {
+    int end = last;
+    while (true) {
+      int first = constructs.getOrDefault(end, end);
+      if (first == end && (is(end, ")") || (is(end, "END") && partners[end] >= 0))) {
+        first = partners[end];
+        first -= is(first, "(") && isAtom(first - 1) ? 1 : 0;
+      } else if (first == end && !isAtom(end)) {
+        return -1;
+      }
+      if (is(first - 1, ".") || is(first - 1, "OVER") || is(first - 1, "WITHIN")) {
+        end = first - 2;
+      } else if ((is(first, "OVER") || is(first, "FILTER")) && is(first - 1, ")")) {
+        end = first - 1;
+      } else {
+        return constructs.getOrDefault(first, first);
+      }
+    }
+  }
+
+  private int typeEnd(int first) {
+    int last = is(first + 1, "PRECISION") || is(first + 1, "VARYING") ? first + 1 : first;
+    last = is(last + 1, "(") ? Math.max(last, partners[last + 1]) : last;
+    return is(last + 2, "TIME") && is(last + 3, "ZONE") ? last + 3 : last;
+  }
+
+  /** SQLite allows no words behind a precision, so WITH TIME ZONE becomes part of the name. */
+  private String typeName(int first, int last) {
+    if (last - first < 3 || !is(last, "ZONE")) {
+      return text.original(span(first, last));
+    }
+    String precision = last - first > 3 ? text.original(span(first + 1, last - 3)) : "";
+    return word(first) + (is(last - 2, "WITH") ? "TZ" : "") + precision;
+  }
+
+  private int typedLiteral(int first) {
+    int value = typeEnd(first) + 1;
+    if (type(value) != SqlToken.Type.STRING) {
+      return first;
+    }
+    String literal = text.original(span(value, value));
+    return replaceValue(
+        first, value, "CAST(" + literal + " AS " + typeName(first, value - 1) + ")");
+  }
+
+  private int interval(int first) {
+    int value = is(first + 1, "-") || is(first + 1, "+") ? first + 2 : first + 1;
+    int valueEnd = is(value, "(") ? Math.max(value, partners[value]) : value;
+    valueEnd += is(valueEnd + 1, ".") ? 2 : 0;
+    String unit = word(valueEnd + 1).replaceFirst("S$", "");
+    boolean isText = type(value) == SqlToken.Type.STRING;
+    if (!UNITS.contains(unit) && !MORE_UNITS.contains(unit)) {
+      return isText && value == first + 1
+          ? replaceValue(first, value, intervalOf(unquoted(value)))
+          : first;
+    } else if (isText) {
+      int last = typeEnd(value + 1);
+      last = is(last + 1, "TO") && UNITS.contains(word(last + 2)) ? typeEnd(last + 2) : last;
+      String ago = is(first + 1, "-") ? " ago" : "";
+      return replaceValue(first, last, intervalOf(withUnits(unquoted(value).strip(), unit) + ago));
+    } else if (is(value, "(") || (isAtom(value) && !is(value, "AS"))) {
+      // The count stays in place, because it may contain further constructs.
+      text.replace(span(first, first), "(");
+      text.replace(span(valueEnd + 1, valueEnd + 1), "* " + intervalOf("1 " + unit) + ")");
+      constructs.put(valueEnd + 1, first);
+    }
+    return first;
+  }
+
+  /** Turns {@code '1 2:30' DAY TO MINUTE} into {@code 1 DAY 2 HOUR 30 MINUTE}. */
+  private static String withUnits(String value, String firstUnit) {
+    String[] fields = value.split("[- :]", -1);
+    int unit = UNITS.indexOf(firstUnit);
+    if (unit < 0 || fields[0].isEmpty() || unit + fields.length > UNITS.size()) {
+      return value + " " + firstUnit;
+    }
+    return IntStream.range(0, fields.length)
+        .mapToObj(i -> fields[i] + " " + UNITS.get(unit + i))
+        .collect(Collectors.joining(" "));
+  }
+
+  private static String intervalOf(String value) {
+    return INTERVAL_MARKER + "(" + Coercion.literal(value) + ")";
+  }
+
+  /** SQLite takes an expression as a default only in parentheses. */
+  private int replaceValue(int first, int last, String value) {
+    return replace(first, last, is(first - 1, "DEFAULT") ? "(" + value + ")" : value);
+  }
+
+  private int replace(int first, int last, String replacement) {
+    text.replace(span(first, last), replacement);
+    constructs.put(last, first);
+    return last;
+  }
+
+  /** Whether a token is a name, a literal or a parameter. */
+  private boolean isAtom(int i) {
+    return type(i) != SqlToken.Type.SYMBOL && !BEFORE_EXPRESSIONS.contains(word(i));
+  }
+
+  private Span span(int first, int last) {
+    return new Span(tokens.get(first).start(), tokens.get(last).end());
+  }
+
+  private SqlToken.Type type(int i) {
+    return i >= 0 && i < tokens.size() ? tokens.get(i).type() : SqlToken.Type.SYMBOL;
+  }
+
+  private String word(int i) {
+    return i >= 0 && i < tokens.size() ? TokenCursor.keyword(sql, tokens.get(i)) : "";
+  }
+
+  private boolean is(int i, String word) {
+    return word(i).equals(word);
+  }
+
+  private String unquoted(int i) {
+    return tokens.get(i).unquoted(sql);
+  }
+
+  private static Set<String> words(String words) {
+    return Set.of(words.split(" "));
+  }
+}

@@ -1,0 +1,68 @@
+package dev.lockstep.sql.syntax;
+
+import java.util.List;
+
+/** A statement that contains expressions. */
+public sealed interface StatementTree {
+  /** SELECT or VALUES. */
+  record Read(QueryTree query) implements StatementTree {}
+
+  /**
+   * INSERT or REPLACE.
+   *
+   * @param columns empty if the statement names none
+   * @param rows null for DEFAULT VALUES
+   */
+  record Insert(
+      Target target,
+      List<String> columns,
+      QueryTree rows,
+      List<Upsert> upserts,
+      List<QueryTree.Output> returning)
+      implements StatementTree {}
+
+  /**
+   * UPDATE, or DELETE, which has no assignments.
+   *
+   * @param clauses the expressions of WHERE, ORDER BY and LIMIT
+   */
+  record Update(
+      Target target,
+      List<Assignment> assignments,
+      List<QueryTree.Join> from,
+      List<Expression> clauses,
+      List<QueryTree.Output> returning)
+      implements StatementTree {}
+
+  /** CREATE VIEW. */
+  record CreateView(String name, QueryTree query) implements StatementTree {}
+
+  /** CREATE TABLE … AS. */
+  record CreateTableAs(String name, QueryTree query) implements StatementTree {}
+
+  /** CREATE INDEX, with the expressions of its key and of WHERE. */
+  record CreateIndex(String table, List<Expression> expressions) implements StatementTree {}
+
+  /** CREATE TRIGGER. The condition may be null. */
+  record CreateTrigger(String table, Expression when, List<StatementTree> body)
+      implements StatementTree {}
+
+  /**
+   * The beginning of a statement that changes rows.
+   *
+   * @param alias the table's name if it has no alias
+   * @param orIgnore whether rows that violate a constraint are skipped
+   */
+  record Target(List<QueryTree.CommonTable> with, String table, String alias, boolean orIgnore) {}
+
+  /** An entry of SET. */
+  record Assignment(List<String> columns, Expression value) {}
+
+  /**
+   * ON CONFLICT.
+   *
+   * @param index the expressions that select the unique index
+   * @param clauses the condition of DO UPDATE, if it has one
+   */
+  record Upsert(List<Expression> index, List<Assignment> assignments, List<Expression> clauses) {}
+}
