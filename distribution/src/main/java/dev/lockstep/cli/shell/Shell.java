@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  */
 final class Shell implements AutoCloseable {
   /** Longer than an election takes. */
-  private static final int NOTICE_SECONDS = 3;
+  static final int NOTICE_SECONDS = 3;
 
   private static final String CANCELLED = "57014";
 

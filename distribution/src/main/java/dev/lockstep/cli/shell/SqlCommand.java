@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -57,10 +58,10 @@ public final class SqlCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "URL",
-      defaultValue = "${env:LOCKSTEP_URL:-127.0.0.1:7400/shop}",
+      defaultValue = "${env:LOCKSTEP_URL:-127.0.0.1:7400}",
       description =
-          "HOST:PORT,…/DATABASE, or the URL that applications use (jdbc:lockstep:…)."
-              + " Default: that of LOCKSTEP_URL, else 127.0.0.1:7400/shop.")
+          "HOST:PORT,…[/DATABASE], or the URL that applications use (jdbc:lockstep:…)."
+              + " Default: that of LOCKSTEP_URL, else 127.0.0.1:7400.")
   private String url;
 
   @Option(
@@ -93,23 +94,29 @@ public final class SqlCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String database = DatabaseUrl.of(url);
     format = forSpreadsheets ? OutputFormat.SPREADSHEET : format;
     try {
       Properties properties = login.properties();
       if (commands.isEmpty() && files.isEmpty() && isTyped()) {
         askForPassword(properties);
+String database = resolveUrl(properties);
         InteractiveShell.run(database, properties, format, prompt(database));
         return OK;
       }
       try (Shell shell =
-          new Shell(database, properties, spec.commandLine().getOut(), format, null)) {
+          new Shell(resolveUrl(properties), properties, spec.commandLine().getOut(), format, null)) {
         return runAll(shell);
       }
     } catch (SQLException e) {
       return failed(e);
     } catch (IOException e) {
       return failed(e.getMessage(), FAILED);
+    }
+  }
+
+  private String resolveUrl(Properties properties) throws SQLException {
+    try (WaitNotice notice = new WaitNotice(System.err, Shell.NOTICE_SECONDS, TimeUnit.SECONDS)) {
+      return DatabaseUrl.resolve(url, properties);
     }
   }
 

@@ -54,7 +54,7 @@ final class MainTest {
         wrong("--transaction-turn-millis", start(MEMBER, "--transaction-turn-millis", "1s")),
         wrong("--data", "rebuild"),
         wrong("'127.0.0.1' is not of the form HOST:PORT", "verify", "127.0.0.1"),
-        wrong("HOST:PORT", "status"),
+        wrong("HOST:PORT", "verify"),
         wrong("'127.0.0.1' is not of the form HOST:PORT", "status", "127.0.0.1"),
         wrong("'127.0.0.1:70000' is not of the form HOST:PORT", "status", "127.0.0.1:70000"),
         wrong("--timeout-millis of -5", "status", "127.0.0.1:1", "--timeout-millis=-5"),

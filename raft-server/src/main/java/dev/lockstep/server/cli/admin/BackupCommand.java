@@ -12,9 +12,11 @@ import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.ProgressLine;
 import dev.lockstep.server.cli.common.SqliteLibrary;
 import dev.lockstep.server.log.SnapshotRules;
+import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.ClusterBackup;
 import dev.lockstep.server.store.StoreLocation;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -47,6 +49,7 @@ import picocli.CommandLine.Spec;
     exitCodeList = {"0:the backup is complete", "1:it failed; the message says why"})
 public final class BackupCommand implements Callable<Integer> {
   private static final int MIB_SHIFT = 20;
+  private static final int ANSWER_MILLIS = 30_000;
 
   @Spec private CommandSpec spec;
 
@@ -140,12 +143,11 @@ public final class BackupCommand implements Callable<Integer> {
 
   private BackupManifest makeFile(Path target, ProgressLine progress) throws IOException {
     SqliteLibrary.require(target);
+PeerLogin caller = login.open();
+InetSocketAddress node = Addresses.parse(spec.commandLine(), address);
     return new ClusterBackup(
             new ClusterBackup.Request(
-                login.open(),
-                Addresses.parse(spec.commandLine(), address),
-                database.name(),
-                target,
+                caller, node, database.ofCluster(caller, node, ANSWER_MILLIS),                target,
                 withSystemTables ? Form.STATE : Form.PLAIN,
                 anyState,
                 mibPerSecond << MIB_SHIFT),

@@ -14,7 +14,7 @@ import java.util.TreeSet;
  *
  * @param members all members, in the order of the cluster
  */
-record ClusterReport(List<Member> members) {
+public record ClusterReport(List<Member> members) {
   /** A value of members that refuse to say how they are. */
   static final String RUNS = "runs";
 
@@ -30,7 +30,7 @@ record ClusterReport(List<Member> members) {
    * @param values its status by name; empty if it did not answer
    * @param failure why there is none, else the empty text
    */
-  record Member(String id, String address, Map<String, String> values, String failure) {
+  public record Member(String id, String address, Map<String, String> values, String failure) {
     boolean answers() {
       return failure.isEmpty();
     }
@@ -49,7 +49,7 @@ record ClusterReport(List<Member> members) {
     }
   }
 
-  ClusterReport {
+  public ClusterReport {
     members = List.copyOf(members);
   }
 

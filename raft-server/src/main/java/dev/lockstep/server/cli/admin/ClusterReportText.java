@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Writes a report for people, and for programs. */
-final class ClusterReportText {
+public final class ClusterReportText {
   private static final List<String> HEADER =
       List.of("NODE", "ADDRESS", "IS", "APPLIED", "BEHIND", "CLIENTS", "UP");
 
@@ -72,7 +72,7 @@ final class ClusterReportText {
     return seconds < 172_800 ? seconds / 3_600 + " h" : seconds / 86_400 + " days";
   }
 
-  static String json(ClusterReport report) {
+  public static String json(ClusterReport report) {
     return "{\"takesWrites\":"
         + report.takesWrites()
         + ",\"leader\":"

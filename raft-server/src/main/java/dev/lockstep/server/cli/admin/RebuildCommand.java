@@ -35,12 +35,13 @@ public final class RebuildCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try {
-      RebuildRequest.write(data, database.name());
+      String name = database.ofDirectory(data);
+RebuildRequest.write(data, name);
       spec.commandLine()
           .getOut()
           .println(
               "when it starts, the node copies the state of "
-                  + database.name()
+                  + name
                   + " from another node");
       return ExitCodes.OK;
     } catch (NodeStartException e) {

@@ -50,19 +50,14 @@ import picocli.CommandLine.Spec;
       "  lockstep status db1:7400 --raw | grep applied.index"
     })
 public final class StatusCommand implements Callable<Integer> {
-  /** A node's status, and who it says that the members are. */
-  private record Answer(Topology topology, Map<String, String> values) {}
-
-  /** Whoever answers later says nothing exact about its clock. */
-  private static final long TRIP_MILLIS_MAX = 1_000;
-
   @Spec private CommandSpec spec;
 
   @Parameters(
       paramLabel = "HOST:PORT",
       split = ",",
-      arity = "1",
-      description = "Address for clients of any node, or of several. The others are found from it.")
+      arity = "0..1",
+ defaultValue = "127.0.0.1:7400",
+      description = "Address for clients of any node, or of several. The others are found from it. Default: ${DEFAULT-VALUE}.")
   private List<String> addresses;
 
   @Option(names = "--json", description = "Prints everything as JSON, for programs.")
@@ -97,10 +92,11 @@ public final class StatusCommand implements Callable<Integer> {
     }
     List<String> failures = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
-      try {
-        return print(ask(nodes.get(i).getHostString(), nodes.get(i).getPort()));
+      StatusProbe first = new StatusProbe(login, nodes.get(i).getHostString(), nodes.get(i).getPort(), timeoutMillis);
+      try (first) {
+        return print(first);
       } catch (IOException e) {
-        failures.add(addresses.get(i) + ": " + reason(e, addresses.get(i)));
+        failures.add(addresses.get(i) + ": " + first.reason(e));
       }
     }
     return failed(String.join("; ", failures));
@@ -111,14 +107,18 @@ public final class StatusCommand implements Callable<Integer> {
     return ExitCodes.FAILED;
   }
 
-  private int print(Answer first) {
+  private int print(StatusProbe first) throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     if (raw) {
-      first.values().forEach((name, value) -> out.println(name + ": " + value));
+      Map<String, String> values = first.values();
+values.forEach((name, value) -> out.println(name + ": " + value));
       out.flush();
-      return first.values().getOrDefault("fault", "").isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
+      return values.getOrDefault("fault", "").isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
     }
-    ClusterReport report = report(first.topology().members());
+    List<Topology.Member> members = first.members();
+// An open connection would be counted as a client.
+first.close();
+ClusterReport report = report(members);
     if (json) {
       out.println(ClusterReportText.json(report));
     } else {
@@ -145,49 +145,8 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private ClusterReport.Member ask(Topology.Member member) {
-    String address = Addresses.text(member.host(), member.port());
-    try {
-      long askedNanos = System.nanoTime();
-      Map<String, String> values = new LinkedHashMap<>(ask(member.host(), member.port()).values());
-      long tripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
-      NodeAnswer answer =
-          new NodeAnswer(values, System.currentTimeMillis() - tripMillis / 2, tripMillis);
-      if (tripMillis < TRIP_MILLIS_MAX) {
-        values.put(ClockReport.OFFSET, String.valueOf(answer.clockAheadMillis()));
-      }
-      return new ClusterReport.Member(member.nodeId(), address, values, "");
-    } catch (AdminClient.RefusedException e) {
-      Map<String, String> runs = Map.of(ClusterReport.RUNS, "true");
-      return new ClusterReport.Member(member.nodeId(), address, runs, reason(e, address));
-    } catch (IOException e) {
-      return new ClusterReport.Member(member.nodeId(), address, Map.of(), reason(e, address));
+    try (StatusProbe probe = new StatusProbe(login, member.host(), member.port(), timeoutMillis)) {
+      return probe.report(member.nodeId());
     }
-  }
-
-  private Answer ask(String host, int port) throws IOException {
-    if (new InetSocketAddress(host, port).isUnresolved()) {
-      throw new IOException("unknown host");
-    }
-    // Without a database: whatever the node keeps, it answers.
-    AdminClient.Opened opened = AdminClient.open(login, host, port, "", timeoutMillis);
-    try (AdminClient client = opened.client()) {
-      return new Answer(
-          opened.welcome().topology(),
-          client.ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus()).values());
-    }
-  }
-
-  private static String reason(IOException failure, String address) {
-    if (failure instanceof EOFException) {
-      return "the connection was closed before the answer came; is this the port for clients?";
-    }
-    String message = String.valueOf(failure.getMessage());
-    // An IPv6 address may stand there without brackets.
-    for (String where : List.of(address + ": ", address.replaceAll("[\\[\\]]", "") + ": ")) {
-      if (message.startsWith(where)) {
-        return message.substring(where.length());
-      }
-    }
-    return message;
   }
 }

@@ -8,6 +8,7 @@ import dev.lockstep.server.cli.common.AdminLoginFlags;
 import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.Range;
+import dev.lockstep.server.node.admin.ClusterComparison;
 import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.node.admin.ContentVerification;
@@ -55,21 +56,17 @@ public final class VerifyCommand implements Callable<Integer> {
   private int timeoutMillis;
 
   @Mixin private AdminLoginFlags login;
-  private PeerLogin opened;
-
-  /** Why nodes are left out, by their ids. */
-  private final Map<String, String> missing = new TreeMap<>();
 
   @Override
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
     Range.checkTimeout(spec.commandLine(), timeoutMillis);
     InetSocketAddress first = Addresses.parse(spec.commandLine(), address);
-    Map<String, AdminClient> nodes = new TreeMap<>();
     try {
-      opened = login.open();
-      long index = fix(first, nodes);
-      ContentVerification.Outcome outcome = new ContentVerification(nodes, index).run();
+      PeerLogin caller = login.open();
+      String name = database.ofCluster(caller, first, timeoutMillis);
+      ClusterComparison.Result outcome = new ClusterComparison(caller, name, timeoutMillis).run(first);
+      Map<String, String> missing = outcome.missing();
       out.println(outcome.text());
       out.flush();
       missing.forEach(
@@ -86,50 +83,6 @@ public final class VerifyCommand implements Callable<Integer> {
           .getErr()
           .println("lockstep: the nodes could not be compared: " + e.getMessage());
       return ExitCodes.USAGE;
-    } finally {
-      nodes.values().forEach(VerifyCommand::close);
-    }
-  }
-
-  /** Connects to all nodes that answer, and has the content fixed. */
-  private long fix(InetSocketAddress first, Map<String, AdminClient> nodes) throws IOException {
-    Topology topology;
-    AdminClient.Opened opened = open(first.getHostString(), first.getPort());
-    try (AdminClient client = opened.client()) {
-      topology = opened.welcome().topology();
-    }
-    for (Topology.Member member : topology.members()) {
-      try {
-        nodes.put(member.nodeId(), open(member.host(), member.port()).client());
-      } catch (IOException e) {
-        missing.put(member.nodeId(), e.getMessage());
-      }
-    }
-    if (nodes.size() < 2 && !missing.isEmpty()) {
-      throw new IOException("too few nodes answer: " + String.join("; ", missing.values()));
-    }
-    AdminClient leader = nodes.get(topology.leader());
-    if (leader == null) {
-      throw new IOException("there is no leader at the moment");
-    }
-    return leader.ask(ServerMessage.Done.class, new ClientMessage.FixState()).appliedIndex();
-  }
-
-  private AdminClient.Opened open(String host, int port) throws IOException {
-    try {
-      return AdminClient.open(opened, host, port, database.name(), timeoutMillis);
-    } catch (AdminClient.RefusedException e) {
-      throw e;
-    } catch (IOException e) {
-      throw new IOException(host + ":" + port + ": " + e.getMessage(), e);
-    }
-  }
-
-  private static void close(AdminClient client) {
-    try {
-      client.close();
-    } catch (IOException e) {
-      // The process ends anyway.
     }
   }
 }

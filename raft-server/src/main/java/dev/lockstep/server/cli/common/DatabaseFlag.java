@@ -1,6 +1,15 @@
 package dev.lockstep.server.cli.common;
 
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.node.KnownCluster;
 import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeStartException;
+import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.PeerLogin;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -13,9 +22,7 @@ public final class DatabaseFlag {
       names = NAME,
       paramLabel = "NAME",
       description =
-          "Name of the database. Default: that of LOCKSTEP_DATABASE, else "
-              + NodeConfig.DEFAULT_DATABASE
-              + ".")
+          "Name of the database. Default: that of LOCKSTEP_DATABASE, else the one that the node has.")
   private String given;
 
   private String ofEnvironment = "";
@@ -32,10 +39,30 @@ public final class DatabaseFlag {
     }
   }
 
-  public String name() {
-    if (given != null) {
-      return given;
+  /** The name that was given, or else the one that a running node reports. */
+  public String ofCluster(PeerLogin login, InetSocketAddress node, int timeoutMillis) throws IOException {
+    if (!chosen().isEmpty()) {
+      return chosen();
     }
-    return ofEnvironment.isEmpty() ? NodeConfig.DEFAULT_DATABASE : ofEnvironment;
+    try (AdminClient client = AdminClient.open(login, node.getHostString(), node.getPort(), "", timeoutMillis).client()) {
+      return client.ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus()).values().get("database");
+    } catch (AdminClient.RefusedException e) {
+      throw e;
+    } catch (IOException e) {
+      throw new IOException(Addresses.text(node.getHostString(), node.getPort()) + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** The name that was given, or else the one in a node's data directory. */
+  public String ofDirectory(Path data) throws NodeStartException {
+    if (!chosen().isEmpty()) {
+      return chosen();
+    }
+    NodeConfig stored = KnownCluster.stored(data);
+    return stored == null ? NodeConfig.DEFAULT_DATABASE : stored.database();
+  }
+
+  private String chosen() {
+    return given == null ? ofEnvironment : given;
   }
 }

@@ -1,0 +1,112 @@
+package dev.lockstep.server.cli.admin;
+
+import dev.lockstep.server.cli.common.Addresses;
+import dev.lockstep.server.cli.common.NodeAnswer;
+import dev.lockstep.protocol.ClientMessage;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.protocol.ServerMessage;
+import java.util.concurrent.TimeUnit;
+import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.node.admin.AdminClient;
+
+/**
+ * Asks one node for its status, and keeps the connection for the next time. For one thread at a time.
+ */
+public final class StatusProbe implements AutoCloseable {
+  /** A slower answer says nothing exact about the node's clock. */
+  private static final long TRIP_MILLIS_MAX = 1_000;
+
+  private final PeerLogin login;
+  private final String host;
+  private final int port;
+  private final int timeoutMillis;
+
+  /** Null before the first request, and after a failure. */
+  private AdminClient.Opened opened;
+
+  public StatusProbe(PeerLogin login, String host, int port, int timeoutMillis) {
+    this.login = login;
+    this.host = host;
+    this.port = port;
+    this.timeoutMillis = timeoutMillis;
+  }
+
+  /** The members of the cluster, as the node knew them when the connection was opened. */
+  public List<Topology.Member> members() throws IOException {
+    return connection().welcome().topology().members();
+  }
+
+  /** The values of the node's status, by name. */
+  public Map<String, String> values() throws IOException {
+    try {
+      return connection().client().ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus()).values();
+    } catch (IOException e) {
+      close();
+      throw e;
+    }
+  }
+
+  /** The node's part of a report: its status, or why it gave none. */
+  public ClusterReport.Member report(String id) {
+    String address = Addresses.text(host, port);
+    try {
+      long askedNanos = System.nanoTime();
+      Map<String, String> values = new LinkedHashMap<>(values());
+      long tripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
+      NodeAnswer answer = new NodeAnswer(values, System.currentTimeMillis() - tripMillis / 2, tripMillis);
+      if (tripMillis < TRIP_MILLIS_MAX) {
+        values.put(ClockReport.OFFSET, String.valueOf(answer.clockAheadMillis()));
+      }
+      return new ClusterReport.Member(id, address, values, "");
+    } catch (AdminClient.RefusedException e) {
+      return new ClusterReport.Member(id, address, Map.of(ClusterReport.RUNS, "true"), reason(e));
+    } catch (IOException e) {
+      return new ClusterReport.Member(id, address, Map.of(), reason(e));
+    }
+  }
+
+  /** Explains a failure of this probe, without repeating the address. */
+  public String reason(IOException failure) {
+    if (failure instanceof EOFException) {
+      return "the connection was closed before the answer came; is this the port for clients?";
+    }
+    String message = String.valueOf(failure.getMessage());
+    // An IPv6 address may stand there without brackets.
+    for (String where : List.of(Addresses.text(host, port) + ": ", host + ":" + port + ": ")) {
+      if (message.startsWith(where)) {
+        return message.substring(where.length());
+      }
+    }
+    return message;
+  }
+
+  private AdminClient.Opened connection() throws IOException {
+    if (opened == null) {
+      if (new InetSocketAddress(host, port).isUnresolved()) {
+        throw new IOException("unknown host");
+      }
+      // The status needs no database's name.
+      opened = AdminClient.open(login, host, port, "", timeoutMillis);
+    }
+    return opened;
+  }
+
+  /** Closes the connection. A further request opens a new one. */
+  @Override
+  public void close() {
+    if (opened != null) {
+      try {
+        opened.client().close();
+      } catch (IOException e) {
+        // The socket is released nevertheless.
+      }
+      opened = null;
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package dev.lockstep.server.node.admin;
+
+import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.protocol.ClientMessage;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.Topology;
+import java.util.TreeMap;
+/** Has all nodes that answer pin their content at one log index, and compares it. Blocks. */
+public final class ClusterComparison {
+  private final PeerLogin login;
+  private final String database;
+  private final int timeoutMillis;
+
+  /**
+   * The outcome of a comparison.
+   *
+   * @param text the outcome in words, with the first row that differs
+   * @param missing why nodes were left out, by their ids
+   */
+  public record Result(boolean same, String text, Map<String, String> missing) {}
+
+  /**
+   * @param timeoutMillis time for each answer of a node
+   */
+  public ClusterComparison(PeerLogin login, String database, int timeoutMillis) {
+    this.login = login;
+    this.database = database;
+    this.timeoutMillis = timeoutMillis;
+  }
+
+  /**
+   * Compares the members that a node knows.
+   *
+   * @throws IOException if there is no leader, or too few nodes answer
+   */
+  public Result run(InetSocketAddress first) throws IOException {
+    AdminClient.Opened opened = open(first.getHostString(), first.getPort());
+    opened.client().close();
+    Topology topology = opened.welcome().topology();
+    Map<String, AdminClient> nodes = new TreeMap<>();
+    Map<String, String> missing = new TreeMap<>();
+    try {
+      for (Topology.Member member : topology.members()) {
+        try {
+          nodes.put(member.nodeId(), open(member.host(), member.port()).client());
+        } catch (IOException e) {
+          missing.put(member.nodeId(), e.getMessage());
+        }
+      }
+      if (nodes.size() < 2 && !missing.isEmpty()) {
+        throw new IOException("too few nodes answer: " + String.join("; ", missing.values()));
+      }
+      AdminClient leader = nodes.get(topology.leader());
+      if (leader == null) {
+        throw new IOException("there is no leader at the moment");
+      }
+      long index = leader.ask(ServerMessage.Done.class, new ClientMessage.FixState()).appliedIndex();
+      ContentVerification.Outcome outcome = new ContentVerification(nodes, index).run();
+      return new Result(outcome.same(), outcome.text(), missing);
+    } finally {
+      nodes.values().forEach(ClusterComparison::close);
+    }
+  }
+
+  private AdminClient.Opened open(String host, int port) throws IOException {
+    try {
+      return AdminClient.open(login, host, port, database, timeoutMillis);
+    } catch (AdminClient.RefusedException e) {
+      throw e;
+    } catch (IOException e) {
+      throw new IOException(host + ":" + port + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static void close(AdminClient client) {
+    try {
+      client.close();
+    } catch (IOException e) {
+      // The socket is released nevertheless.
+    }
+  }
+}
