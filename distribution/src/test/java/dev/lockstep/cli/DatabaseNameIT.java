@@ -1,14 +1,15 @@
 package dev.lockstep.cli;
 
-import java.time.Duration;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.testkit.LocalCluster;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.lockstep.testkit.LocalCluster;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Commands find the name of the database themselves. */
 final class DatabaseNameIT {
@@ -17,7 +18,8 @@ final class DatabaseNameIT {
   @Test
   void noCommandNeedsTheName() throws Exception {
     Path csv = Files.writeString(directory.resolve("book.csv"), "title\nEmma\n");
-    try (LocalCluster cluster = LocalCluster.start(directory, 1, node -> node.withDatabase("books"))) {
+    try (LocalCluster cluster =
+        LocalCluster.start(directory, 1, node -> node.withDatabase("books"))) {
       cluster.awaitLeader(Duration.ofMinutes(5));
       String address = cluster.jdbcUrl().replaceAll(".*//|/.*", "");
 

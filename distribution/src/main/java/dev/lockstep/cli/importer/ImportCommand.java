@@ -206,7 +206,8 @@ public final class ImportCommand implements Callable<Integer> {
       // Otherwise the driver refuses numbers of which SQLite keeps a part.
       properties.setProperty("decimals", "rounded");
     }
-    try (Connection connection = DriverManager.getConnection(DatabaseUrl.resolve(url, properties), properties)) {
+    try (Connection connection =
+        DriverManager.getConnection(DatabaseUrl.resolve(url, properties), properties)) {
       // What is done at once needs no line that tells how far it is.
       long begin = System.nanoTime();
       return source.run(

@@ -99,12 +99,13 @@ public final class SqlCommand implements Callable<Integer> {
       Properties properties = login.properties();
       if (commands.isEmpty() && files.isEmpty() && isTyped()) {
         askForPassword(properties);
-String database = resolveUrl(properties);
+        String database = resolveUrl(properties);
         InteractiveShell.run(database, properties, format, prompt(database));
         return OK;
       }
       try (Shell shell =
-          new Shell(resolveUrl(properties), properties, spec.commandLine().getOut(), format, null)) {
+          new Shell(
+              resolveUrl(properties), properties, spec.commandLine().getOut(), format, null)) {
         return runAll(shell);
       }
     } catch (SQLException e) {

@@ -10,6 +10,11 @@ import dev.lockstep.server.metrics.Measurements;
 import dev.lockstep.server.metrics.Measurements.RequestKind;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.request.Request;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Counts requests when they are answered. Safe for use by several threads. */
 final class AnsweredRequests {
@@ -17,11 +22,17 @@ final class AnsweredRequests {
   private final Measurements measurements;
   private final SlowStatements slow;
   private final StatementStatistics statistics;
+  private final Map<RequestKind, Total> totals = new EnumMap<>(RequestKind.class);
+
+  private record Total(LongAdder count, LongAdder micros) {}
 
   AnsweredRequests(Measurements measurements, SlowStatements slow, StatementStatistics statistics) {
     this.measurements = measurements;
     this.slow = slow;
     this.statistics = statistics;
+    for (RequestKind kind : RequestKind.values()) {
+      totals.put(kind, new Total(new LongAdder(), new LongAdder()));
+    }
   }
 
   void answered(Request request, long connection, ClientMessage.Hello hello) {
@@ -29,7 +40,11 @@ final class AnsweredRequests {
     ServerMessage answer = request.given();
     Failure failure = failure(answer);
     if (failure == null) {
-      measurements.answered(kind(request.message(), answer), nanos);
+      RequestKind kind = kind(request.message(), answer);
+      measurements.answered(kind, nanos);
+      Total total = totals.get(kind);
+      total.count().increment();
+      total.micros().add(TimeUnit.NANOSECONDS.toMicros(nanos));
     } else {
       measurements.failed(failure.sqlState());
     }
@@ -41,7 +56,18 @@ final class AnsweredRequests {
     }
   }
 
-  private static Failure failure(ServerMessage answer) {
+  /** Adds the number and total time of successful requests to a node's status. */
+  void describe(Map<String, String> values) {
+    totals.forEach(
+        (kind, total) -> {
+          String prefix = "requests." + kind.name().toLowerCase(Locale.ROOT);
+          values.put(prefix + ".count", total.count().toString());
+          values.put(prefix + ".micros", total.micros().toString());
+        });
+  }
+
+  /** The error in an answer, or null. */
+  static Failure failure(ServerMessage answer) {
     if (answer instanceof ServerMessage.Stepped stepped) {
       return stepped.failure();
     }

@@ -380,6 +380,10 @@ final class Calls {
     return transactions.readOnlyView(nanoTime);
   }
 
+  OptionalLong latestTransactionId() {
+    return transactions.latestId();
+  }
+
   int openCursors() {
     return cursors.count();
   }

@@ -6,9 +6,10 @@ import dev.lockstep.server.query.OpenConnections;
 import dev.lockstep.server.transaction.TransactionView;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
@@ -89,12 +90,29 @@ final class Conversations implements OpenConnections {
     return true;
   }
 
-  List<TransactionView> readOnlyViews() {
+  @Override
+  public Map<Long, TransactionView> readOnlyViews() {
     long now = System.nanoTime();
-    return conversations.values().stream()
-        .map(conversation -> conversation.calls().readOnlyView(now))
-        .filter(Objects::nonNull)
-        .toList();
+    Map<Long, TransactionView> views = new TreeMap<>();
+    for (DatabaseConversation conversation : conversations.values()) {
+      TransactionView view = conversation.calls().readOnlyView(now);
+      if (view != null) {
+        views.put(conversation.id(), view);
+      }
+    }
+    return views;
+  }
+
+  @Override
+  public Map<Long, Long> connectionsByTransaction() {
+    Map<Long, Long> connections = new HashMap<>();
+    conversations.forEach(
+        (number, conversation) ->
+            conversation
+                .calls()
+                .latestTransactionId()
+                .ifPresent(id -> connections.put(id, number)));
+    return connections;
   }
 
   void cancel(ClientMessage.Cancel cancel) {

@@ -103,12 +103,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
             pools.results(),
             statistics,
             new SystemTables(
-                database,
-                statistics,
-                status::values,
-                others,
-                conversations::readOnlyViews,
-                conversations),
+                database, statistics, status::values, others, slow.latest(), conversations),
             writes,
             conversations,
             new NodeReports(status),
@@ -241,6 +236,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   /** What the service can say of itself, by name. */
   public void describe(Map<String, String> values) {
     conversations.describe(values);
+    shared.answered().describe(values);
     writes.describe(values);
     values.put("setting.autoAnalyze", database.replica().settings().autoAnalyze() ? "on" : "off");
     values.put(

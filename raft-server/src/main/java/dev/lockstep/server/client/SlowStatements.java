@@ -8,6 +8,7 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.StatementCall;
 import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.server.query.SlowRequests;
 import dev.lockstep.server.query.StatementStatistics;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
@@ -41,6 +42,7 @@ final class SlowStatements {
 
   private final ServedDatabase database;
   private final Workers workers;
+  private final SlowRequests latest = new SlowRequests();
   private final long nanosMin;
   private final boolean parameters;
 
@@ -58,6 +60,10 @@ final class SlowStatements {
     this.workers = workers;
     this.nanosMin = millisMin == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millisMin);
     this.parameters = parameters;
+  }
+
+  SlowRequests latest() {
+    return latest;
   }
 
   long nanosMin() {
@@ -98,6 +104,21 @@ final class SlowStatements {
     String application = hello.properties().getOrDefault("ApplicationName", "");
     String text = execute == null ? "COMMIT" : text(execute);
     String plan = execute == null ? "" : plan(execute);
+    Failure failure = AnsweredRequests.failure(request.given());
+    long endedMillis =
+        System.currentTimeMillis() - millis(System.nanoTime() - request.arrivedNanos() - nanos);
+    latest.add(
+        new SlowRequests.Entry(
+            endedMillis,
+            client,
+            application,
+            text,
+            millis(nanos),
+            millis(waiting),
+            millis(consensus),
+            rows(request.given()),
+            failure == null ? null : failure.sqlState(),
+            plan));
     LOG.atWarn()
         .addKeyValue("connection", client)
         .addKeyValue("request", request.id())
@@ -128,7 +149,8 @@ final class SlowStatements {
   }
 
   private static String outcome(ServerMessage answer) {
-    if (answer instanceof Failure failure) {
+    Failure failure = AnsweredRequests.failure(answer);
+    if (failure != null) {
       return "error " + failure.sqlState();
     }
     return rows(answer) + " rows";

@@ -20,7 +20,6 @@ import java.sql.Statement;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -42,13 +41,12 @@ public final class SystemTables implements SystemContent {
   private final StatementStatistics statistics;
   private final Supplier<Map<String, String>> status;
   private final NodeStatuses others;
-  private final Supplier<List<TransactionView>> snapshots;
+  private final SlowRequests slowRequests;
   private final OpenConnections connections;
 
   /**
    * @param status what this node says of itself
    * @param others what the other nodes say
-   * @param snapshots the read-only transactions that are open here
    * @param connections those of the clients of this node
    */
   public SystemTables(
@@ -56,13 +54,13 @@ public final class SystemTables implements SystemContent {
       StatementStatistics statistics,
       Supplier<Map<String, String>> status,
       NodeStatuses others,
-      Supplier<List<TransactionView>> snapshots,
+      SlowRequests slowRequests,
       OpenConnections connections) {
     this.database = database;
     this.statistics = statistics;
     this.status = status;
     this.others = others;
-    this.snapshots = snapshots;
+    this.slowRequests = slowRequests;
     this.connections = connections;
   }
 
@@ -76,6 +74,7 @@ public final class SystemTables implements SystemContent {
       case TRANSACTIONS -> transactions(rows);
       case CONNECTIONS -> connections(rows);
       case STATEMENTS -> statistics.read(rows);
+      case SLOW_STATEMENTS -> slowStatements(rows);
       case USERS -> users(rows);
       case GRANTS -> grants(rows);
     }
@@ -172,23 +171,50 @@ public final class SystemTables implements SystemContent {
   }
 
   private void transactions(Rows rows) throws SQLException {
-    List<TransactionView> views = new ArrayList<>(database.transactions().views());
-    views.addAll(snapshots.get());
-    long now = System.currentTimeMillis();
-    for (TransactionView view : views) {
+    List<TransactionView> writing = database.transactions().views();
+    Map<Long, Long> owners = connections.connectionsByTransaction();
+    for (TransactionView view : writing) {
+      transaction(view, owners.get(view.number()), rows);
+    }
+    for (Map.Entry<Long, TransactionView> readOnly : connections.readOnlyViews().entrySet()) {
+      transaction(readOnly.getValue(), readOnly.getKey(), rows);
+    }
+  }
+
+  /**
+   * @param connection null if the client has gone, as it may during a commit
+   */
+  private void transaction(TransactionView view, Long connection, Rows rows) throws SQLException {
+    rows.add(
+        view.session().isNone() ? null : view.session().toString(),
+        view.mode(),
+        view.state(),
+        time(System.currentTimeMillis() - view.ageMillis()),
+        view.ageMillis(),
+        view.idleMillis(),
+        view.steps(),
+        view.writes() ? 1 : 0,
+        view.number(),
+        view.waitsFor(),
+        view.waitsOn(),
+        view.waitType(),
+        connection == null ? null : database.options().nodeId() + SEPARATOR + connection);
+  }
+
+  private void slowStatements(Rows rows) throws SQLException {
+    for (SlowRequests.Entry slow : slowRequests.entries()) {
       rows.add(
-          view.session().isNone() ? null : view.session().toString(),
-          view.mode(),
-          view.state(),
-          time(now - view.ageMillis()),
-          view.ageMillis(),
-          view.idleMillis(),
-          view.steps(),
-          view.writes() ? 1 : 0,
-          view.number(),
-          view.waitsFor(),
-          view.waitsOn(),
-          view.waitType());
+          time(slow.endedMillis()),
+          slow.connection(),
+          slow.application(),
+          slow.text(),
+          slow.millis(),
+          slow.waitingMillis(),
+          slow.consensusMillis(),
+          slow.millis() - slow.waitingMillis() - slow.consensusMillis(),
+          slow.rows(),
+          slow.sqlState(),
+          slow.plan().isEmpty() ? null : slow.plan());
     }
   }
 

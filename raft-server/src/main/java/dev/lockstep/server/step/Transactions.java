@@ -151,6 +151,11 @@ public final class Transactions {
     return readOnly.view(nanoTime);
   }
 
+  /** The {@code transaction_id} of the latest transaction that may write. */
+  public OptionalLong latestId() {
+    return writing.latestId();
+  }
+
   /** Ends a read-only transaction that was idle or took too long. */
   public void sweep(long nanoTime) {
     readOnly.sweep(nanoTime);

@@ -266,6 +266,13 @@ public final class WritingTransactions {
   }
 
   /** The application reads on in a result. Never blocks. */
+  OptionalLong latestId() {
+    OpenTransaction transaction = latest;
+    return transaction == null
+        ? OptionalLong.empty()
+        : OptionalLong.of(transaction.provisional().id());
+  }
+
   void used() {
     OpenTransaction transaction = latest;
     if (transaction != null && !transaction.results().isEmpty()) {

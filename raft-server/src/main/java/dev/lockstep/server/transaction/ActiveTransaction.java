@@ -611,6 +611,11 @@ public final class ActiveTransaction {
     return now - since > TimeUnit.MILLISECONDS.toNanos(millisMax);
   }
 
+  /** The {@code transaction_id} in {@code lockstep.transactions}. */
+  public long id() {
+    return locks.owner().id();
+  }
+
   TransactionView view(long now) {
     LockManager.Wait wait = context.locks.waitOf(locks.owner());
     String waitType = wait != null ? wait.mode().waitType() : state.waitType();

@@ -22,8 +22,8 @@ public enum SystemTable {
   TRANSACTIONS(
       "session_id TEXT, mode TEXT, state TEXT, began TIMESTAMP, age_millis BIGINT,"
           + " idle_millis BIGINT, steps INTEGER, writes BOOLEAN, transaction_id BIGINT,"
-          + " waits_for BIGINT, waits_on TEXT, wait_type TEXT",
-      12),
+          + " waits_for BIGINT, waits_on TEXT, wait_type TEXT, connection_id TEXT",
+      13),
   CONNECTIONS(
       "connection_id TEXT, node_id TEXT, application TEXT, username TEXT, client TEXT,"
           + " connected TIMESTAMP, session_id TEXT, state TEXT, text TEXT, state_millis BIGINT",
@@ -33,7 +33,12 @@ public enum SystemTable {
           + " max_millis DOUBLE, last_used TIMESTAMP",
       7),
   USERS("name TEXT, superuser BOOLEAN, has_password BOOLEAN, roles TEXT", 4),
-  GRANTS("grantee TEXT, object TEXT, privileges TEXT", 3);
+  GRANTS("grantee TEXT, object TEXT, privileges TEXT", 3),
+  SLOW_STATEMENTS(
+      "ended TIMESTAMP, connection_id TEXT, application TEXT, text TEXT, millis BIGINT,"
+          + " waiting_millis BIGINT, consensus_millis BIGINT, work_millis BIGINT, rows BIGINT,"
+          + " sqlstate TEXT, plan TEXT",
+      11);
 
   /** The schema that they are in. */
   public static final String SCHEMA = "lockstep";

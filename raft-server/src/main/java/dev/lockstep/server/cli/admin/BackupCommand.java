@@ -143,11 +143,14 @@ public final class BackupCommand implements Callable<Integer> {
 
   private BackupManifest makeFile(Path target, ProgressLine progress) throws IOException {
     SqliteLibrary.require(target);
-PeerLogin caller = login.open();
-InetSocketAddress node = Addresses.parse(spec.commandLine(), address);
+    PeerLogin caller = login.open();
+    InetSocketAddress node = Addresses.parse(spec.commandLine(), address);
     return new ClusterBackup(
             new ClusterBackup.Request(
-                caller, node, database.ofCluster(caller, node, ANSWER_MILLIS),                target,
+                caller,
+                node,
+                database.ofCluster(caller, node, ANSWER_MILLIS),
+                target,
                 withSystemTables ? Form.STATE : Form.PLAIN,
                 anyState,
                 mibPerSecond << MIB_SHIFT),

@@ -36,13 +36,10 @@ public final class RebuildCommand implements Callable<Integer> {
   public Integer call() {
     try {
       String name = database.ofDirectory(data);
-RebuildRequest.write(data, name);
+      RebuildRequest.write(data, name);
       spec.commandLine()
           .getOut()
-          .println(
-              "when it starts, the node copies the state of "
-                  + name
-                  + " from another node");
+          .println("when it starts, the node copies the state of " + name + " from another node");
       return ExitCodes.OK;
     } catch (NodeStartException e) {
       spec.commandLine().getErr().println("lockstep: " + e.getMessage());

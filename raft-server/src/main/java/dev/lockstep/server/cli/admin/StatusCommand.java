@@ -1,28 +1,21 @@
 package dev.lockstep.server.cli.admin;
 
-import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.cli.common.AdminLoginFlags;
 import dev.lockstep.server.cli.common.ExitCodes;
-import dev.lockstep.server.cli.common.NodeAnswer;
 import dev.lockstep.server.cli.common.Range;
 import dev.lockstep.server.node.PeerLogin;
-import dev.lockstep.server.node.admin.AdminClient;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -56,8 +49,10 @@ public final class StatusCommand implements Callable<Integer> {
       paramLabel = "HOST:PORT",
       split = ",",
       arity = "0..1",
- defaultValue = "127.0.0.1:7400",
-      description = "Address for clients of any node, or of several. The others are found from it. Default: ${DEFAULT-VALUE}.")
+      defaultValue = "127.0.0.1:7400",
+      description =
+          "Address for clients of any node, or of several. The others are found from it. Default:"
+              + " ${DEFAULT-VALUE}.")
   private List<String> addresses;
 
   @Option(names = "--json", description = "Prints everything as JSON, for programs.")
@@ -92,7 +87,9 @@ public final class StatusCommand implements Callable<Integer> {
     }
     List<String> failures = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
-      StatusProbe first = new StatusProbe(login, nodes.get(i).getHostString(), nodes.get(i).getPort(), timeoutMillis);
+      StatusProbe first =
+          new StatusProbe(
+              login, nodes.get(i).getHostString(), nodes.get(i).getPort(), timeoutMillis);
       try (first) {
         return print(first);
       } catch (IOException e) {
@@ -111,14 +108,14 @@ public final class StatusCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     if (raw) {
       Map<String, String> values = first.values();
-values.forEach((name, value) -> out.println(name + ": " + value));
+      values.forEach((name, value) -> out.println(name + ": " + value));
       out.flush();
       return values.getOrDefault("fault", "").isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
     }
     List<Topology.Member> members = first.members();
-// An open connection would be counted as a client.
-first.close();
-ClusterReport report = report(members);
+    // An open connection would be counted as a client.
+    first.close();
+    ClusterReport report = report(members);
     if (json) {
       out.println(ClusterReportText.json(report));
     } else {

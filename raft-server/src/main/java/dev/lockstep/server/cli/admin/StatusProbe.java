@@ -1,22 +1,23 @@
 package dev.lockstep.server.cli.admin;
 
+import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.cli.common.NodeAnswer;
-import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.admin.AdminClient;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.server.node.PeerLogin;
-import dev.lockstep.protocol.ServerMessage;
 import java.util.concurrent.TimeUnit;
-import dev.lockstep.protocol.Topology;
-import dev.lockstep.server.node.admin.AdminClient;
 
 /**
- * Asks one node for its status, and keeps the connection for the next time. For one thread at a time.
+ * Asks one node for its status, and keeps the connection for the next time. For one thread at a
+ * time.
  */
 public final class StatusProbe implements AutoCloseable {
   /** A slower answer says nothing exact about the node's clock. */
@@ -45,7 +46,10 @@ public final class StatusProbe implements AutoCloseable {
   /** The values of the node's status, by name. */
   public Map<String, String> values() throws IOException {
     try {
-      return connection().client().ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus()).values();
+      return connection()
+          .client()
+          .ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus())
+          .values();
     } catch (IOException e) {
       close();
       throw e;
@@ -59,7 +63,8 @@ public final class StatusProbe implements AutoCloseable {
       long askedNanos = System.nanoTime();
       Map<String, String> values = new LinkedHashMap<>(values());
       long tripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
-      NodeAnswer answer = new NodeAnswer(values, System.currentTimeMillis() - tripMillis / 2, tripMillis);
+      NodeAnswer answer =
+          new NodeAnswer(values, System.currentTimeMillis() - tripMillis / 2, tripMillis);
       if (tripMillis < TRIP_MILLIS_MAX) {
         values.put(ClockReport.OFFSET, String.valueOf(answer.clockAheadMillis()));
       }

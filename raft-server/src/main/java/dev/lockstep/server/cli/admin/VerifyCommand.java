@@ -1,22 +1,16 @@
 package dev.lockstep.server.cli.admin;
 
-import dev.lockstep.protocol.ClientMessage;
-import dev.lockstep.protocol.ServerMessage;
-import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.cli.common.Addresses;
 import dev.lockstep.server.cli.common.AdminLoginFlags;
 import dev.lockstep.server.cli.common.DatabaseFlag;
 import dev.lockstep.server.cli.common.ExitCodes;
 import dev.lockstep.server.cli.common.Range;
-import dev.lockstep.server.node.admin.ClusterComparison;
 import dev.lockstep.server.node.PeerLogin;
-import dev.lockstep.server.node.admin.AdminClient;
-import dev.lockstep.server.node.admin.ContentVerification;
+import dev.lockstep.server.node.admin.ClusterComparison;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,7 +59,8 @@ public final class VerifyCommand implements Callable<Integer> {
     try {
       PeerLogin caller = login.open();
       String name = database.ofCluster(caller, first, timeoutMillis);
-      ClusterComparison.Result outcome = new ClusterComparison(caller, name, timeoutMillis).run(first);
+      ClusterComparison.Result outcome =
+          new ClusterComparison(caller, name, timeoutMillis).run(first);
       Map<String, String> missing = outcome.missing();
       out.println(outcome.text());
       out.flush();

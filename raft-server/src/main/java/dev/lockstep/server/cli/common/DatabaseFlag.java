@@ -2,11 +2,11 @@ package dev.lockstep.server.cli.common;
 
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.ServerMessage;
-import dev.lockstep.server.node.KnownCluster;
 import dev.lockstep.server.node.NodeConfig;
 import dev.lockstep.server.node.NodeStartException;
-import dev.lockstep.server.node.admin.AdminClient;
 import dev.lockstep.server.node.PeerLogin;
+import dev.lockstep.server.node.admin.AdminClient;
+import dev.lockstep.server.node.membership.KnownCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -22,7 +22,8 @@ public final class DatabaseFlag {
       names = NAME,
       paramLabel = "NAME",
       description =
-          "Name of the database. Default: that of LOCKSTEP_DATABASE, else the one that the node has.")
+          "Name of the database. Default: that of LOCKSTEP_DATABASE, else the one that the node"
+              + " has.")
   private String given;
 
   private String ofEnvironment = "";
@@ -40,16 +41,22 @@ public final class DatabaseFlag {
   }
 
   /** The name that was given, or else the one that a running node reports. */
-  public String ofCluster(PeerLogin login, InetSocketAddress node, int timeoutMillis) throws IOException {
+  public String ofCluster(PeerLogin login, InetSocketAddress node, int timeoutMillis)
+      throws IOException {
     if (!chosen().isEmpty()) {
       return chosen();
     }
-    try (AdminClient client = AdminClient.open(login, node.getHostString(), node.getPort(), "", timeoutMillis).client()) {
-      return client.ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus()).values().get("database");
+    try (AdminClient client =
+        AdminClient.open(login, node.getHostString(), node.getPort(), "", timeoutMillis).client()) {
+      return client
+          .ask(ServerMessage.StatusReport.class, new ClientMessage.GetStatus())
+          .values()
+          .get("database");
     } catch (AdminClient.RefusedException e) {
       throw e;
     } catch (IOException e) {
-      throw new IOException(Addresses.text(node.getHostString(), node.getPort()) + ": " + e.getMessage(), e);
+      throw new IOException(
+          Addresses.text(node.getHostString(), node.getPort()) + ": " + e.getMessage(), e);
     }
   }
 

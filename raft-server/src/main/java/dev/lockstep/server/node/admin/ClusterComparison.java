@@ -1,13 +1,14 @@
 package dev.lockstep.server.node.admin;
 
-import dev.lockstep.server.node.PeerLogin;
 import dev.lockstep.protocol.ClientMessage;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.Topology;
+import dev.lockstep.server.node.PeerLogin;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
-import dev.lockstep.protocol.ServerMessage;
-import dev.lockstep.protocol.Topology;
 import java.util.TreeMap;
+
 /** Has all nodes that answer pin their content at one log index, and compares it. Blocks. */
 public final class ClusterComparison {
   private final PeerLogin login;
@@ -57,7 +58,8 @@ public final class ClusterComparison {
       if (leader == null) {
         throw new IOException("there is no leader at the moment");
       }
-      long index = leader.ask(ServerMessage.Done.class, new ClientMessage.FixState()).appliedIndex();
+      long index =
+          leader.ask(ServerMessage.Done.class, new ClientMessage.FixState()).appliedIndex();
       ContentVerification.Outcome outcome = new ContentVerification(nodes, index).run();
       return new Result(outcome.same(), outcome.text(), missing);
     } finally {

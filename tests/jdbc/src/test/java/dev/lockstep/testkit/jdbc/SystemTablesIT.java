@@ -230,6 +230,25 @@ final class SystemTablesIT {
   }
 
   @Test
+  void transactionsWithoutASessionNameTheirConnections() throws SQLException {
+    try (Connection writing = connect("&ApplicationName=till");
+        Connection reading = connect("&readOnly=true&ApplicationName=report")) {
+      for (Connection connection : List.of(writing, reading)) {
+        connection.setAutoCommit(false);
+        query(connection, "SELECT count(*) FROM work");
+      }
+
+      assertThat(
+              query(
+                  "SELECT mode, application FROM lockstep.transactions JOIN lockstep.connections"
+                      + " USING (connection_id)"))
+          .containsExactlyInAnyOrder("queued|till", "read only|report");
+      writing.rollback();
+      reading.rollback();
+    }
+  }
+
+  @Test
   void aReadOnlyTransactionIsOverWhenItsEndIsAnswered() throws SQLException {
     try (Connection reading = connect("&readOnly=true");
         Connection looking = connect()) {
@@ -455,6 +474,7 @@ final class SystemTablesIT {
             "locks",
             "nodes",
             "sessions",
+            "slow_statements",
             "statements",
             "transactions",
             "users");
@@ -598,6 +618,7 @@ final class SystemTablesIT {
                   "lockstep|locks|SYSTEM TABLE",
                   "lockstep|nodes|SYSTEM TABLE",
                   "lockstep|sessions|SYSTEM TABLE",
+                  "lockstep|slow_statements|SYSTEM TABLE",
                   "lockstep|statements|SYSTEM TABLE",
                   "lockstep|transactions|SYSTEM TABLE",
                   "lockstep|users|SYSTEM TABLE");
