@@ -23,6 +23,7 @@ final class DatabaseNameIT {
       cluster.awaitLeader(Duration.ofMinutes(5));
       String address = cluster.jdbcUrl().replaceAll(".*//|/.*", "");
 
+      run(0, "sql", address, "-c", "CREATE TABLE book (title TEXT)");
       run(0, "import", csv.toString(), address, "--table", "book");
       assertThat(run(0, "sql", address, "-c", "SELECT title FROM book")).contains("Emma");
       assertThat(run(0, "verify", address)).contains("the content is the same");

@@ -49,6 +49,7 @@ import dev.lockstep.server.write.Outcomes;
 import dev.lockstep.server.write.Writes;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 

@@ -12,6 +12,7 @@ import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.server.write.Outcomes;
+import java.util.OptionalLong;
 
 /**
  * The requests of one connection with autocommit off. It has one transaction at a time, which is

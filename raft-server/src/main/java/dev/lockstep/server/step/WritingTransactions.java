@@ -30,6 +30,7 @@ import dev.lockstep.server.write.PendingWrite;
 import dev.lockstep.server.write.Proposals;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.OptionalLong;
 
 /**
  * The transactions of one connection that may write, one at a time. Their requests come one after
