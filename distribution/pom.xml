@@ -38,6 +38,10 @@
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-jdbc</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lockstep-web</artifactId>
+    </dependency>
     <!-- For its rules where a statement ends. -->
     <dependency>
       <groupId>dev.lockstep</groupId>

@@ -665,6 +665,18 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
   }
 
   @Override
+  public <T> T unwrap(Class<T> type) throws SQLException {
+    return type == RawConnection.class
+        ? type.cast(new LockstepRawConnection(this))
+        : Self.super.unwrap(type);
+  }
+
+  @Override
+  public boolean isWrapperFor(Class<?> type) {
+    return type == RawConnection.class || Self.super.isWrapperFor(type);
+  }
+
+  @Override
   public String toString() {
     return "Lockstep connection to " + settings.url();
   }

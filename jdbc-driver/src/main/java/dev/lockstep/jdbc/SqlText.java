@@ -1,7 +1,10 @@
 package dev.lockstep.jdbc;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /**
  * Scans SQL for parameters. Recognizes only SQLite's literals, quoted names and comments; {@link
@@ -18,8 +21,13 @@ final class SqlText {
    * and each of {@code :name}, {@code @name}, {@code $name} the next number where it comes first.
    */
   static int countParameters(String sql) {
-    int count = 0;
-    Map<String, Integer> named = new LinkedHashMap<>();
+    return parameterNames(sql).size();
+  }
+
+  /** The parameters' names in the order of their numbers; null for {@code ?} and for a gap. */
+  static List<String> parameterNames(String sql) {
+    List<String> names = new ArrayList<>();
+    Set<String> seen = new HashSet<>();
     for (int i = 0; i < sql.length(); ) {
       int end = endOfOpaque(sql, i);
       if (end > i) {
@@ -32,20 +40,32 @@ final class SqlText {
         i = endOfName(sql, i);
       } else if (c == '?') {
         end = endOfDigits(sql, i + 1);
-        count =
-            end == i + 1 ? count + 1 : Math.max(count, parameterNumber(sql.substring(i + 1, end)));
+        if (end == i + 1) {
+          names.add(null);
+        } else {
+          addNumbered(names, sql.substring(i, end));
+        }
         i = end;
       } else if ((c == ':' || c == '@' || c == '$') && endOfName(sql, i + 1) > i + 1) {
         end = endOfName(sql, i + 1);
-        if (named.putIfAbsent(sql.substring(i, end), count + 1) == null) {
-          count++;
+        String name = sql.substring(i, end);
+        if (seen.add(name)) {
+          names.add(name);
         }
         i = end;
       } else {
         i++;
       }
     }
-    return count;
+    return names;
+  }
+
+  private static void addNumbered(List<String> names, String name) {
+    int number = parameterNumber(name.substring(1));
+    names.addAll(Collections.nCopies(Math.max(0, number - names.size()), null));
+    if (number > 0 && names.get(number - 1) == null) {
+      names.set(number - 1, name);
+    }
   }
 
   private static int parameterNumber(String digits) {

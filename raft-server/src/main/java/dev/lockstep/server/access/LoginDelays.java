@@ -18,6 +18,9 @@ public final class LoginDelays {
   /** Attempts that would wait longer are refused. */
   public static final long WAIT_MILLIS_MAX = 3_000;
 
+  /** The message of such a refusal. */
+  public static final String TOO_MANY_FAILURES = "too many wrong passwords: try again later";
+
   private static final long FIRST_MILLIS = 50;
   private static final long DELAY_MILLIS_MAX = 1_000;
   private static final long FORGIVEN_NANOS = TimeUnit.MINUTES.toNanos(1);

@@ -17,6 +17,7 @@ import dev.lockstep.server.cli.common.Settings;
 import dev.lockstep.server.cli.doctor.DoctorCommand;
 import dev.lockstep.server.cli.start.SettingsCommand;
 import dev.lockstep.server.cli.start.StartCommand;
+import dev.lockstep.server.cli.start.WebCommand;
 import dev.lockstep.server.disk.NativeLibraries;
 import dev.lockstep.sql.text.NearestNames;
 import java.nio.file.Path;
@@ -41,6 +42,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     versionProvider = Main.Version.class,
     subcommands = {
       StartCommand.class,
+      WebCommand.class,
       SettingsCommand.class,
       StatusCommand.class,
       VerifyCommand.class,

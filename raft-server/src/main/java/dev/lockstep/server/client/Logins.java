@@ -70,7 +70,7 @@ final class Logins {
     // Nobody guesses a node's own secret; who tries is not to hold up its process.
     long wait = anybody ? 0 : delays.begin(connection.address(), hello.user(), System.nanoTime());
     if (wait > LoginDelays.WAIT_MILLIS_MAX) {
-      return refused(connection, hello, "28000", "too many wrong passwords: try again later");
+      return refused(connection, hello, "28000", LoginDelays.TOO_MANY_FAILURES);
     }
     return new Greeting(
         new ServerMessage.Challenge(
@@ -151,7 +151,7 @@ final class Logins {
 
     private Greeting last(ClientMessage.Login login) {
       if (delays.hasFailedTooOften(connection.address(), hello.user(), failuresBefore)) {
-        return refused(connection, hello, "28000", "too many wrong passwords: try again later");
+        return refused(connection, hello, "28000", LoginDelays.TOO_MANY_FAILURES);
       }
       String proof = scram.check(login.text());
       if (proof == null && isUser() && database.replica().users().isEmpty()) {

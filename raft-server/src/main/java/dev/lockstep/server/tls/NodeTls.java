@@ -161,8 +161,13 @@ public final class NodeTls {
   }
 
   private String look() {
+    return versionsOf(files.certificate(), files.key(), files.authority());
+  }
+
+  /** A text that changes whenever one of the files does. */
+  static String versionsOf(Path... paths) {
     List<String> looks = new ArrayList<>();
-    for (Path file : List.of(files.certificate(), files.key(), files.authority())) {
+    for (Path file : paths) {
       try {
         BasicFileAttributes is = Files.readAttributes(file, BasicFileAttributes.class);
         looks.add(is.lastModifiedTime() + "/" + is.size() + "/" + is.fileKey());

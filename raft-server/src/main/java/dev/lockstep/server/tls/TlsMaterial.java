@@ -3,6 +3,7 @@ package dev.lockstep.server.tls;
 import dev.lockstep.protocol.CertificateFailure;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
@@ -42,13 +43,10 @@ record TlsMaterial(
   private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 
   static TlsMaterial read(TlsFiles files) throws TlsException {
-    List<X509Certificate> chain = PemFile.read(files.certificate()).certificates();
+    List<X509Certificate> chain = unexpiredChain(files.certificate());
     X509Certificate own = chain.get(0);
-    if (own.getNotAfter().before(new Date())) {
-      throw new TlsException(files.certificate(), "expired at " + own.getNotAfter().toInstant());
-    }
     PrivateKey key = PemFile.read(files.key()).key(own.getPublicKey());
-    checkPair(files, own, key);
+    checkPair(files.certificate(), files.key(), own, key);
     X509TrustManager trust = trust(files.authority());
     checkSigned(files, chain, trust);
     try {
@@ -82,6 +80,30 @@ record TlsMaterial(
     }
   }
 
+  /** A server's context that asks for no client certificate. */
+  static SslContext forBrowsers(Path certificateFile, Path keyFile) throws TlsException {
+    List<X509Certificate> chain = unexpiredChain(certificateFile);
+    PrivateKey key = PemFile.read(keyFile).key(chain.get(0).getPublicKey());
+    checkPair(certificateFile, keyFile, chain.get(0), key);
+    try {
+      return SslContextBuilder.forServer(key, chain)
+          .sslProvider(SslProvider.JDK)
+          .protocols(PROTOCOLS)
+          .build();
+    } catch (SSLException e) {
+      throw new TlsException(certificateFile, "cannot be used: " + e.getMessage(), e);
+    }
+  }
+
+  private static List<X509Certificate> unexpiredChain(Path file) throws TlsException {
+    List<X509Certificate> chain = PemFile.read(file).certificates();
+    Date end = chain.get(0).getNotAfter();
+    if (end.before(new Date())) {
+      throw new TlsException(file, "expired at " + end.toInstant());
+    }
+    return chain;
+  }
+
   private static JdkSslContext build(
       SslContextBuilder builder, X509TrustManager trust, ClientAuth clientAuth)
       throws SSLException {
@@ -112,8 +134,8 @@ record TlsMaterial(
   }
 
   /** While files are replaced one by one, the new key may lie beside the old certificate. */
-  private static void checkPair(TlsFiles files, X509Certificate own, PrivateKey key)
-      throws TlsException {
+  private static void checkPair(
+      Path certificateFile, Path keyFile, X509Certificate own, PrivateKey key) throws TlsException {
     String algorithm =
         switch (key.getAlgorithm()) {
           case "RSA" -> "SHA256withRSA";
@@ -135,7 +157,7 @@ record TlsMaterial(
     } catch (GeneralSecurityException e) {
       // Not a pair either.
     }
-    throw new TlsException(files.key(), "is not the key of the certificate " + files.certificate());
+    throw new TlsException(keyFile, "is not the key of the certificate " + certificateFile);
   }
 
   private static Signature signature(String algorithm, PrivateKey key)

@@ -155,6 +155,7 @@ final class ArchitectureTest {
       "node.repair",
       "node.runtime",
       "monitor",
+      "web",
       "cli.common",
       "cli.start",
       "cli.doctor",

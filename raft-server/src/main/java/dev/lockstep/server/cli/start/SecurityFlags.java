@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** How the node knows whom it talks to. */
@@ -56,6 +57,15 @@ final class SecurityFlags {
       description =
           "Allow clients without a login at any address, as long as the cluster has no users.")
   private boolean insecure;
+
+  boolean isInsecure() {
+    return insecure;
+  }
+
+  /** The files that {@link #open} has read; empty without TLS. */
+  Optional<TlsFiles> tlsFiles() {
+    return Optional.ofNullable(certificate).map(given -> new TlsFiles(given, key, authority));
+  }
 
   /**
    * Refuses what would be open to strangers by mistake.

@@ -14,6 +14,7 @@ import dev.lockstep.server.node.NodeStartException;
 import dev.lockstep.server.node.membership.KnownCluster;
 import dev.lockstep.server.request.FreedMemory;
 import dev.lockstep.server.tls.TlsException;
+import dev.lockstep.server.web.WebProvider;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -156,6 +157,16 @@ public final class StartCommand implements Callable<Integer> {
   @Mixin private TransactionFlags transactions;
   @Mixin private LimitFlags limits;
   @Mixin private MonitorFlags monitoring;
+
+  @Option(
+      names = "--web-port",
+      defaultValue = "0",
+      paramLabel = "PORT",
+      description =
+          "Port for the console and for SQL over HTTP; 0 for none. Default: ${DEFAULT-VALUE}.")
+  private int webPort;
+
+  @Mixin private WebFlags web;
   @Mixin private SecurityFlags security;
   @Mixin private LogFlags log;
 
@@ -167,19 +178,23 @@ public final class StartCommand implements Callable<Integer> {
         .ifPresent(LoggerFactory.getLogger(StartCommand.class)::warn);
     Optional<MetricsCollector> metrics = MetricsCollector.find();
     LockstepNode running;
+    Optional<WebProvider.OpenPort> openWebPort = Optional.empty();
     try (MonitorFlags.Opening monitor = openMonitor(metrics)) {
+      NodeConfig node = nodeConfig();
+      openWebPort = openWebPort(node);
       running =
           LockstepNode.start(
-              nodeConfig(), metrics.<Measurements>map(found -> found).orElse(Measurements.NONE));
+              node, metrics.<Measurements>map(found -> found).orElse(Measurements.NONE));
       monitor.serve(running);
     } catch (NodeStartException e) {
+      openWebPort.ifPresent(WebProvider.OpenPort::close);
       spec.commandLine().getErr().println("lockstep: " + e.getMessage());
       return ExitCodes.of(e);
     } catch (TlsException e) {
       spec.commandLine().getErr().println("lockstep: " + e.getMessage());
       return ExitCodes.CERTIFICATE;
     }
-    Runtime.getRuntime().addShutdownHook(new Thread(running::stop, "lockstep-stop"));
+    stopAtExit(openWebPort, running);
     // The node's threads do the work; this one keeps the process from ending, until nothing else
     // helps and whoever looks after it starts another one.
     for (long seconds = 1; !running.isHanging(); seconds++) {
@@ -189,6 +204,28 @@ public final class StartCommand implements Callable<Integer> {
       }
     }
     return ExitCodes.FAILED;
+  }
+
+  /** The web port closes first, because its running requests may need the node. */
+  private static void stopAtExit(Optional<WebProvider.OpenPort> webPort, LockstepNode node) {
+    Runnable stop =
+        () -> {
+          try {
+            webPort.ifPresent(WebProvider.OpenPort::close);
+          } finally {
+            node.stop();
+          }
+        };
+    Runtime.getRuntime().addShutdownHook(new Thread(stop, "lockstep-stop"));
+  }
+
+  private Optional<WebProvider.OpenPort> openWebPort(NodeConfig node)
+      throws NodeStartException, TlsException {
+    try {
+      return webPort == 0 ? Optional.empty() : Optional.of(web.openInNode(webPort, node, security));
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+    }
   }
 
   private MonitorFlags.Opening openMonitor(Optional<MetricsCollector> metrics)

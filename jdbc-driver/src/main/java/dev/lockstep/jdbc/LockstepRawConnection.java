@@ -1,0 +1,111 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.jdbc.client.Execution;
+import dev.lockstep.jdbc.client.SqlState;
+import dev.lockstep.protocol.Expectation;
+import dev.lockstep.protocol.GeneratedKeys;
+import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.StatementResult;
+import java.sql.SQLException;
+import java.util.List;
+
+/** The {@link RawConnection} of a {@link LockstepConnection}. */
+final class LockstepRawConnection implements RawConnection {
+  private final LockstepConnection connection;
+  private final LockstepStatement statement;
+
+  LockstepRawConnection(LockstepConnection connection) throws SQLException {
+    this.connection = connection;
+    this.statement = new LockstepStatement(connection);
+    statement.setEscapeProcessing(false);
+  }
+
+  @Override
+  public List<String> parameterNames(String sql) {
+    return SqlText.parameterNames(sql);
+  }
+
+  @Override
+  public RawResult execute(String sql, Object[] values, boolean generatedKeys, long rowsMax)
+      throws SQLException {
+    check(values);
+    statement.setLargeMaxRows(rowsMax);
+    Execution execution =
+        statement.executeNow(
+            List.of(new StatementCall(statement.prepared(sql), List.<Object[]>of(values.clone()))),
+            Expectation.ANY,
+            generatedKeys ? GeneratedKeys.KEY : GeneratedKeys.NONE);
+    RawResult last = new RawResult(StatementResult.ofCounts(0), null);
+    for (StatementResult result : execution.results()) {
+      last.close();
+      StatementResult.RowSet rows = result.rows();
+      last =
+          new RawResult(
+              result,
+              rows == null
+                  ? null
+                  : new RowStream(rows, execution.cursorOf(rows), connection.client()));
+    }
+    return last;
+  }
+
+  private static void check(Object[] values) throws SQLException {
+    if (values.length > Limits.PARAMETERS_MAX) {
+      throw SqlState.TOO_LARGE.exception(
+          values.length + " parameters; the limit is " + Limits.PARAMETERS_MAX);
+    }
+    for (Object value : values) {
+      if (value instanceof String text) {
+        Parameters.checked(text, "the parameter");
+      } else if (!(value == null
+          || value instanceof Long
+          || value instanceof Double
+          || value instanceof byte[])) {
+        throw SqlState.INVALID_CAST.exception(
+            "a stored value cannot be of class " + value.getClass().getName());
+      }
+    }
+  }
+
+  @Override
+  public Description describe(String sql) throws SQLException {
+    String text = statement.prepared(sql);
+    if (TransactionControl.of(text) != null
+        || (ForeignKeysText.mayBe(text) && ForeignKeysText.of(text) != null)) {
+      // The driver executes these statements itself, and a node would refuse them.
+      return new Description(List.of(), false);
+    }
+    ServerMessage.Described described =
+        connection.client().describe(text, 0, connection.isReadOnlyMode());
+    return new Description(
+        described.columns().stream().map(column -> RawResult.Column.of(column.column())).toList(),
+        described.writes());
+  }
+
+  @Override
+  public boolean isInTransaction() {
+    return connection.isTransactional();
+  }
+
+  @Override
+  public void abortTransaction(SQLException reason) throws SQLException {
+    connection.client().endTransaction(reason);
+  }
+
+  @Override
+  public boolean enforcesForeignKeys() {
+    return connection.client().foreignKeys();
+  }
+
+  @Override
+  public void cancel() throws SQLException {
+    statement.cancel();
+  }
+
+  @Override
+  public void reset() throws SQLException {
+    connection.reset();
+  }
+}

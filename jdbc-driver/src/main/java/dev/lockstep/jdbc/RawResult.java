@@ -1,0 +1,67 @@
+package dev.lockstep.jdbc;
+
+import dev.lockstep.protocol.StatementResult;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+
+/** The result of a statement of a {@link RawConnection}. Used by one thread at a time. */
+public final class RawResult implements AutoCloseable {
+  /**
+   * A column of a result.
+   *
+   * @param declaredType as in the table's definition; empty if there is none
+   */
+  public record Column(String name, String declaredType) {
+    static Column of(dev.lockstep.protocol.Column column) {
+      return new Column(column.label(), column.declaredType());
+    }
+  }
+
+  private final StatementResult result;
+
+  /** Null if the statement returns no rows. */
+  private final RowStream rows;
+
+  RawResult(StatementResult result, RowStream rows) {
+    this.result = result;
+    this.rows = rows;
+  }
+
+  /** Empty if the statement returns no rows. */
+  public List<Column> columns() {
+    return rows == null ? List.of() : rows.columns().stream().map(Column::of).toList();
+  }
+
+  /** Whether the rows are generated keys, and not rows that the statement's text asks for. */
+  public boolean hasGeneratedKeys() {
+    return rows != null && result.rows().generatedKeys();
+  }
+
+  /** The number of rows that a statement without RETURNING has changed. */
+  public long updateCount() {
+    return Arrays.stream(result.updateCounts()).sum();
+  }
+
+  /** The stored values of the next row; null after the last row. */
+  public Object[] nextRow() throws SQLException {
+    if (rows == null || !rows.next(0)) {
+      return null;
+    }
+    Object[] values = new Object[rows.columns().size()];
+    Arrays.setAll(values, rows.row()::value);
+    return values;
+  }
+
+  /** The size of the batch of rows that the driver holds now. */
+  public int bufferedBytes() {
+    return rows == null ? 0 : rows.batch().byteCount();
+  }
+
+  @Override
+  public void close() {
+    if (rows != null) {
+      rows.close();
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package dev.lockstep.server.web;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+
+/** Opens web ports. Found on the class path, so that an embedded node needs no HTTP library. */
+public interface WebProvider {
+  /** The provider on the class path. */
+  static Optional<WebProvider> find() {
+    return ServiceLoader.load(WebProvider.class, WebProvider.class.getClassLoader()).findFirst();
+  }
+
+  /**
+   * Opens a port. The nodes need not run yet.
+   *
+   * @param nodes client addresses of the form HOST:PORT
+   * @param authority PEM file with the nodes' authority; null if the nodes speak plain text
+   */
+  OpenPort open(WebOptions options, List<String> nodes, Path authority) throws IOException;
+
+  /** A web port that accepts requests. */
+  interface OpenPort extends AutoCloseable {
+    /** The address of the console. */
+    URI uri();
+
+    /** Gives running requests a moment to end, and rolls open transactions back. */
+    @Override
+    void close();
+  }
+}

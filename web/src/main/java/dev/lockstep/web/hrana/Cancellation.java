@@ -1,0 +1,65 @@
+package dev.lockstep.web.hrana;
+
+import dev.lockstep.jdbc.RawConnection;
+import dev.lockstep.web.server.HttpException;
+import dev.lockstep.web.server.Monitors;
+import java.sql.SQLException;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets another thread stop the statements of one request. The monitor keeps a cancel from reaching
+ * the connection after the statement has ended, when another stream may have the connection.
+ */
+final class Cancellation implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Cancellation.class);
+
+  /** A cancel is repeated, because it is lost if it reaches the node before its statement. */
+  private static final int ATTEMPTS_MAX = 8;
+
+  private static final Duration FIRST_BACKOFF = Duration.ofMillis(100);
+
+  private final Runnable onClose;
+  private volatile boolean cancelled;
+
+  /** The connection on which a statement of the request runs now, or null. */
+  private RawConnection active;
+
+  Cancellation(Runnable onClose) {
+    this.onClose = onClose;
+  }
+
+  void check() throws SQLException {
+    if (cancelled) {
+      throw new SQLException("the request was cancelled", HranaError.CANCELLED);
+    }
+  }
+
+  synchronized void beginStatement(RawConnection connection) throws SQLException {
+    check();
+    active = connection;
+  }
+
+  synchronized void endStatement() {
+    active = null;
+    notifyAll();
+  }
+
+  synchronized void cancel() {
+    cancelled = true;
+    try {
+      for (int attempt = 0; attempt < ATTEMPTS_MAX && active != null; attempt++) {
+        active.cancel();
+        Monitors.await(this, () -> active == null, FIRST_BACKOFF.multipliedBy(1L << attempt));
+      }
+    } catch (SQLException | HttpException e) {
+      LOG.debug("a statement could not be cancelled, and reports its own outcome", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    onClose.run();
+  }
+}

@@ -1,0 +1,170 @@
+package dev.lockstep.web.hrana;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.lockstep.web.server.Handler;
+import dev.lockstep.web.server.HttpException;
+import dev.lockstep.web.server.Json;
+import dev.lockstep.web.server.JsonContent;
+import dev.lockstep.web.server.Routes;
+import dev.lockstep.web.server.WebExchange;
+import dev.lockstep.web.server.WebLimits;
+import dev.lockstep.web.server.WebService;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The HTTP endpoints of Hrana. Safe for use by several threads. */
+public final class Hrana implements WebService {
+  private static final Pattern DATABASE_PATH = Pattern.compile("/db/([^/]+)/+(v.*)");
+  private static final Set<String> VERSIONS = Set.of("v2", "v3");
+
+  private final Map<String, Handler> endpoints =
+      Map.of(
+          "v2/pipeline", this::pipeline, "v3/pipeline", this::pipeline, "v3/cursor", this::cursor);
+  private final RunningRequests running = new RunningRequests();
+  private final ConnectionPool pool;
+  private final Streams streams;
+
+  public Hrana(WebLimits limits) {
+    this.pool = new ConnectionPool(limits);
+    this.streams = new Streams(pool, limits);
+  }
+
+  @Override
+  public void addRoutes(Routes routes) {
+    VERSIONS.forEach(version -> routes.getPublic("/" + version, Hrana::confirmVersion));
+    endpoints.forEach(
+        (path, handler) -> {
+          routes.post("/" + path, handler);
+          // Some clients append "/v3/…" to a URL that ends with a slash.
+          routes.post("//" + path, handler);
+        });
+    routes.getPublic(
+        "/db/*",
+        exchange -> {
+          databasePath(exchange, VERSIONS);
+          confirmVersion(exchange);
+        });
+    routes.post("/db/*", this::postToDatabase);
+    routes.post("/api/cancel", this::cancel);
+    routes.post("/api/split", Hrana::split);
+  }
+
+  private static void confirmVersion(WebExchange exchange) throws IOException {
+    exchange.respond(200, "text/plain", "Hrana over HTTP, in JSON\n".getBytes(UTF_8));
+  }
+
+  private void postToDatabase(WebExchange exchange)
+      throws HttpException, IOException, SQLException {
+    Matcher path = databasePath(exchange, endpoints.keySet());
+    String database = exchange.account().database();
+    if (!path.group(1).equals(database)) {
+      throw new HttpException(
+          404, "NOT_FOUND", "the database of this cluster is \"" + database + "\"");
+    }
+    endpoints.get(path.group(2)).handle(exchange);
+  }
+
+  private static Matcher databasePath(WebExchange exchange, Set<String> endings)
+      throws HttpException {
+    Matcher path = DATABASE_PATH.matcher(exchange.path());
+    if (!path.matches() || !endings.contains(path.group(2))) {
+      throw new HttpException(
+          404,
+          "NOT_FOUND",
+          "there is nothing at this path; the URL of a database ends with a slash: /db/NAME/");
+    }
+    return path;
+  }
+
+  /** Runs all requests before it responds, so a slow reader holds no connection. */
+  private void pipeline(WebExchange exchange) throws HttpException, IOException, SQLException {
+    Pipeline pipeline = Pipeline.parse(exchange.json());
+    List<JsonContent> results;
+    String baton = null;
+    HranaStream stream = streams.take(exchange, exchange.json().optionalString("baton"));
+    try {
+      try (Cancellation cancellation = running.begin(exchange)) {
+        if (pipeline.needsConnection()) {
+          stream.connect();
+        }
+        results =
+            pipeline.run(
+                new StreamExecutor(stream, cancellation, exchange.memory()),
+                new ResultBudget(exchange.memory()));
+      }
+      if (!stream.isEnded() && exchange.isConnected()) {
+        baton = Streams.newBaton(stream.isStateless());
+      }
+    } finally {
+      streams.putBack(stream, baton);
+    }
+    exchange.respondJson(Pipeline.response(baton, results));
+  }
+
+  /** Sends the baton first, and then the rows as they come. */
+  private void cursor(WebExchange exchange) throws HttpException, IOException, SQLException {
+    HranaBatch batch = HranaBatch.parse(exchange.json().object("batch"));
+    String baton = null;
+    HranaStream stream = streams.take(exchange, exchange.json().optionalString("baton"));
+    try (Cancellation cancellation = running.begin(exchange);
+        JsonGenerator json = Json.generator(exchange.stream("text/plain"))) {
+      stream.connect();
+      StreamExecutor executor = new StreamExecutor(stream, cancellation, exchange.memory());
+      List<StatementText> texts = batch.texts(stream);
+      boolean stateless =
+          stream.isStateless() && texts.stream().noneMatch(StatementText::mayLeaveState);
+      baton = Streams.newBaton(stateless);
+      if (!stateless
+          || !texts.stream().allMatch(text -> text.verb() == StatementText.Verb.SELECT)) {
+        streams.announce(baton);
+      }
+      new CursorWriter(json).run(baton, batch, executor);
+    } finally {
+      // A client may drop the rest of the rows and go on with its transaction.
+      streams.putBack(stream, baton);
+    }
+  }
+
+  private void cancel(WebExchange exchange) throws HttpException, IOException {
+    boolean found = running.cancel(exchange.account(), exchange.json().string("id"));
+    exchange.respondJson(
+        json -> {
+          json.writeStartObject();
+          json.writeBooleanField("cancelled", found);
+          json.writeEndObject();
+        });
+  }
+
+  /** Splits a script for the console, which shows a result for each statement. */
+  private static void split(WebExchange exchange) throws HttpException, IOException {
+    List<String> statements = StatementText.split(exchange.json().string("sql"), exchange.memory());
+    exchange.respondJson(
+        json -> {
+          json.writeStartObject();
+          json.writeArrayFieldStart("statements");
+          for (String statement : statements) {
+            json.writeString(statement);
+          }
+          json.writeEndArray();
+          json.writeEndObject();
+        });
+  }
+
+  @Override
+  public void expire(long nanoTime) {
+    streams.expire(nanoTime);
+    pool.expire(nanoTime);
+  }
+
+  @Override
+  public void close() {
+    pool.close();
+  }
+}

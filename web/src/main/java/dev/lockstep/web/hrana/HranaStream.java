@@ -1,0 +1,108 @@
+package dev.lockstep.web.hrana;
+
+import dev.lockstep.web.server.Account;
+import dev.lockstep.web.server.HttpException;
+import dev.lockstep.web.server.MemoryLease;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** A stream, with its connection and stored SQL texts. Used by one request at a time. */
+final class HranaStream {
+  private static final int STORED_TEXTS_MAX = 1_000;
+
+  private final Account account;
+  private final ConnectionPool pool;
+  private final MemoryLease memory;
+  private final Map<Long, String> storedSql = new HashMap<>();
+
+  /** Null until a request needs one. */
+  private StreamConnection connection;
+
+  private boolean ended;
+
+  HranaStream(
+      Account account, ConnectionPool pool, StreamConnection connection, MemoryLease memory) {
+    this.account = account;
+    this.pool = pool;
+    this.connection = connection;
+    this.memory = memory;
+  }
+
+  Account account() {
+    return account;
+  }
+
+  void connect() throws HttpException, SQLException {
+    if (connection == null) {
+      connection = pool.borrow(account);
+    }
+  }
+
+  StreamConnection connection() {
+    return connection;
+  }
+
+  boolean isAutocommit() {
+    return connection == null || !connection.raw().isInTransaction();
+  }
+
+  /** Whether the stream has no transaction, stored SQL, named lock or disabled foreign keys. */
+  boolean isStateless() {
+    return storedSql.isEmpty() && (connection == null || connection.isStateless());
+  }
+
+  void storeSql(long id, String sql) throws SQLException {
+    if (storedSql.containsKey(id)) {
+      throw new SQLException("the sql_id " + id + " is in use", HranaError.INVALID_SQL_ID);
+    }
+    if (storedSql.size() >= STORED_TEXTS_MAX) {
+      throw new SQLException(
+          "a stream can store " + STORED_TEXTS_MAX + " SQL texts", HranaError.TOO_LARGE);
+    }
+    try {
+      memory.take(heapBytes(sql));
+    } catch (HttpException e) {
+      throw HranaError.outOfMemory(e);
+    }
+    storedSql.put(id, sql);
+  }
+
+  void closeSql(long id) {
+    String sql = storedSql.remove(id);
+    if (sql != null) {
+      memory.release(heapBytes(sql));
+    }
+  }
+
+  private static long heapBytes(String sql) {
+    return (long) Character.BYTES * sql.length();
+  }
+
+  Optional<String> storedSql(long id) {
+    return Optional.ofNullable(storedSql.get(id));
+  }
+
+  /** Notes that the client has closed the stream. */
+  void end() {
+    ended = true;
+  }
+
+  boolean isEnded() {
+    return ended;
+  }
+
+  /**
+   * Gives connection and memory back.
+   *
+   * @param baton with which a stateless stream goes on; otherwise null
+   */
+  void release(String baton) {
+    memory.close();
+    if (connection != null) {
+      pool.giveBack(connection, baton);
+      connection = null;
+    }
+  }
+}

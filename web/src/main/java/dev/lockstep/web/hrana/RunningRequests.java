@@ -1,0 +1,39 @@
+package dev.lockstep.web.hrana;
+
+import dev.lockstep.web.server.Account;
+import dev.lockstep.web.server.HttpException;
+import dev.lockstep.web.server.WebExchange;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The requests that a second request can cancel by their id. Safe for use by several threads. */
+final class RunningRequests {
+  private record Key(Account account, String id) {}
+
+  private final Map<Key, Cancellation> requests = new ConcurrentHashMap<>();
+
+  /** The cancellation of a request, which also fires when the client disconnects. */
+  Cancellation begin(WebExchange exchange) throws HttpException {
+    Optional<Key> key =
+        exchange.header("Lockstep-Request-Id").map(id -> new Key(exchange.account(), id));
+    Cancellation cancellation = new Cancellation(() -> key.ifPresent(requests::remove));
+    if (key.isPresent() && requests.putIfAbsent(key.get(), cancellation) != null) {
+      throw HttpException.badRequest("a request with this Lockstep-Request-Id is running");
+    }
+    exchange.onDisconnect(cancellation::cancel);
+    if (!exchange.isConnected()) {
+      cancellation.cancel();
+    }
+    return cancellation;
+  }
+
+  /** Returns false if the account has no such request. */
+  boolean cancel(Account account, String id) {
+    Cancellation cancellation = requests.get(new Key(account, id));
+    if (cancellation != null) {
+      cancellation.cancel();
+    }
+    return cancellation != null;
+  }
+}

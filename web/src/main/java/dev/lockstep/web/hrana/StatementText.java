@@ -1,0 +1,169 @@
+package dev.lockstep.web.hrana;
+
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
+import dev.lockstep.sql.text.StatementSplitter;
+import dev.lockstep.web.server.HttpException;
+import dev.lockstep.web.server.MemoryLease;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * What the web port must know of a statement before it runs, read from its tokens.
+ *
+ * @param verb after WITH, the verb of the main statement
+ */
+record StatementText(String sql, Verb verb, Set<Trait> traits) {
+  /** The heap that the splitter takes for a statement besides its characters. */
+  private static final int STATEMENT_BYTES = 80;
+
+  enum Verb {
+    BEGIN,
+    COMMIT,
+    ROLLBACK,
+    ROLLBACK_TO,
+    SELECT,
+    INSERT,
+    UPDATE_OR_DELETE,
+    CREATE,
+    PRAGMA,
+    EXPLAIN,
+    OTHER
+  }
+
+  enum Trait {
+    /** libSQL's {@code BEGIN TRANSACTION READONLY}. */
+    READ_ONLY,
+    /** An INSERT whose rows stand in its text, so that their keys are few. */
+    VALUES,
+    /** An INSERT that may update rows instead. */
+    UPSERT,
+    FOREIGN_KEYS,
+    NAMED_LOCK,
+    LAST_INSERT_ROWID,
+    CHANGES,
+    TOTAL_CHANGES
+  }
+
+  static StatementText of(String sql) {
+    Scanner scanner = new Scanner(sql);
+    SqlTokens tokens = new SqlTokens(sql);
+    for (SqlToken token = tokens.next(); token != null; token = tokens.next()) {
+      scanner.take(token);
+    }
+    return new StatementText(sql, scanner.verb == null ? Verb.OTHER : scanner.verb, scanner.traits);
+  }
+
+  /** The statements of a script, for which memory is taken first. */
+  static List<String> split(String script, MemoryLease memory) throws HttpException {
+    for (int i = script.indexOf(';'); i >= 0; i = script.indexOf(';', i + 1)) {
+      memory.take(STATEMENT_BYTES);
+    }
+    return StatementSplitter.split(script);
+  }
+
+  boolean has(Trait trait) {
+    return traits.contains(trait);
+  }
+
+  boolean controlsTransaction() {
+    return verb == Verb.BEGIN || verb == Verb.COMMIT || verb == Verb.ROLLBACK;
+  }
+
+  boolean changesRows() {
+    return verb == Verb.INSERT || verb == Verb.UPDATE_OR_DELETE;
+  }
+
+  /** Whether a stateless stream may have state after this statement. */
+  boolean mayLeaveState() {
+    return verb == Verb.BEGIN || has(Trait.FOREIGN_KEYS) || has(Trait.NAMED_LOCK);
+  }
+
+  private static final class Scanner {
+    private final String sql;
+    private final Set<Trait> traits = EnumSet.noneOf(Trait.class);
+    private Verb verb;
+    private boolean afterWith;
+    private int depth;
+
+    /** The last two tokens, in capitals and without quotes. */
+    private String previous = "";
+
+    private String beforePrevious = "";
+
+    Scanner(String sql) {
+      this.sql = sql;
+    }
+
+    void take(SqlToken token) {
+      boolean matters =
+          token.isName() || token.type() == SqlToken.Type.SYMBOL || verb == Verb.PRAGMA;
+      String text = matters ? token.unquoted(sql).toUpperCase(Locale.ROOT) : "";
+      if (token.isSymbol(sql, '(')) {
+        depth++;
+        noteCall(previous.equals("LOCKSTEP_LOCK") ? Trait.NAMED_LOCK : null);
+      } else if (token.isSymbol(sql, ')')) {
+        depth--;
+        noteCall(previous.equals("(") ? sessionFunction(beforePrevious) : null);
+      } else if (verb == Verb.PRAGMA && text.equals("FOREIGN_KEYS")) {
+        traits.add(Trait.FOREIGN_KEYS);
+      } else if (depth == 0 && token.type() == SqlToken.Type.WORD) {
+        takeKeyword(text);
+      }
+      beforePrevious = previous;
+      previous = text;
+    }
+
+    private void takeKeyword(String word) {
+      if (verb == null) {
+        // The main statement follows the closing parenthesis of the last common table expression.
+        if (afterWith ? previous.equals(")") && !word.equals("AS") : !word.equals("WITH")) {
+          verb = verbOf(word);
+        } else {
+          afterWith = true;
+        }
+      } else if (verb == Verb.ROLLBACK && word.equals("TO")) {
+        verb = Verb.ROLLBACK_TO;
+      } else if (verb == Verb.BEGIN && word.equals("READONLY")) {
+        traits.add(Trait.READ_ONLY);
+      } else if (verb == Verb.INSERT && word.equals("VALUES")) {
+        traits.add(Trait.VALUES);
+      } else if (verb == Verb.INSERT && word.equals("UPDATE")) {
+        traits.add(Trait.UPSERT);
+      }
+    }
+
+    /** The calls in a definition or an explained statement do not run now. */
+    private void noteCall(Trait function) {
+      if (function != null && verb != Verb.CREATE && verb != Verb.EXPLAIN) {
+        traits.add(function);
+      }
+    }
+
+    private static Trait sessionFunction(String name) {
+      return switch (name) {
+        case "LAST_INSERT_ROWID" -> Trait.LAST_INSERT_ROWID;
+        case "CHANGES" -> Trait.CHANGES;
+        case "TOTAL_CHANGES" -> Trait.TOTAL_CHANGES;
+        default -> null;
+      };
+    }
+
+    private static Verb verbOf(String word) {
+      return switch (word) {
+        case "BEGIN" -> Verb.BEGIN;
+        case "COMMIT", "END" -> Verb.COMMIT;
+        case "ROLLBACK" -> Verb.ROLLBACK;
+        case "SELECT", "VALUES" -> Verb.SELECT;
+        case "INSERT", "REPLACE" -> Verb.INSERT;
+        case "UPDATE", "DELETE", "MERGE" -> Verb.UPDATE_OR_DELETE;
+        case "CREATE" -> Verb.CREATE;
+        case "PRAGMA" -> Verb.PRAGMA;
+        case "EXPLAIN" -> Verb.EXPLAIN;
+        default -> Verb.OTHER;
+      };
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package dev.lockstep.web.hrana;
+
+import dev.lockstep.web.server.HttpException;
+import dev.lockstep.web.server.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Decides whether a step of a batch runs. */
+@FunctionalInterface
+interface StepCondition {
+  StepCondition ALWAYS = (outcomes, autocommit) -> true;
+
+  /** How a step has ended. */
+  enum Outcome {
+    OK,
+    ERROR,
+    SKIPPED
+  }
+
+  /**
+   * Evaluates the condition.
+   *
+   * @param outcomes of the earlier steps
+   */
+  boolean holds(List<Outcome> outcomes, boolean autocommit);
+
+  /** Reads the condition of the step with this index. */
+  static StepCondition parse(JsonObject json, int index) throws HttpException {
+    return switch (json.string("type")) {
+      case "ok" -> endedWith(Outcome.OK, json.integer("step"), index);
+      case "error" -> endedWith(Outcome.ERROR, json.integer("step"), index);
+      case "is_autocommit" -> (outcomes, autocommit) -> autocommit;
+      case "not" -> {
+        StepCondition operand = parse(json.object("cond"), index);
+        yield (outcomes, autocommit) -> !operand.holds(outcomes, autocommit);
+      }
+      case "and" -> {
+        List<StepCondition> operands = parseOperands(json, index);
+        yield (outcomes, autocommit) ->
+            operands.stream().allMatch(each -> each.holds(outcomes, autocommit));
+      }
+      case "or" -> {
+        List<StepCondition> operands = parseOperands(json, index);
+        yield (outcomes, autocommit) ->
+            operands.stream().anyMatch(each -> each.holds(outcomes, autocommit));
+      }
+      default ->
+          throw HttpException.badRequest(
+              "the type of a condition must be ok, error, not, and, or, or is_autocommit");
+    };
+  }
+
+  private static StepCondition endedWith(Outcome wanted, long step, int index)
+      throws HttpException {
+    if (step < 0 || step >= index) {
+      throw HttpException.badRequest(
+          "the condition of step " + index + " must name an earlier step, not " + step);
+    }
+    return (outcomes, autocommit) -> outcomes.get((int) step) == wanted;
+  }
+
+  private static List<StepCondition> parseOperands(JsonObject json, int index)
+      throws HttpException {
+    List<StepCondition> operands = new ArrayList<>();
+    for (JsonObject operand : json.objects("conds")) {
+      operands.add(parse(operand, index));
+    }
+    return operands;
+  }
+}

@@ -1,0 +1,171 @@
+package dev.lockstep.web.hrana;
+
+import dev.lockstep.jdbc.RawConnection;
+import dev.lockstep.jdbc.RawResult;
+import dev.lockstep.web.server.Account;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A pooled connection, with what its present stream has done on it. Makes transactions and session
+ * functions behave as clients of SQLite expect. Used by one thread at a time.
+ */
+final class StreamConnection implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(StreamConnection.class);
+  private static final Object[] NO_VALUES = {};
+
+  private final Account account;
+  private final Connection jdbc;
+  private final RawConnection raw;
+
+  private boolean mayHoldNamedLocks;
+  private boolean broken;
+
+  /** Whether {@code changes()} has a value of the present stream. */
+  private boolean hasWritten;
+
+  /** Whether {@code last_insert_rowid()} has a value of the present stream. */
+  private boolean hasInserted;
+
+  /** Whether the last statement was a COMMIT that failed. */
+  private boolean commitFailed;
+
+  StreamConnection(Account account) throws SQLException {
+    this.account = account;
+    this.jdbc = account.connect();
+    this.raw = jdbc.unwrap(RawConnection.class);
+  }
+
+  Account account() {
+    return account;
+  }
+
+  RawConnection raw() {
+    return raw;
+  }
+
+  /** Whether later statements would mean the same on a new connection. */
+  boolean isStateless() {
+    return !raw.isInTransaction() && raw.enforcesForeignKeys() && !mayHoldNamedLocks;
+  }
+
+  boolean isBroken() {
+    return broken;
+  }
+
+  /** Executes BEGIN, COMMIT or ROLLBACK. */
+  void control(StatementText text) throws SQLException {
+    boolean wasOpen = raw.isInTransaction();
+    boolean followsFailedCommit = commitFailed;
+    commitFailed = false;
+    if (!wasOpen && text.verb() == StatementText.Verb.ROLLBACK && followsFailedCommit) {
+      // In SQLite a failed COMMIT leaves the transaction open. An error here would hide the first.
+      return;
+    }
+    if (!wasOpen && text.verb() == StatementText.Verb.COMMIT) {
+      throw new SQLException("cannot commit - no transaction is active", HranaError.NO_TRANSACTION);
+    }
+    try {
+      raw.execute(text.sql(), NO_VALUES, false, 0).close();
+      if (text.verb() == StatementText.Verb.BEGIN) {
+        jdbc.setReadOnly(text.has(StatementText.Trait.READ_ONLY));
+      } else if (text.verb() == StatementText.Verb.ROLLBACK) {
+        forgetStream();
+      }
+    } catch (SQLException e) {
+      if (wasOpen && !raw.isInTransaction()) {
+        forgetStream();
+        commitFailed = true;
+      }
+      throw e;
+    } finally {
+      if (!raw.isInTransaction() && !jdbc.isClosed()) {
+        jdbc.setReadOnly(false);
+      }
+    }
+  }
+
+  /** Executes any other statement. */
+  RawResult execute(StatementText text, Object[] values, boolean generatedKeys, long rowsMax)
+      throws SQLException {
+    commitFailed = false;
+    checkSessionFunctions(text);
+    mayHoldNamedLocks |= text.has(StatementText.Trait.NAMED_LOCK);
+    if (text.verb() == StatementText.Verb.ROLLBACK_TO) {
+      forgetStream();
+    }
+    return raw.execute(text.sql(), values, generatedKeys, rowsMax);
+  }
+
+  /** Refuses functions that would show what an earlier stream has done on this connection. */
+  private void checkSessionFunctions(StatementText text) throws SQLException {
+    if (text.has(StatementText.Trait.TOTAL_CHANGES)) {
+      throw new SQLException(
+          "total_changes() is not available over HTTP: add up the affected rows",
+          HranaError.NOT_SUPPORTED);
+    }
+    if (text.has(StatementText.Trait.LAST_INSERT_ROWID) && !hasInserted) {
+      throw new SQLException(
+          "last_insert_rowid() needs an INSERT before it in the same batch or transaction: use"
+              + " RETURNING, or the rowid in the INSERT's result",
+          HranaError.WRONG_STATE);
+    }
+    if (text.has(StatementText.Trait.CHANGES) && !hasWritten) {
+      throw new SQLException(
+          "changes() needs a write before it in the same batch or transaction: use the affected"
+              + " rows in the write's result",
+          HranaError.WRONG_STATE);
+    }
+  }
+
+  void recordWrite(boolean insertedRowid) {
+    hasWritten = true;
+    hasInserted |= insertedRowid;
+  }
+
+  void recordFailure(SQLException failure) {
+    String state = HranaError.sqlStateOf(failure);
+    if (state.startsWith("08") || state.startsWith("28") || state.equals(HranaError.TERMINATED)) {
+      broken = true;
+      account.requireLogin();
+    }
+  }
+
+  /** Whether the stream's next request is better served by this connection than by another. */
+  boolean remembersStream() {
+    return hasWritten || commitFailed;
+  }
+
+  void forgetStream() {
+    hasWritten = false;
+    hasInserted = false;
+    commitFailed = false;
+  }
+
+  /**
+   * Rolls back and restores the settings. Returns false if the connection must be closed instead.
+   */
+  boolean reset() {
+    if (broken || mayHoldNamedLocks) {
+      return false;
+    }
+    try {
+      raw.reset();
+      return true;
+    } catch (SQLException e) {
+      LOG.debug("a connection cannot be used again", e);
+      return false;
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      jdbc.close();
+    } catch (SQLException e) {
+      LOG.debug("a connection was not closed cleanly", e);
+    }
+  }
+}

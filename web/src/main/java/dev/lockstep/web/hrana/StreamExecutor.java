@@ -1,0 +1,193 @@
+package dev.lockstep.web.hrana;
+
+import dev.lockstep.jdbc.RawConnection;
+import dev.lockstep.jdbc.RawResult;
+import dev.lockstep.web.server.HttpException;
+import dev.lockstep.web.server.MemoryLease;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+
+/** Executes the statements of one HTTP request on its stream. Used by the request's thread. */
+final class StreamExecutor {
+  private static final StatementText ROLLBACK = StatementText.of("ROLLBACK");
+
+  private final HranaStream stream;
+  private final Cancellation cancellation;
+  private final MemoryLease memory;
+
+  StreamExecutor(HranaStream stream, Cancellation cancellation, MemoryLease memory) {
+    this.stream = stream;
+    this.cancellation = cancellation;
+    this.memory = memory;
+  }
+
+  HranaStream stream() {
+    return stream;
+  }
+
+  void execute(HranaStatement statement, ResultSink sink) throws SQLException, IOException {
+    StatementText text = single(statement.sql());
+    Object[] values = statement.bind(raw().parameterNames(text.sql()));
+    execute(text, values, text.has(StatementText.Trait.VALUES), statement.rowsMax(), sink);
+  }
+
+  /** Executes a script up to its first error. Unlike in JDBC, the earlier statements stay. */
+  void sequence(SqlReference script) throws SQLException, IOException {
+    try (MemoryLease lease = memory.newLease()) {
+      for (String sql : split(script, lease)) {
+        execute(StatementText.of(sql), new Object[0], false, 0, ResultSink.NONE);
+      }
+    }
+  }
+
+  StatementDescription describe(SqlReference sql) throws SQLException {
+    StatementText text = single(sql);
+    cancellation.beginStatement(raw());
+    try {
+      RawConnection.Description description = raw().describe(text.sql());
+      return new StatementDescription(
+          raw().parameterNames(text.sql()),
+          description.columns(),
+          text.verb() == StatementText.Verb.EXPLAIN,
+          !description.writes());
+    } catch (SQLException e) {
+      stream.connection().recordFailure(e);
+      throw e;
+    } finally {
+      cancellation.endStatement();
+    }
+  }
+
+  void rollBackIfOpen() throws SQLException {
+    if (!stream.isAutocommit()) {
+      stream.connection().control(ROLLBACK);
+    }
+  }
+
+  private StatementText single(SqlReference sql) throws SQLException {
+    try (MemoryLease lease = memory.newLease()) {
+      List<String> statements = split(sql, lease);
+      if (statements.size() != 1) {
+        throw new SQLException(
+            "one statement is expected, but the text has " + statements.size(),
+            HranaError.SYNTAX_ERROR);
+      }
+      return StatementText.of(statements.get(0));
+    }
+  }
+
+  private List<String> split(SqlReference sql, MemoryLease lease) throws SQLException {
+    try {
+      return StatementText.split(sql.resolve(stream), lease);
+    } catch (HttpException e) {
+      throw HranaError.outOfMemory(e);
+    }
+  }
+
+  private void execute(
+      StatementText text, Object[] values, boolean wantsRowid, long rowsMax, ResultSink sink)
+      throws SQLException, IOException {
+    StreamConnection connection = stream.connection();
+    if (text.verb() != StatementText.Verb.ROLLBACK) {
+      cancellation.beginStatement(raw());
+    }
+    try {
+      if (text.controlsTransaction()) {
+        connection.control(text);
+        sink.columns(List.of());
+        sink.end(0, null);
+        return;
+      }
+      // All rows of RETURNING are fetched, because they are the count of the affected rows.
+      long fetchedMax = text.changesRows() || rowsMax == HranaStatement.ALL_ROWS ? 0 : rowsMax;
+      RawResult result = connection.execute(text, values, wantsRowid, fetchedMax);
+      try (result) {
+        deliver(text, result, rowsMax, sink);
+      } catch (SQLException e) {
+        throw text.changesRows() ? resultOfWriteLost(e) : e;
+      }
+    } catch (SQLException e) {
+      connection.recordFailure(e);
+      throw e;
+    } finally {
+      cancellation.endStatement();
+    }
+  }
+
+  private void deliver(StatementText text, RawResult result, long rowsMax, ResultSink sink)
+      throws SQLException, IOException {
+    boolean hasKeys = result.hasGeneratedKeys();
+    List<RawResult.Column> columns = hasKeys ? List.of() : result.columns();
+    Long rowid = hasKeys ? lastRowid(result) : null;
+    sink.columns(columns);
+    long count =
+        columns.isEmpty() ? result.updateCount() : deliverRows(text, result, rowsMax, sink);
+    if (text.changesRows()) {
+      boolean inserted =
+          text.verb() == StatementText.Verb.INSERT
+              && count > 0
+              && !text.has(StatementText.Trait.UPSERT);
+      stream.connection().recordWrite(inserted && (!hasKeys || rowid != null));
+    }
+    sink.end(text.changesRows() ? count : 0, rowid);
+  }
+
+  /** Returns the number of all rows, including those that the client does not want. */
+  private long deliverRows(StatementText text, RawResult result, long rowsMax, ResultSink sink)
+      throws SQLException, IOException {
+    long count = 0;
+    long chargedBytes = 0;
+    try (MemoryLease lease = memory.newLease()) {
+      for (Object[] row = result.nextRow(); row != null; row = result.nextRow()) {
+        if (!text.changesRows()) {
+          cancellation.check();
+        }
+        // The driver's batch, and the decoded row, which may be as large.
+        long heldBytes = 2L * result.bufferedBytes();
+        if (heldBytes > chargedBytes) {
+          lease.take(heldBytes - chargedBytes);
+          chargedBytes = heldBytes;
+        }
+        if (count++ < rowsMax) {
+          HranaValues.checkRow(row);
+          sink.row(row);
+        }
+      }
+      return count;
+    } catch (HttpException e) {
+      throw HranaError.outOfMemory(e);
+    }
+  }
+
+  /** Asking for {@code last_insert_rowid()} instead would make concurrent inserts conflict. */
+  private static Long lastRowid(RawResult keys) throws SQLException {
+    List<RawResult.Column> columns = keys.columns();
+    if (columns.size() != 1 || !columns.get(0).declaredType().equalsIgnoreCase("INTEGER")) {
+      return null;
+    }
+    Long last = null;
+    for (Object[] row = keys.nextRow(); row != null; row = keys.nextRow()) {
+      last = row[0] instanceof Long key ? key : null;
+    }
+    return last;
+  }
+
+  /** Clients take an error for "nothing happened". So the write is undone, or the error says so. */
+  private SQLException resultOfWriteLost(SQLException cause) throws SQLException {
+    stream.connection().recordFailure(cause);
+    if (stream.isAutocommit()) {
+      return new SQLException(
+          "the write was applied, but its result is lost: " + cause.getMessage(),
+          HranaError.APPLIED_RESULT_LOST,
+          cause);
+    }
+    raw().abortTransaction(cause);
+    return new SQLException(
+        "the transaction was rolled back: " + cause.getMessage(), cause.getSQLState(), cause);
+  }
+
+  private RawConnection raw() {
+    return stream.connection().raw();
+  }
+}

@@ -1,0 +1,130 @@
+package dev.lockstep.web.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.lockstep.server.access.LoginDelays;
+import dev.lockstep.server.query.Audit;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Checks passwords, and remembers the right ones. Nodes see only the web port's address, so
+ * guessing is slowed and logged here, by the client's address. Safe for use by several threads.
+ */
+final class Accounts {
+  private static final int ACCOUNTS_MAX = 2_000;
+  private static final Duration IDLE_MAX = Duration.ofMinutes(15);
+  private static final String HASH = "HmacSHA256";
+
+  private final ClusterAddress cluster;
+  private final boolean requiresUsers;
+  private final Duration loginLifetime;
+  private final LoginDelays delays = new LoginDelays();
+  private final LoginQueue logins = new LoginQueue();
+  private final SecretKeySpec hashKey = new SecretKeySpec(RandomToken.next().getBytes(UTF_8), HASH);
+
+  /** By a keyed hash of the credentials, so the time of a lookup says nothing about a password. */
+  private final Map<ByteBuffer, Account> accounts = new HashMap<>();
+
+  Accounts(ClusterAddress cluster, boolean requiresUsers, Duration loginLifetime) {
+    this.cluster = cluster;
+    this.requiresUsers = requiresUsers;
+    this.loginLifetime = loginLifetime;
+  }
+
+  /** The account of a caller whose password the cluster accepts. */
+  Account logIn(UserPassword caller, String address, boolean tls) throws HttpException {
+    ByteBuffer key = hash(caller);
+    // A remembered password waits too, or a quick answer would tell a guesser that it is right.
+    sleep(delayMillis(key, caller.user(), address));
+    Account account = findOrAdd(key, caller, address);
+    boolean wasKnown = account.isKnown();
+    verify(account, address);
+    delays.succeeded(address, caller.user());
+    if (!wasKnown && !account.user().isEmpty()) {
+      Audit.loggedIn(account.user(), address, tls);
+    }
+    return account;
+  }
+
+  /** Checks that an account may still be used. */
+  void verify(Account account, String address) throws HttpException {
+    try {
+      account.verify(loginLifetime);
+      if (requiresUsers && account.user().isEmpty()) {
+        HttpException refusal =
+            HttpException.forbidden(
+                "other machines can reach this web port, and the cluster has no users: create one,"
+                    + " or give --insecure");
+        account.end(refusal);
+        throw refusal;
+      }
+    } catch (HttpException e) {
+      Audit.refused(account.claimedUser(), address, e.getMessage());
+      throw e;
+    }
+  }
+
+  private synchronized long delayMillis(ByteBuffer key, String user, String address) {
+    Account account = accounts.get(key);
+    boolean joinsFirstLogin = account != null && account.isValid() && !account.isKnown();
+    return joinsFirstLogin ? 0 : delays.begin(address, user, System.nanoTime());
+  }
+
+  private static void sleep(long delayMillis) throws HttpException {
+    if (delayMillis > LoginDelays.WAIT_MILLIS_MAX) {
+      throw HttpException.tooManyLogins();
+    }
+    try {
+      TimeUnit.MILLISECONDS.sleep(delayMillis);
+    } catch (InterruptedException e) {
+      throw HttpException.interrupted();
+    }
+  }
+
+  private synchronized Account findOrAdd(ByteBuffer key, UserPassword caller, String address)
+      throws HttpException {
+    Account account = accounts.get(key);
+    if (account != null && account.isValid()) {
+      account.touch();
+      return account;
+    }
+    if (!caller.user().isEmpty()) {
+      // A new password counts as wrong until it is accepted, so parallel guesses wait as well.
+      delays.failed(address, caller.user(), System.nanoTime());
+    }
+    if (accounts.size() >= ACCOUNTS_MAX && !accounts.values().removeIf(each -> !each.isValid())) {
+      throw HttpException.unavailable(ACCOUNTS_MAX + " other tokens are in use at this web port");
+    }
+    account = new Account(caller, cluster, logins);
+    accounts.put(key, account);
+    return account;
+  }
+
+  /** Forgets the passwords that are wrong or no longer used. */
+  synchronized void expire(long nanoTime) {
+    for (Account account : accounts.values()) {
+      if (account.isIdleFor(IDLE_MAX, nanoTime)) {
+        account.end(HttpException.unauthorized("the login has expired"));
+      }
+    }
+    accounts.values().removeIf(account -> !account.isValid());
+  }
+
+  private ByteBuffer hash(UserPassword caller) {
+    try {
+      Mac mac = Mac.getInstance(HASH);
+      mac.init(hashKey);
+      String text = caller.user().length() + ":" + caller.user() + caller.password().text();
+      return ByteBuffer.wrap(mac.doFinal(text.getBytes(UTF_8)));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every JDK has " + HASH, e);
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package dev.lockstep.web.server;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+
+/** Ends a request with an error status and a JSON body that has a message and a code. */
+public final class HttpException extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  private final int status;
+  private final String code;
+
+  /** Null if the error is not the cluster's. */
+  private final String sqlState;
+
+  public HttpException(int status, String code, String message) {
+    this(status, code, message, null);
+  }
+
+  private HttpException(int status, String code, String message, String sqlState) {
+    super(message, null, false, false);
+    this.status = status;
+    this.code = code;
+    this.sqlState = sqlState;
+  }
+
+  public static HttpException badRequest(String message) {
+    return new HttpException(400, "BAD_REQUEST", message);
+  }
+
+  public static HttpException notFound() {
+    return new HttpException(404, "NOT_FOUND", "there is nothing at this path");
+  }
+
+  public static HttpException tooLarge(String message) {
+    return new HttpException(413, "TOO_LARGE", message);
+  }
+
+  public static HttpException unavailable(String message) {
+    return new HttpException(503, "UNAVAILABLE", message);
+  }
+
+  /** The answer of a thread that was interrupted, which happens only when the port closes. */
+  public static HttpException interrupted() {
+    Thread.currentThread().interrupt();
+    return unavailable("the web port is closing");
+  }
+
+  static HttpException unauthorized(String message) {
+    return new HttpException(401, "UNAUTHORIZED", message);
+  }
+
+  static HttpException forbidden(String message) {
+    return new HttpException(403, "FORBIDDEN", message);
+  }
+
+  static HttpException tooManyLogins() {
+    return new HttpException(429, "TOO_MANY_LOGINS", "too many failed logins: try again later");
+  }
+
+  /** The response to an error of the cluster. */
+  static HttpException ofSqlState(String sqlState, String message) {
+    String state = Objects.requireNonNullElse(sqlState, "HY000");
+    HttpException kind;
+    if (state.startsWith("08") || state.startsWith("53") || state.startsWith("57P")) {
+      kind = unavailable(message);
+    } else if (state.startsWith("28")) {
+      kind = unauthorized(message);
+    } else {
+      kind = state.equals("42501") ? forbidden(message) : badRequest(message);
+    }
+    return new HttpException(kind.status, kind.code, message, state);
+  }
+
+  public int status() {
+    return status;
+  }
+
+  byte[] body() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (JsonGenerator json = Json.generator(bytes)) {
+      json.writeStartObject();
+      json.writeStringField("message", getMessage());
+      json.writeStringField("code", code);
+      if (sqlState != null) {
+        json.writeStringField("sqlstate", sqlState);
+      }
+      json.writeEndObject();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+}

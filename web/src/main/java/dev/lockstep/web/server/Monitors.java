@@ -1,0 +1,32 @@
+package dev.lockstep.web.server;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** Timed waiting on a monitor. */
+public final class Monitors {
+  private Monitors() {}
+
+  /**
+   * Waits for a condition. The caller holds the monitor.
+   *
+   * @return false if the time is over
+   */
+  public static boolean await(Object monitor, BooleanSupplier condition, Duration timeout)
+      throws HttpException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    try {
+      while (!condition.getAsBoolean()) {
+        long leftNanos = deadline - System.nanoTime();
+        if (leftNanos <= 0) {
+          return false;
+        }
+        TimeUnit.NANOSECONDS.timedWait(monitor, leftNanos);
+      }
+      return true;
+    } catch (InterruptedException e) {
+      throw HttpException.interrupted();
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package dev.lockstep.web.server;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+
+/**
+ * The body of a request, which the event loop collects for the request's thread. The socket is not
+ * read beyond the first bytes until a handler asks for the body, which is after the login.
+ */
+final class RequestBody {
+  static final int READ_AHEAD_BYTES = 8 << 10;
+
+  /** A body is copied several times: by the JSON parser, into strings, and by the driver. */
+  private static final int HEAP_PER_BYTE = 6;
+
+  private final MemoryLease memory;
+
+  /** Null once the body was taken or discarded. */
+  private ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
+  /** Zero until the body is asked for. */
+  private int bytesMax;
+
+  private int chargedBytes;
+  private boolean complete;
+  private HttpException failure;
+
+  RequestBody(MemoryLease memory) {
+    this.memory = memory;
+  }
+
+  synchronized void add(ByteBuf part, boolean last) {
+    if (bytes != null) {
+      bytes.writeBytes(ByteBufUtil.getBytes(part));
+      charge();
+    }
+    if (last) {
+      complete = true;
+      notifyAll();
+    }
+  }
+
+  synchronized boolean isComplete() {
+    return complete;
+  }
+
+  /** Whether the socket must not be read for now. */
+  synchronized boolean isPaused() {
+    return !complete && bytesMax == 0 && bytes != null && bytes.size() >= READ_AHEAD_BYTES;
+  }
+
+  /**
+   * Lets the body grow up to a limit.
+   *
+   * @param announcedBytes the request's Content-Length, or 0
+   */
+  synchronized void admit(long announcedBytes, int limitBytes) throws HttpException {
+    bytesMax = limitBytes;
+    checkSize(announcedBytes);
+    memory.checkPossible(announcedBytes * HEAP_PER_BYTE);
+    charge();
+  }
+
+  private void charge() {
+    if (bytesMax == 0 || bytes == null) {
+      return;
+    }
+    try {
+      checkSize(bytes.size());
+      memory.take((long) (bytes.size() - chargedBytes) * HEAP_PER_BYTE);
+      chargedBytes = bytes.size();
+    } catch (HttpException e) {
+      fail(e);
+    }
+  }
+
+  private void checkSize(long size) throws HttpException {
+    if (size > bytesMax) {
+      throw HttpException.tooLarge("the body is larger than " + bytesMax + " bytes");
+    }
+  }
+
+  /** Waits for the whole body. */
+  synchronized byte[] take(Duration timeout) throws HttpException {
+    if (!Monitors.await(this, () -> complete || failure != null, timeout)) {
+      throw new HttpException(
+          408, "TIMEOUT", "the body has not arrived within " + timeout.toSeconds() + " s");
+    }
+    if (failure != null) {
+      throw failure;
+    }
+    byte[] body = bytes.toByteArray();
+    discard();
+    return body;
+  }
+
+  synchronized void fail(HttpException reason) {
+    failure = reason;
+    discard();
+    notifyAll();
+  }
+
+  /** Drops what has arrived and what will arrive. No memory is taken afterwards. */
+  synchronized void discard() {
+    bytes = null;
+  }
+}

@@ -1,0 +1,136 @@
+package dev.lockstep.web.server;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+
+/**
+ * A response, written by the request's thread. A short response is sent in one piece when the
+ * handler has returned. A long one is sent in chunks, and each chunk waits for the client.
+ */
+final class ResponseStream extends OutputStream {
+  private static final int CHUNK_BYTES = 32 << 10;
+
+  private final Channel channel;
+  private final Duration timeout;
+  private final boolean chunksAllowed;
+  private final HttpResponse head =
+      new DefaultHttpResponse(
+          HttpVersion.HTTP_1_1, HttpResponseStatus.NO_CONTENT, securityHeaders());
+  private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+
+  /** The write of the previous chunk; null while nothing was sent. */
+  private ChannelFuture lastWrite;
+
+  ResponseStream(Channel channel, Duration timeout, boolean chunksAllowed) {
+    this.channel = channel;
+    this.timeout = timeout;
+    this.chunksAllowed = chunksAllowed;
+  }
+
+  private static HttpHeaders securityHeaders() {
+    return new DefaultHttpHeaders()
+        .set(
+            HttpHeaderNames.CONTENT_SECURITY_POLICY,
+            "default-src 'self'; img-src 'self' data:; base-uri 'none'; frame-ancestors 'none'")
+        .set("x-content-type-options", "nosniff")
+        .set(HttpHeaderNames.CACHE_CONTROL, "no-store");
+  }
+
+  /** The whole response to a request that gets no handler. */
+  static HttpObject refusal(Channel channel, HttpException reason) {
+    ResponseStream response = new ResponseStream(channel, Duration.ZERO, false);
+    response.replaceBy(reason);
+    return response.end(false);
+  }
+
+  HttpHeaders headers() {
+    return head.headers();
+  }
+
+  void begin(int status, String contentType) {
+    head.setStatus(HttpResponseStatus.valueOf(status));
+    headers().set(HttpHeaderNames.CONTENT_TYPE, contentType);
+    buffer.reset();
+  }
+
+  /** Answers with an error, or closes the socket if the client has a part of another answer. */
+  void replaceBy(HttpException error) {
+    if (lastWrite != null) {
+      channel.close();
+      return;
+    }
+    begin(error.status(), Json.CONTENT_TYPE);
+    headers()
+        .remove(HttpHeaderNames.CONTENT_DISPOSITION)
+        .set(HttpHeaderNames.CACHE_CONTROL, "no-store");
+    if (error.status() == HttpResponseStatus.UNAUTHORIZED.code()) {
+      headers().set(HttpHeaderNames.WWW_AUTHENTICATE, "Bearer");
+    }
+    buffer.writeBytes(error.body());
+  }
+
+  @Override
+  public void write(int value) throws IOException {
+    write(new byte[] {(byte) value}, 0, 1);
+  }
+
+  @Override
+  public void write(byte[] bytes, int offset, int length) throws IOException {
+    for (int done = 0; done < length; ) {
+      if (buffer.size() == CHUNK_BYTES) {
+        sendChunk();
+      }
+      int part = Math.min(length - done, CHUNK_BYTES - buffer.size());
+      buffer.write(bytes, offset + done, part);
+      done += part;
+    }
+  }
+
+  private void sendChunk() throws IOException {
+    if (lastWrite == null) {
+      HttpUtil.setTransferEncodingChunked(head, chunksAllowed);
+      HttpUtil.setKeepAlive(head, chunksAllowed);
+      channel.write(head);
+    } else if (!lastWrite.awaitUninterruptibly(timeout.toMillis()) || !lastWrite.isSuccess()) {
+      channel.close();
+      throw new IOException("the client does not read the response", lastWrite.cause());
+    }
+    lastWrite = channel.writeAndFlush(new DefaultHttpContent(takeBuffer()));
+  }
+
+  /** The last message of the response, which the caller sends. */
+  HttpObject end(boolean keepAlive) {
+    if (lastWrite != null) {
+      return new DefaultLastHttpContent(takeBuffer());
+    }
+    HttpUtil.setKeepAlive(head, keepAlive);
+    HttpUtil.setContentLength(head, buffer.size());
+    return new DefaultFullHttpResponse(
+        head.protocolVersion(), head.status(), takeBuffer(), headers(), EmptyHttpHeaders.INSTANCE);
+  }
+
+  private ByteBuf takeBuffer() {
+    ByteBuf content = Unpooled.wrappedBuffer(buffer.toByteArray());
+    buffer.reset();
+    return content;
+  }
+}

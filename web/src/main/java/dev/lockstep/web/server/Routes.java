@@ -1,0 +1,80 @@
+package dev.lockstep.web.server;
+
+import io.netty.handler.codec.http.HttpMethod;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The handlers by method and path. A path that ends with {@code *} is a prefix. An exact path wins,
+ * then the longest prefix. All routes are added before the port opens.
+ */
+public final class Routes {
+  /** How the caller of a route is identified. */
+  enum Access {
+    PUBLIC,
+    TOKEN,
+    TICKET
+  }
+
+  record Route(HttpMethod method, String path, Access access, Handler handler) {
+    /** Higher for a closer match, and negative for none. */
+    int match(String requested) {
+      if (!path.endsWith("*")) {
+        return path.equals(requested) ? Integer.MAX_VALUE : -1;
+      }
+      return requested.regionMatches(0, path, 0, path.length() - 1) ? path.length() : -1;
+    }
+  }
+
+  private final List<Route> routes = new ArrayList<>();
+
+  Routes() {}
+
+  /** Adds a GET that needs a login. No GET may change anything: any site can cause one. */
+  public void get(String path, Handler handler) {
+    routes.add(new Route(HttpMethod.GET, path, Access.TOKEN, handler));
+  }
+
+  /** Adds a POST that needs a login. */
+  public void post(String path, Handler handler) {
+    routes.add(new Route(HttpMethod.POST, path, Access.TOKEN, handler));
+  }
+
+  /** Adds a GET that needs no login. */
+  public void getPublic(String path, Handler handler) {
+    routes.add(new Route(HttpMethod.GET, path, Access.PUBLIC, handler));
+  }
+
+  void postPublic(String path, Handler handler) {
+    routes.add(new Route(HttpMethod.POST, path, Access.PUBLIC, handler));
+  }
+
+  /** Adds a GET that needs the parameter {@code ticket}, because a link cannot send a token. */
+  public void download(String path, Handler handler) {
+    routes.add(new Route(HttpMethod.GET, path, Access.TICKET, handler));
+  }
+
+  Route find(WebExchange exchange) throws HttpException {
+    Route best = null;
+    int bestMatch = -1;
+    HttpMethod allowed = null;
+    for (Route route : routes) {
+      int match = route.match(exchange.path());
+      if (match >= 0) {
+        allowed = route.method();
+      }
+      if (match > bestMatch && route.method().equals(exchange.method())) {
+        best = route;
+        bestMatch = match;
+      }
+    }
+    if (allowed == null) {
+      throw HttpException.notFound();
+    }
+    if (best == null) {
+      exchange.setHeader("Allow", allowed.name());
+      throw new HttpException(405, "METHOD_NOT_ALLOWED", "this path takes " + allowed);
+    }
+    return best;
+  }
+}
