@@ -20,20 +20,22 @@ import java.sql.Types;
 import java.util.List;
 
 /**
- * The rows of a result as they are changed through it: what is set for a row is collected, and
- * {@link RowEditor} makes a statement of it.
+ * The update methods of a result set. Collects the changes to a row, which {@link RowEditor} then
+ * turns into a statement.
  */
 abstract class UpdatableResultSet extends MovingResultSet {
   private final RowEditor editor;
 
-  /** What was set for the present row, or for the one to be inserted; null if nothing was. */
+  /** The pending changes to the current row or the insert row; null if there are none. */
   private RowEdits edits;
 
   private boolean inserting;
 
   /**
-   * @param scrolls whether it can be read in any direction; then all rows stay in memory
-   * @param editor changes the rows; null if that is not wanted
+   * Creates a result set.
+   *
+   * @param scrolls whether the result is scrollable, which keeps all rows in memory
+   * @param editor applies row changes; null for a read-only result
    */
   UpdatableResultSet(RowStream rows, int fetchSize, boolean scrolls, RowEditor editor) {
     super(rows, fetchSize, scrolls);
@@ -42,7 +44,7 @@ abstract class UpdatableResultSet extends MovingResultSet {
 
   abstract MomentFormat moments();
 
-  /** Whether decimals may lose digits in their columns. */
+  /** Returns whether a decimal that its column cannot hold is rounded instead of rejected. */
   abstract boolean roundsDecimals();
 
   @Override
@@ -197,14 +199,14 @@ abstract class UpdatableResultSet extends MovingResultSet {
     }
   }
 
-  /** An updated row shows its new values, and is not told from others. */
+  /** Always false. An updated row shows its new values but is not marked as updated. */
   @Override
   public boolean rowUpdated() throws SQLException {
     checkOpen();
     return false;
   }
 
-  /** Inserted rows are not seen in the result. */
+  /** Always false, because inserted rows do not appear in the result. */
   @Override
   public boolean rowInserted() throws SQLException {
     checkOpen();
@@ -217,12 +219,12 @@ abstract class UpdatableResultSet extends MovingResultSet {
     return isRemoved();
   }
 
-  /** JDBC gives the number a meaning for decimals and numerics only. */
+  /** Returns the JDBC type to use with a scale argument, which applies to numbers only. */
   private static int numeric(Object value) {
     return value instanceof Number ? Types.NUMERIC : Types.OTHER;
   }
 
-  // ---- by number
+  // ---- updaters by column index
 
   @Override
   public void updateNull(int column) throws SQLException {
@@ -319,9 +321,7 @@ abstract class UpdatableResultSet extends MovingResultSet {
     change(column, Parameters.of(value, moments()));
   }
 
-  /**
-   * @param scale digits after the point, for numbers
-   */
+  /** Updates a column, rounding a number to {@code scale} decimal places. */
   @Override
   public void updateObject(int column, Object value, int scale) throws SQLException {
     change(column, Parameters.of(value, numeric(value), scale, moments()));
@@ -422,7 +422,7 @@ abstract class UpdatableResultSet extends MovingResultSet {
     change(column, Parameters.of(value, Parameters.number(type), scale, moments()));
   }
 
-  // ---- by label
+  // ---- updaters by column label
 
   @Override
   public void updateObject(String label, Object value, SQLType type) throws SQLException {

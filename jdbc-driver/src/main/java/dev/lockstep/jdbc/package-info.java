@@ -1,5 +1,5 @@
 /**
- * The JDBC driver: {@link dev.lockstep.jdbc.Driver} and {@link
- * dev.lockstep.jdbc.LockstepDataSource} are its two entrances.
+ * The JDBC driver. Its entry points are {@link dev.lockstep.jdbc.Driver} and {@link
+ * dev.lockstep.jdbc.LockstepDataSource}.
  */
 package dev.lockstep.jdbc;

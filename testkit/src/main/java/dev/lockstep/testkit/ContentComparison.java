@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares SQLite files table by table and row by row through plain sqlite-jdbc: outside of the
- * code that wrote them. Lockstep's own tables are left out.
+ * Compares SQLite files row by row through plain sqlite-jdbc, independently of the code that wrote
+ * them. Skips Lockstep's internal tables and the rows of WITHOUT ROWID tables.
  */
 public final class ContentComparison {
   private static final String TABLES =
@@ -22,9 +22,7 @@ public final class ContentComparison {
 
   private ContentComparison() {}
 
-  /**
-   * @return the first difference, in words; empty if there is none
-   */
+  /** Returns a description of the first difference, or empty if there is none. */
   public static Optional<String> firstDifference(Path one, Path other) throws SQLException {
     try (Connection left = open(one);
         Connection right = open(other)) {
@@ -85,7 +83,7 @@ public final class ContentComparison {
     }
   }
 
-  /** The values with their storage classes, so that 1 and '1' differ. */
+  /** Formats a row's values with their types, so that 1 and '1' differ. */
   private static String text(ResultSet row, int columns) throws SQLException {
     StringBuilder text = new StringBuilder();
     for (int i = 1; i <= columns; i++) {

@@ -9,26 +9,23 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /**
- * Ports on the loopback address for the nodes of tests. Each JVM has a range of its own, so that
- * tests that run side by side never meet: not even at the port of a node that is down for a moment.
- * None of them is among those that systems give to outgoing connections: while a node is down, the
- * others' attempts to reach it could take its own port.
+ * Allocates loopback ports for test nodes. Each JVM claims its own range, so that parallel tests
+ * never collide, even while a node is down. The ranges lie below the ephemeral ports, because an
+ * outgoing connection could otherwise take the port of a stopped node.
  */
 public final class FreePorts {
   private static final int FIRST = 10_000;
   private static final int BEYOND_LAST = 32_000;
   private static final int RANGE = 200;
 
-  /** Held as long as this JVM runs: who listens at the first port of a range has the range. */
+  /** Listens on the first port of this JVM's range until the JVM exits, to reserve the range. */
   private static ServerSocket claim;
 
   private static int next;
 
   private FreePorts() {}
 
-  /**
-   * Ports that follow one another, and that nobody listens on; none of them is given soon again.
-   */
+  /** Returns consecutive free ports, which are not returned again until the range wraps around. */
   public static synchronized List<Integer> find(int count) throws IOException {
     if (claim == null) {
       claim = claimRange();
@@ -57,7 +54,7 @@ public final class FreePorts {
       try {
         return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
       } catch (BindException taken) {
-        // Another JVM has it.
+        // Another JVM has claimed this range.
       }
     }
     throw new BindException("other tests have all ports from " + FIRST + " to " + BEYOND_LAST);

@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A cluster inside this JVM, with real sockets. Nodes can be stopped, killed, started again with
- * their data, and cut off from the other nodes (clients still reach them). {@link #close} gives
- * everything back. Not safe for use by several threads.
+ * A cluster inside this JVM, with real sockets. Nodes can be stopped, killed, restarted with their
+ * data, and partitioned from the other nodes (clients still reach them). {@link #close} stops all
+ * nodes. Not thread-safe.
  */
 public final class LocalCluster implements AutoCloseable {
   private final Path directory;
@@ -39,7 +39,7 @@ public final class LocalCluster implements AutoCloseable {
   private final Map<String, UnaryOperator<Command>> tampering = new ConcurrentHashMap<>();
   private final Set<Integer> cutOff = ConcurrentHashMap.newKeySet();
 
-  /** Number of the last node that was made. */
+  /** The number in the id of the most recently created node. */
   private int lastNode;
 
   private LocalCluster(Path directory, UnaryOperator<NodeConfig> settings) {
@@ -54,9 +54,9 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Starts nodes n1, n2, …
+   * Starts the nodes n1, n2 and so on.
    *
-   * @param settings changes what a node starts with
+   * @param settings customizes each node's configuration
    */
   public static LocalCluster start(
       Path directory, int nodeCount, UnaryOperator<NodeConfig> settings)
@@ -89,8 +89,8 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Starts a node that was stopped or killed, with the data it has, at other ports; it takes a
-   * moment until the others know.
+   * Restarts a stopped or killed node with its data on new ports. The other nodes learn the new
+   * address asynchronously.
    */
   public void startElsewhere(String id) throws IOException, NodeStartException {
     List<Integer> ports = FreePorts.find(2);
@@ -104,10 +104,8 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Starts another node, which joins by way of one that runs; it takes a moment until it votes, see
-   * {@link #awaitMembers}.
-   *
-   * @return its id
+   * Starts a new node that joins through a running node, and returns its id. Use {@link
+   * #awaitMembers} to wait until it is a voter.
    */
   public String addNode() throws IOException, NodeStartException {
     List<Integer> ports = FreePorts.find(2);
@@ -127,28 +125,29 @@ public final class LocalCluster implements AutoCloseable {
     return id;
   }
 
-  /** Has the cluster go on without a node, which need not run; returns when that is agreed on. */
+  /** Removes a node, running or not, from the cluster. Returns once the change is agreed. */
   public void removeNode(String id) throws IOException {
     memberCalls().change(ChangeMember.Change.REMOVE, member(id));
   }
 
   /**
-   * Waits until the cluster has exactly these members, knows where they are, and counts with them.
+   * Waits until exactly these nodes are members, at their current addresses, with no change
+   * pending.
    */
   public void awaitMembers(Duration patience, String... ids) {
     memberCalls().await(patience, Stream.of(ids).map(this::member).toList());
   }
 
   /**
-   * Has a node lead.
+   * Transfers leadership to a node.
    *
-   * @throws IOException if it does not now: it lacks entries, or no leader is known
+   * @throws IOException if the node lacks log entries, or no leader is known
    */
   void transferLeadership(String id) throws IOException {
     memberCalls().change(ChangeMember.Change.LEAD, member(id));
   }
 
-  /** By way of the nodes that run now. */
+  /** Returns a membership client that contacts the currently running nodes. */
   MemberCalls memberCalls() {
     return new MemberCalls(running.keySet().stream().map(this::member).toList());
   }
@@ -182,27 +181,27 @@ public final class LocalCluster implements AutoCloseable {
     running.remove(id);
   }
 
-  /** Stops a node like a process that is killed, as far as that is possible within one. */
+  /** Stops a node abruptly, imitating a killed process as closely as one JVM allows. */
   public void kill(String id) {
     node(id).kill();
     running.remove(id);
   }
 
-  /** Has a node take its state from another one, as if its own had been found wrong. */
+  /** Makes a node replace its state with another node's, as if it had diverged. */
   public void rebuild(String id, String reason) {
     node(id).rebuild(reason);
   }
 
   /**
-   * Gives a node other commands than those in the log from now on, to make it diverge.
+   * Alters the commands that a node applies from now on, to make it diverge.
    *
-   * @param tampering changes a command, or leaves it out by giving null, which only a follower may
+   * @param tampering returns the command to apply, or null to skip it (on followers only)
    */
   public void tamper(String id, UnaryOperator<Command> tampering) {
     this.tampering.put(member(id).id(), tampering);
   }
 
-  /** Cuts a node off: it and the other nodes do not hear each other any more. */
+  /** Partitions a node from all other nodes. */
   public void partition(String id) {
     cutOff.add(member(id).raftPort());
   }
@@ -217,12 +216,12 @@ public final class LocalCluster implements AutoCloseable {
     return List.copyOf(running.keySet());
   }
 
-  /** What a running node says of itself. */
+  /** Returns the status of a running node. */
   public NodeStatus status(String id) {
     return node(id).status();
   }
 
-  /** The id of the node that leads, of several that believe so the one of the latest term. */
+  /** Returns the leader's id. If several nodes claim to lead, the latest term wins. */
   public Optional<String> leader() {
     return running.entrySet().stream()
         .map(entry -> Map.entry(entry.getKey(), entry.getValue().status()))
@@ -231,7 +230,7 @@ public final class LocalCluster implements AutoCloseable {
         .map(Map.Entry::getKey);
   }
 
-  /** Waits until a node leads; gives its id. */
+  /** Waits for a leader and returns its id. */
   public String awaitLeader(Duration patience) {
     return Waiting.until("leader", patience, this::leader);
   }
@@ -256,7 +255,7 @@ public final class LocalCluster implements AutoCloseable {
     return directory.resolve(member(id).id()).resolve(NodeConfig.DEFAULT_DATABASE);
   }
 
-  /** A node's file with the state; complete with its WAL, to be read when the node has stopped. */
+  /** Returns a node's SQLite file. Read it together with its WAL, after the node has stopped. */
   public Path stateFile(String id) {
     return node(id).databaseFile();
   }

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
-/** Asks a cluster for its members, and for a change of them, by way of some of its nodes. */
+/** A client that reads and changes a cluster's membership through a given set of nodes. */
 final class MemberCalls {
   private static final int CHANGE_MILLIS = 15_000;
   private static final int ANSWER_MILLIS = 1_000;
@@ -32,7 +32,9 @@ final class MemberCalls {
             .toList();
   }
 
-  /** Returns when the change is agreed on; waits for a leader if nobody leads at the moment. */
+  /**
+   * Requests a membership change and returns once it is agreed. Retries while there is no leader.
+   */
   void change(ChangeMember.Change change, Member member) throws IOException {
     ClusterMember meant =
         new ClusterMember(
@@ -57,7 +59,7 @@ final class MemberCalls {
     }
   }
 
-  /** What the leader says of the members; empty if there is none at the moment. */
+  /** Returns the leader's view of the membership, or empty if no leader responds. */
   Optional<ServerMessage.Members> known() {
     try {
       return Optional.of(
@@ -68,9 +70,7 @@ final class MemberCalls {
     }
   }
 
-  /**
-   * Waits until the cluster has exactly these members, knows where they are, and counts with them.
-   */
+  /** Waits until the cluster has exactly these members and addresses, with no change pending. */
   void await(Duration patience, Collection<Member> wanted) {
     Waiting.until(
         "members " + wanted,

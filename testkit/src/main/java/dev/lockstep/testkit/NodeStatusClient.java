@@ -12,14 +12,16 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Map;
 
-/** Asks a node how it is, over a connection of its own. */
+/** Fetches a node's status over a new connection. */
 final class NodeStatusClient {
   private static final int PATIENCE_MILLIS = 1_000;
 
   private NodeStatusClient() {}
 
   /**
-   * @throws IOException if the node does not answer, or refuses
+   * Returns the node's status values by name.
+   *
+   * @throws IOException if the node does not respond or rejects the request
    */
   static Map<String, String> ask(String host, int port, String database) throws IOException {
     try (Socket socket = new Socket()) {
@@ -45,7 +47,7 @@ final class NodeStatusClient {
     socket.getOutputStream().write(out.buffer(), 0, out.size());
   }
 
-  /** What comes unasked in between is passed over. */
+  /** Reads the response to a request, skipping unsolicited messages. */
   private static Message answerTo(Socket socket, int requestId) throws IOException {
     DataInputStream in = new DataInputStream(socket.getInputStream());
     while (true) {

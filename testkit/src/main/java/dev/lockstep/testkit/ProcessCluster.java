@@ -34,7 +34,7 @@ public final class ProcessCluster implements AutoCloseable {
   private final Map<String, String> environment;
   private final String[] nodeOptions;
 
-  /** Number of the last node that was made. */
+  /** The number in the id of the most recently created node. */
   private int lastNode;
 
   private ProcessCluster(Path directory, Map<String, String> environment, String[] nodeOptions) {
@@ -86,19 +86,14 @@ public final class ProcessCluster implements AutoCloseable {
   }
 
   /**
-   * Starts another node, which joins by way of the given one; it takes a moment until it votes.
-   *
-   * @return its id
+   * Starts a new node that joins through the node {@code known}, and returns its id. The node
+   * becomes a voter asynchronously.
    */
   public String addNode(String known) throws IOException {
     return addNode(known, node(known).member().host());
   }
 
-  /**
-   * As {@link #addNode(String)}, with another name for the machine of the known node.
-   *
-   * @return its id
-   */
+  /** Like {@link #addNode(String)}, but contacts the known node under the given host name. */
   public String addNode(String known, String host) throws IOException {
     List<Integer> ports = FreePorts.find(2);
     String id = "n" + ++lastNode;
@@ -112,13 +107,14 @@ public final class ProcessCluster implements AutoCloseable {
     return id;
   }
 
-  /** Has the cluster go on without a node, which need not run; returns when that is agreed on. */
+  /** Removes a node, running or not, from the cluster. Returns once the change is agreed. */
   public void removeNode(String id) throws IOException {
     memberCalls().change(ChangeMember.Change.REMOVE, node(id).member());
   }
 
   /**
-   * Waits until the cluster has exactly these members, knows where they are, and counts with them.
+   * Waits until exactly these nodes are members, at their current addresses, with no change
+   * pending.
    */
   public void awaitMembers(Duration patience, String... ids) {
     memberCalls().await(patience, Stream.of(ids).map(id -> node(id).member()).toList());
@@ -163,7 +159,7 @@ public final class ProcessCluster implements AutoCloseable {
         + DATABASE;
   }
 
-  /** What a node says of itself, by name; empty if it does not answer. */
+  /** Returns a node's status values by name, or empty if the node does not respond. */
   public Optional<Map<String, String>> status(String id) {
     Member member = node(id).member();
     try {
@@ -173,7 +169,7 @@ public final class ProcessCluster implements AutoCloseable {
     }
   }
 
-  /** The id of the node that says it leads, of several the one of the latest term. */
+  /** Returns the leader's id. If several nodes claim to lead, the latest term wins. */
   public Optional<String> leader() {
     String leader = null;
     long latest = -1;
@@ -188,17 +184,17 @@ public final class ProcessCluster implements AutoCloseable {
     return Optional.ofNullable(leader);
   }
 
-  /** Waits until a node leads; gives its id. */
+  /** Waits for a leader and returns its id. */
   public String awaitLeader(Duration patience) {
     return Waiting.until("leader", patience, this::leader);
   }
 
-  /** SIGKILL. */
+  /** Kills a node with SIGKILL. */
   public void kill(String id) throws InterruptedException {
     node(id).kill();
   }
 
-  /** SIGTERM, and waits for the end. */
+  /** Stops a node with SIGTERM and waits for it to exit. */
   public void stop(String id) throws InterruptedException {
     node(id).stop();
   }
@@ -208,17 +204,17 @@ public final class ProcessCluster implements AutoCloseable {
     node(id).start();
   }
 
-  /** SIGSTOP: the process does nothing, but its connections stay open. */
+  /** Pauses a node with SIGSTOP. Its connections stay open. */
   public void pause(String id) throws IOException, InterruptedException {
     node(id).signal("STOP");
   }
 
-  /** SIGCONT. */
+  /** Resumes a paused node with SIGCONT. */
   public void resume(String id) throws IOException, InterruptedException {
     node(id).signal("CONT");
   }
 
-  /** The file with a node's state; complete with its WAL, to be read when the node has stopped. */
+  /** Returns a node's SQLite file. Read it together with its WAL, after the node has stopped. */
   public Path stateFile(String id) throws IOException {
     try (var generations = Files.list(directory.resolve(id).resolve(DATABASE).resolve("state"))) {
       return generations

@@ -19,7 +19,9 @@ public final class ProcessNode {
   private Process process;
 
   /**
-   * @param environment variables beside those of this process; {@code {node}} stands for the id
+   * Prepares a node without starting it.
+   *
+   * @param environment additional variables; {@code {node}} in a value stands for the node's id
    */
   public ProcessNode(
       Member member, Path log, Map<String, String> environment, List<String> command) {
@@ -66,14 +68,14 @@ public final class ProcessNode {
     process = builder.start();
   }
 
-  /** SIGKILL; returns when the process has gone. */
+  /** Sends SIGKILL and waits for the process to exit. */
   public void kill() throws InterruptedException {
     if (process != null) {
       process.destroyForcibly().waitFor();
     }
   }
 
-  /** SIGTERM; the process has gone when this returns, by force if it takes too long. */
+  /** Sends SIGTERM and waits for the process to exit, killing it after a timeout. */
   public void stop() throws InterruptedException {
     if (process != null) {
       process.destroy();
@@ -83,9 +85,7 @@ public final class ProcessNode {
     }
   }
 
-  /**
-   * @param name of the signal, such as STOP or CONT
-   */
+  /** Sends the named signal, such as STOP or CONT, to the process. */
   void signal(String name) throws IOException, InterruptedException {
     Process kill =
         new ProcessBuilder("kill", "-" + name, String.valueOf(process.pid())).inheritIO().start();

@@ -10,13 +10,15 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** A state machine that is given other commands than those in the log, to make it diverge. */
+/** A state machine wrapper that alters commands before applying them, to make a node diverge. */
 final class TamperedMachine extends ForwardingStateMachine {
   private final Supplier<UnaryOperator<Command>> tampering;
 
   /**
-   * @param tampering what to do to commands at the moment: change them, or leave them out by giving
-   *     null, which only a follower's can
+   * Wraps a state machine.
+   *
+   * @param tampering supplies the current function for altering commands, which may return null to
+   *     skip a command (on followers only)
    */
   TamperedMachine(StateMachine machine, Supplier<UnaryOperator<Command>> tampering) {
     super(machine);

@@ -23,8 +23,8 @@ import java.util.Base64;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * An authority that lives as long as a test, so that no certificate need be kept, which would
- * expire. What it signs is good for {@code localhost} and 127.0.0.1.
+ * A throwaway certificate authority, so that tests need no stored certificates, which would expire.
+ * Its certificates are valid for {@code localhost} and 127.0.0.1.
  */
 public final class TestAuthority {
   private static final int INTEGER = 0x02;
@@ -71,12 +71,12 @@ public final class TestAuthority {
                 der(OCTET_STRING, der(SEQUENCE, new byte[][] {TRUE}))));
   }
 
-  /** Writes {@code name.crt}, {@code name.key} and {@code ca.crt}, good for a day. */
+  /** Writes the node's {@code .crt} and {@code .key} files, valid for a day, and {@code ca.crt}. */
   public TlsFiles node(Path directory, String node) {
     return node(directory, node, Instant.now().plus(Duration.ofDays(1)));
   }
 
-  /** As {@link #node(Path, String)}, good until then. */
+  /** Like {@link #node(Path, String)}, with the given expiry time. */
   public TlsFiles node(Path directory, String node, Instant notAfter) {
     try {
       KeyPair own = newKeys();
@@ -96,7 +96,7 @@ public final class TestAuthority {
     }
   }
 
-  /** A certificate of version 3 (RFC 5280). */
+  /** Issues a DER-encoded X.509 version 3 certificate (RFC 5280). */
   private byte[] sign(String subject, KeyPair subjectKeys, Instant notAfter, byte[] extension) {
     Instant now = Instant.now();
     Instant notBefore = (notAfter.isBefore(now) ? notAfter : now).minus(Duration.ofDays(1));
@@ -147,7 +147,7 @@ public final class TestAuthority {
     return der(UTC_TIME, TIME.format(time).getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Tag, length, content. */
+  /** Encodes a DER element: tag, length and content. */
   private static byte[] der(int tag, byte[]... parts) {
     ByteArrayOutputStream content = new ByteArrayOutputStream();
     for (byte[] part : parts) {

@@ -6,17 +6,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** Waits for what others bring about. */
+/** Polls for a condition with a timeout. */
 final class Waiting {
   private static final long POLL_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** The longer it takes, the rarer the looks: they take the time of the nodes that are asked. */
+  /** The longest polling interval. Polling slows down over time, because it loads the nodes. */
   private static final long POLL_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
 
   private Waiting() {}
 
   /**
-   * @throws IllegalStateException if it has not come about in time
+   * Polls {@code look} until it returns a value.
+   *
+   * @throws IllegalStateException on timeout
    */
   static <T> T until(String what, Duration patience, Supplier<Optional<T>> look) {
     long begun = System.nanoTime();

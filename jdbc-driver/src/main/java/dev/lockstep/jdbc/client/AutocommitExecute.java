@@ -3,7 +3,7 @@ package dev.lockstep.jdbc.client;
 import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.RowsSeen;
 
-/** Statements outside a transaction: repeated under one sequence, so applied once. */
+/** An autocommit request. All retries share one sequence number, so it is applied at most once. */
 final class AutocommitExecute extends Write {
   private final ClientState state;
   private final Request request;

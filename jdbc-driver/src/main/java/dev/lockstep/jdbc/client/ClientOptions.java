@@ -5,24 +5,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a connection is made with.
+ * The configuration of a {@link ClusterClient}.
  *
- * @param seeds nodes to ask first; one that answers is enough
- * @param credentials how the user logs in
- * @param properties what the client says of itself
- * @param connectTimeoutMillis time to reach one node and to be greeted by it
- * @param loginTimeoutMillis time to establish the connection, whatever nodes it takes
- * @param socketTimeoutMillis time to wait for an answer before the connection is given up, 0 for no
- *     limit
- * @param failoverTimeoutMillis time that a request is repeated for want of a leader
- * @param keepAlive whether the operating system looks after idle sockets
- * @param spread whether a follower is chosen at random, not in the cluster's order
- * @param maxStalenessMillis how old a read of {@link ReadConsistency#BOUNDED} may be
- * @param transaction what transactions begin with
- * @param requireRollback whether no transaction begins after a conflict before the application has
- *     rolled back
- * @param failoverScriptBytesMax bytes of a transaction's statements that are kept for the case that
- *     its node is lost
+ * @param seeds the nodes to contact first; one reachable node is enough
+ * @param credentials the password and TLS settings
+ * @param properties information about the client, sent in the handshake
+ * @param connectTimeoutMillis the timeout for connecting to one node, including the handshake
+ * @param loginTimeoutMillis the timeout for opening the connection, across all nodes
+ * @param socketTimeoutMillis how long to wait for a response before closing the connection, or 0
+ *     for no limit
+ * @param failoverTimeoutMillis how long a request is retried while there is no leader
+ * @param keepAlive whether to enable TCP keep-alive
+ * @param spread whether to pick a follower at random instead of in member order
+ * @param maxStalenessMillis how stale a {@link ReadConsistency#BOUNDED} read may be
+ * @param transaction the options for new transactions
+ * @param requireRollback whether the application must roll back after a conflict before it can
+ *     begin another transaction
+ * @param failoverScriptBytesMax how many bytes of a transaction's statements are kept for replay
+ *     after a failover
  */
 public record ClientOptions(
     List<NodeAddress> seeds,

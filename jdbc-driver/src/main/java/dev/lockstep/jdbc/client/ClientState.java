@@ -4,7 +4,7 @@ import dev.lockstep.protocol.SessionId;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What a connection holds at the cluster. Guarded by the client's lock. */
+/** A connection's session, transaction and read position. Guarded by the client's lock. */
 final class ClientState {
   private static final int LARGE_RESULTS_MAX = 64;
 
@@ -20,34 +20,36 @@ final class ClientState {
   /** The transaction in progress, or null. */
   Transaction transaction;
 
-  /** Whether what begins next runs with foreign keys. */
+  /** Whether the next transaction or autocommit statement enforces foreign keys. */
   boolean foreignKeys = true;
 
   private final Cluster cluster;
 
-  /** Texts that have had large results, and whether their transaction wrote afterwards. */
+  /** The queries that had large results, mapped to whether their transaction wrote afterwards. */
   private final Map<String, Boolean> largeResults = new HashMap<>();
 
-  /** The greatest log index that an answer came from. */
+  /** The highest log index seen in any response. */
   private long appliedIndex;
 
   ClientState(Cluster cluster) {
     this.cluster = cluster;
   }
 
-  /** An answer came from the state at this log index. */
+  /** Records the log index of a response. */
   void applied(long index) {
     appliedIndex = Math.max(appliedIndex, index);
     cluster.applied(index);
   }
 
-  /** The log index that the state of a read must not be behind, if it asks for a session's. */
+  /** Returns the lowest log index that a read with session or process consistency may see. */
   long readFloor(ReadConsistency consistency) {
     return consistency == ReadConsistency.PROCESS ? cluster.appliedIndex() : appliedIndex;
   }
 
   /**
-   * @param written whether its transaction went on to write
+   * Records that a query had a large result.
+   *
+   * @param written whether the query's transaction wrote afterwards
    */
   void hadLargeResult(String text, boolean written) {
     if (largeResults.size() >= LARGE_RESULTS_MAX && !largeResults.containsKey(text)) {
@@ -56,17 +58,23 @@ final class ClientState {
     largeResults.merge(text, written, Boolean::logicalOr);
   }
 
-  /** Whether a transaction that begins with the request does better to be read-only at once. */
+  /**
+   * Returns whether the query had a large result before, with no write after it. A transaction that
+   * begins with such a query should start read-only.
+   */
   boolean expectsLargeResult(Request request) {
     return !largeResults.isEmpty() && !largeResults.getOrDefault(request.text(), true);
   }
 
-  /** Whether to stream its result would probably mean to run it twice. */
+  /**
+   * Returns whether a write followed this query's large result before. Streaming the result would
+   * then probably mean running the query twice.
+   */
   boolean expectsWriteAfter(Request request) {
     return !largeResults.isEmpty() && largeResults.getOrDefault(request.text(), false);
   }
 
-  /** The transaction is over, if it is the one in progress. */
+  /** Clears the current transaction if it is the given one. */
   void end(Transaction over) {
     if (transaction == over) {
       transaction = null;

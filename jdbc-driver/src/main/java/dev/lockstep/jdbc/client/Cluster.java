@@ -17,40 +17,40 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * What all connections to one cluster know together: its members, its leader, and which nodes could
- * not be reached a moment ago. Safe for use by several threads; never blocks on a node.
+ * The state shared by all connections to one cluster: the members, the leader, and the backoff of
+ * unreachable nodes. Thread-safe, and performs no I/O.
  */
 final class Cluster {
   private static final long BACK_OFF_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
   private static final long BACK_OFF_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
-  /** How long a leader that was not where it should be is not asked first again. */
+  /** How long a supposed leader is bypassed after it was unreachable or denied being the leader. */
   private static final long SUSPICION_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final List<NodeAddress> seeds;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
 
-  /** Held by the one who looks for the leader; the others wait for what it finds. */
+  /** Held by the thread that searches for the leader. Other threads wait for its result. */
   private final ReentrantLock search = new ReentrantLock();
 
   private Topology topology = Topology.UNKNOWN;
   private String clusterId = "";
 
-  /** How often the topology has changed. */
+  /** Counts topology changes, so that waiting threads can detect them. */
   private long news;
 
-  /** Where a node was reached; its own opinion of its address may be wrong from here. */
+  /** The address at which each node was reached, since its advertised address may not work here. */
   private final Map<String, NodeAddress> reachedAt = new HashMap<>();
 
   private final Map<NodeAddress, BackOff> backOffs = new HashMap<>();
   private NodeAddress suspect;
   private long suspectUntil;
 
-  /** The greatest log index that an answer to any of the connections came from. */
+  /** The highest log index seen in a response to any connection. */
   private final AtomicLong appliedIndex = new AtomicLong();
 
-  /** Whether the node met last speaks TLS only: plain text need not be tried first then. */
+  /** Whether the last node contacted required TLS, so that the plaintext attempt can be skipped. */
   private volatile boolean speaksTls;
 
   private record BackOff(long nanos, long until) {}
@@ -71,11 +71,14 @@ final class Cluster {
     return search;
   }
 
-  /** Takes over what a node says, unless something newer is known. */
+  /**
+   * Merges a node's view of the topology, ignoring the parts that are older than the known ones.
+   */
   void observe(Topology observed) {
     lock.lock();
     try {
-      // Who leads and who belongs to the cluster are known apart: a follower may know one better.
+      // Merge leader and members separately, since a follower may be up to date on only one of
+      // them.
       boolean newerLeader =
           observed.term() > topology.term()
               || observed.term() == topology.term() && topology.leader().isEmpty();
@@ -99,7 +102,7 @@ final class Cluster {
     }
   }
 
-  /** Where a node was reached counts no more when it has another address. */
+  /** Forgets the cached addresses of members that have moved or left. */
   private void forgetMoved(List<Member> members) {
     for (Member former : topology.members()) {
       if (!members.contains(former)) {
@@ -109,9 +112,9 @@ final class Cluster {
   }
 
   /**
-   * A node has greeted.
+   * Records a successful handshake with a node.
    *
-   * @throws IOException if it belongs to another cluster than the nodes before
+   * @throws IOException if the node belongs to a different cluster than earlier nodes
    */
   void greeted(NodeAddress address, Welcome welcome) throws IOException {
     lock.lock();
@@ -129,7 +132,7 @@ final class Cluster {
     }
   }
 
-  /** A node could not be reached: it is left alone for a while that grows. */
+  /** Records that a node was unreachable, and backs off from it exponentially. */
   void unreachable(NodeAddress address) {
     lock.lock();
     try {
@@ -142,7 +145,7 @@ final class Cluster {
     }
   }
 
-  /** The node is not the leader, or is not there, whatever the topology says. */
+  /** Records that the node is unreachable or not the leader, even if the topology says it leads. */
   void notLeading(NodeAddress address) {
     lock.lock();
     try {
@@ -155,7 +158,7 @@ final class Cluster {
     }
   }
 
-  /** Where the leader is expected; empty if it has to be looked for. */
+  /** Returns the presumed leader's address, or empty if a search is needed. */
   Optional<NodeAddress> leader() {
     lock.lock();
     try {
@@ -169,7 +172,7 @@ final class Cluster {
     }
   }
 
-  /** Whether a later term is known than the one that this node leads in, or says so. */
+  /** Returns whether a later term is known than the one that a node reported. */
   boolean isDeposed(Topology said) {
     lock.lock();
     try {
@@ -188,7 +191,7 @@ final class Cluster {
     return reached != null ? reached : new NodeAddress(member.host(), member.port());
   }
 
-  /** The nodes to ask who leads: those that are not left alone for now, or all if there is none. */
+  /** Returns the nodes to probe for the leader: those not in backoff, or all if every node is. */
   List<NodeAddress> candidates() {
     lock.lock();
     try {
@@ -202,7 +205,7 @@ final class Cluster {
     }
   }
 
-  /** The followers that are not left alone for now. */
+  /** Returns the followers that are not in backoff. */
   List<NodeAddress> followers() {
     lock.lock();
     try {
@@ -224,19 +227,19 @@ final class Cluster {
     return backOff != null && backOff.until() - System.nanoTime() > 0;
   }
 
-  /** A connection has seen the state at this log index. */
+  /** Records that a connection has seen this log index. */
   void applied(long index) {
     if (index > appliedIndex.get()) {
       appliedIndex.accumulateAndGet(index, Math::max);
     }
   }
 
-  /** What any of the connections has seen at most. */
+  /** Returns the highest log index that any connection has seen. */
   long appliedIndex() {
     return appliedIndex.get();
   }
 
-  /** Waits for news of the leader, but not longer than so. */
+  /** Waits until the topology changes or the timeout elapses. */
   void awaitNews(long nanos) throws InterruptedException {
     lock.lockInterruptibly();
     try {

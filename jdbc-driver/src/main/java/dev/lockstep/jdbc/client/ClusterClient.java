@@ -24,15 +24,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * One connection of an application to the cluster: its links, its session, its transaction. Repeats
- * requests at whoever leads until they are answered or the time is over, and never so that a write
- * could be applied twice.
+ * One application connection to the cluster, with its node links, session and transaction. Retries
+ * requests at the current leader until they are answered or time out, and never lets a write be
+ * applied twice.
  *
- * <p>Requests of several threads take turns; {@link #cancel}, {@link #abort} and {@link #close} do
- * not wait for a request in progress.
+ * <p>Requests from several threads are serialized. {@link #cancel}, {@link #abort} and {@link
+ * #close} can end a request in progress.
  */
 public final class ClusterClient implements AutoCloseable {
-  /** Time that closing takes at most for each thing that is given back. */
+  /** The timeout of each phase of {@link #close}: taking the lock, and notifying the node. */
   private static final int CLOSE_MILLIS = 1_000;
 
   private final ClientOptions options;
@@ -42,13 +42,13 @@ public final class ClusterClient implements AutoCloseable {
   private final AtomicBoolean closed = new AtomicBoolean();
   private final AtomicBoolean released = new AtomicBoolean();
 
-  /** The session that may hold named locks; none before one was asked for. */
+  /** The session that may hold named locks; {@code NONE} until a lock has been requested. */
   private volatile SessionId lockSession = SessionId.NONE;
 
   /** The exchange in progress, or null; written under the lock. */
   private volatile Exchange current;
 
-  /** The upgrade in progress, or null; written under the lock. */
+  /** The read-only to read-write upgrade in progress, or null; written under the lock. */
   private volatile Upgrade upgrade;
 
   private ClusterClient(ClientOptions options) {
@@ -59,10 +59,10 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Connects: finds the leader, or any node if that is enough.
+   * Connects to the leader, or to any node if the read target allows.
    *
-   * @throws SQLException 08001 if no node can be reached or the time is over; or the refusal of the
-   *     nodes
+   * @throws SQLException 08001 if no node can be reached in time, or the nodes' own error if they
+   *     reject the client
    */
   public static ClusterClient connect(ClientOptions options) throws SQLException {
     ClusterClient client = new ClusterClient(options);
@@ -80,9 +80,9 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Executes in autocommit mode.
+   * Executes a request in autocommit mode.
    *
-   * @param follower whether a node that does not lead may serve it
+   * @param follower whether a follower may serve the request
    */
   public Execution execute(Request request, boolean follower) throws SQLException {
     lock.lock();
@@ -100,7 +100,7 @@ public final class ClusterClient implements AutoCloseable {
         lockSession = state.session;
         LockLeases.shared().hold(this);
         if (isClosed()) {
-          // By another thread, meanwhile.
+          // Another thread closed the connection in the meantime.
           LockLeases.shared().drop(this);
         }
       }
@@ -111,10 +111,10 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Executes as a step of the transaction, which begins with its first step. If the request is
-   * read-only then, the transaction is a snapshot.
+   * Executes a request in the current transaction, beginning one if necessary. If the first request
+   * is read-only, the transaction reads a snapshot.
    *
-   * @param follower whether a node that does not lead may serve a snapshot
+   * @param follower whether a follower may serve a read-only transaction
    */
   public Execution executeStep(Request request, boolean follower) throws SQLException {
     lock.lock();
@@ -144,7 +144,10 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** In a transaction that has become read-only by itself. Its node knows best what is a write. */
+  /**
+   * Executes a request in a transaction that became read-only to stream a large result. If the node
+   * rejects the request as a write, upgrades the transaction.
+   */
   private Execution stepWhileStreaming(Transaction transaction, Request request)
       throws SQLException {
     Request reading = request.forReading();
@@ -168,7 +171,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Takes one step, as the transaction is. Under the lock. */
+  /** Executes one request without changing the transaction's mode. The caller holds the lock. */
   Execution step(Transaction transaction, Request request, boolean follower) throws SQLException {
     Exchange.Answer answer =
         exchange(
@@ -182,10 +185,7 @@ public final class ClusterClient implements AutoCloseable {
     return execution;
   }
 
-  /**
-   * Commits; without a step since the last commit, nothing happens. Whatever comes of it, the
-   * transaction is over.
-   */
+  /** Commits the current transaction, if any. The transaction ends even if the commit fails. */
   public void commit() throws SQLException {
     lock.lock();
     try {
@@ -196,7 +196,7 @@ public final class ClusterClient implements AutoCloseable {
       }
       transaction.checkNotEnded();
       if (transaction.isReadOnly() || transaction.isEmpty()) {
-        // There is nothing to be made sure of.
+        // There is nothing to write or validate, so a rollback is enough.
         giveUp(transaction);
         return;
       }
@@ -217,7 +217,7 @@ public final class ClusterClient implements AutoCloseable {
     } catch (SQLException e) {
       try {
         if (!isClosed()) {
-          // A node may hold it still, and with it what others wait for: the commit was cancelled.
+          // After a cancelled commit the node may still hold the transaction and its locks.
           giveUp(transaction);
         }
       } catch (SQLException silence) {
@@ -228,10 +228,10 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Rolls back, and lets nothing take the transaction's place before the application has called
-   * {@link #rollback} or {@link #commit}, which fails.
+   * Rolls the transaction back and marks it as failed. Statements then fail until the application
+   * calls {@link #rollback} or {@link #commit}; the commit fails too.
    *
-   * @param reason why only a part of what the application wanted is in the transaction
+   * @param reason the error that left the transaction with only part of the intended changes
    */
   public void endTransaction(SQLException reason) throws SQLException {
     lock.lock();
@@ -247,7 +247,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Rolls back; a transaction whose node is gone is rolled back already. */
+  /** Rolls back the current transaction. If its node is gone, that has already happened. */
   public void rollback() throws SQLException {
     lock.lock();
     try {
@@ -267,9 +267,9 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Tells the node that holds the transaction, if any.
+   * Sends a rollback to the node that holds the transaction.
    *
-   * @param link to that node, or null
+   * @param link the link to that node, or null if there is none
    */
   private void rollback(Transaction transaction, Link link) throws SQLException {
     if (link == null) {
@@ -278,7 +278,7 @@ public final class ClusterClient implements AutoCloseable {
     try {
       ClientMessage rollback = new ClientMessage.Rollback(state.session, transaction.number());
       if (!(links.call(link, rollback, 0) instanceof Done)) {
-        // Whatever the node says, the transaction ends with the link it belongs to.
+        // Closing the link ends the transaction regardless of the node's response.
         links.leave(link);
       }
     } catch (SilenceException e) {
@@ -288,7 +288,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Whether statements run with foreign keys. */
+  /** Returns whether foreign keys are currently enforced. */
   public boolean foreignKeys() {
     lock.lock();
     try {
@@ -299,10 +299,11 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Switches foreign keys for what begins next; a transaction in progress goes on as it began.
+   * Turns foreign key enforcement on or off for later transactions and autocommit statements.
+   * Turning it off also affects an open transaction that has only read.
    *
-   * @throws SQLException 25001 if they are to be off in a transaction that has written with them;
-   *     0AL01 if the nodes do not offer it
+   * @throws SQLException 25001 if turned off after the transaction has written; 0AL01 if the nodes
+   *     do not support turning it off
    */
   public void setForeignKeys(boolean enforced) throws SQLException {
     lock.lock();
@@ -320,7 +321,7 @@ public final class ClusterClient implements AutoCloseable {
                 + " first");
       }
       exchange(new SwitchForeignKeysOff(), 0, false);
-      // Not before: where the nodes refuse it, the transaction goes on as it is.
+      // Change the transaction only now, so that it is unaffected if the nodes refuse.
       if (leaves) {
         transaction.leaveForeignKeys();
       }
@@ -340,7 +341,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Whether there is a transaction that can go on. */
+  /** Returns whether a transaction is open and has not failed. */
   public boolean isTransactionAlive() {
     lock.lock();
     try {
@@ -351,19 +352,19 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * What a statement is, without running it.
+   * Describes a statement's parameters and columns without running it.
    *
-   * @param statement which one of the text, from 0
+   * @param statement the zero-based index of the statement in {@code sql}
    */
   public Described describe(String sql, int statement) throws SQLException {
     return describe(sql, statement, false);
   }
 
   /**
-   * What a statement is whose result is there, without running it again.
+   * Describes a statement, possibly at a follower.
    *
-   * @param readOnly whether the node that serves the reads of a read-only connection is asked: it
-   *     has served the statement, and there may be no leader
+   * @param readOnly whether to ask the node that serves a read-only connection's queries, which
+   *     works even while there is no leader
    */
   public Described describe(String sql, int statement, boolean readOnly) throws SQLException {
     lock.lock();
@@ -385,10 +386,10 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * More rows of a result. If its node is gone, the query is executed again at another one, which
-   * passes over the rows that were received already.
+   * Fetches more rows of a result. If the cursor's node is gone, runs the query again on another
+   * node, which skips the rows already received.
    *
-   * @throws SQLException 40001 if these rows are not the same there
+   * @throws SQLException 40001 if those rows differ on the other node
    */
   public Rows fetch(Cursor result, int fetchSize) throws SQLException {
     lock.lock();
@@ -416,7 +417,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Null if the node is gone or can serve no more. */
+  /** Fetches from the cursor's node. Returns null if that node is gone or can no longer serve. */
   private Rows fetchHere(Cursor cursor, int fetchSize) throws SQLException, InterruptedException {
     Link link = cursor.link();
     ClientMessage fetch = new ClientMessage.Fetch(cursor.id(), fetchSize);
@@ -491,7 +492,7 @@ public final class ClusterClient implements AutoCloseable {
     return new Rows(rows.batch(), rows.cursor() == 0);
   }
 
-  /** Gives the rest of a result back. Does not wait for the node's answer. */
+  /** Closes a cursor without waiting for the node's response. */
   public void closeCursor(Cursor cursor) {
     lock.lock();
     try {
@@ -503,7 +504,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Lets the node forget the cursor. Under the lock. */
+  /** Tells the node to close the cursor. The caller holds the lock. */
   void release(Cursor cursor) {
     if (cursor.isHeld()) {
       cursor.detach();
@@ -517,9 +518,9 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Whether a node answers in time; goes to another one if need be.
+   * Returns whether a node responds in time, failing over if necessary.
    *
-   * @param timeoutMillis 0 for the failover timeout
+   * @param timeoutMillis the timeout, or 0 to use the failover timeout
    */
   public boolean ping(int timeoutMillis) {
     int limitMillis = timeoutMillis == 0 ? options.failoverTimeoutMillis() : timeoutMillis;
@@ -527,7 +528,7 @@ public final class ClusterClient implements AutoCloseable {
     boolean locked = false;
     try {
       locked = lock.tryLock(limitMillis, TimeUnit.MILLISECONDS);
-      // Where another thread's request takes long, the connection is not dead for it.
+      // A connection that is busy with another thread's long request counts as alive.
       return !closed.get() && (!locked || answersUntil(deadline));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -557,8 +558,8 @@ public final class ClusterClient implements AutoCloseable {
           return true;
         }
         if (answer instanceof Failure failure && failure.kind() == FailureKind.STATEMENT) {
-          // An operator has ended the connection. By another link the transaction would go on: the
-          // next statement is to be told instead.
+          // An operator has ended the connection. Do not fail over, which would continue the
+          // transaction: the next statement must report the error.
           return false;
         }
         links.leave(link.get());
@@ -576,14 +577,14 @@ public final class ClusterClient implements AutoCloseable {
     return false;
   }
 
-  // ---- from any thread
+  // ---- callable from any thread
 
-  /** The session whose named locks are to be kept, or none. */
+  /** Returns the session whose named locks need renewing, or {@code NONE}. */
   SessionId lockSession() {
     return lockSession;
   }
 
-  /** The session is gone, with its locks. */
+  /** Records that the session has expired and lost its named locks. */
   void lockSessionLost(SessionId session) {
     if (session.equals(lockSession)) {
       lockSession = SessionId.NONE;
@@ -598,7 +599,7 @@ public final class ClusterClient implements AutoCloseable {
     return options;
   }
 
-  /** What the node said that was greeted last. */
+  /** Returns the handshake response of the most recently connected node. */
   public Welcome welcome() {
     return links.welcome();
   }
@@ -612,7 +613,7 @@ public final class ClusterClient implements AutoCloseable {
     links.setSocketTimeoutMillis(millis);
   }
 
-  /** Stops what is going on for this connection, if anything; it fails with 57014 then. */
+  /** Cancels the request in progress, if any, which then fails with 57014. */
   public void cancel() throws SQLException {
     Upgrade upgrading = upgrade;
     if (upgrading != null) {
@@ -641,7 +642,7 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** Rolls back, gives the session back, and ends the connection. Idempotent. */
+  /** Rolls back, closes the session, and closes the connection. Idempotent. */
   @Override
   public void close() {
     if (!closed.compareAndSet(false, true)) {
@@ -695,7 +696,7 @@ public final class ClusterClient implements AutoCloseable {
       return current.run();
     } catch (SQLException e) {
       if (SqlState.OUTCOME_UNKNOWN.code().equals(e.getSQLState())) {
-        // What comes next must not depend on a write nobody knows of.
+        // Close the connection, so that nothing builds on a write whose outcome is unknown.
         abort();
       }
       throw e;

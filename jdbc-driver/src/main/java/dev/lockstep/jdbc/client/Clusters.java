@@ -6,10 +6,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * The clusters that this JVM has connections to. A cluster is forgotten with its last connection.
- * Safe for use by several threads.
- */
+/** A reference-counted registry of the clusters that this JVM is connected to. Thread-safe. */
 final class Clusters {
   private static final ReentrantLock LOCK = new ReentrantLock();
   private static final Map<Key, Entry> ENTRIES = new HashMap<>();
@@ -33,7 +30,7 @@ final class Clusters {
 
   private Clusters() {}
 
-  /** Each call is matched by one of {@link #release}. */
+  /** Returns the shared state of a cluster. Each call must be paired with {@link #release}. */
   static Cluster acquire(List<NodeAddress> seeds, String database) {
     LOCK.lock();
     try {
@@ -62,7 +59,7 @@ final class Clusters {
     }
   }
 
-  /** Clusters with connections; for tests. */
+  /** Returns the number of clusters with open connections, for tests. */
   static int count() {
     LOCK.lock();
     try {

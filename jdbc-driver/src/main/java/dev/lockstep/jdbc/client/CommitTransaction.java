@@ -5,17 +5,19 @@ import dev.lockstep.protocol.ServerMessage;
 import java.sql.SQLException;
 
 /**
- * A commit. One that was sent without an answer is asked for at the leader: if it was applied, that
- * is the answer; if not, the transaction is carried over and committed again under the same
- * sequence, so that the session makes the two commits one. If it cannot be carried over, the first
- * commit may still be on its way: the leader is told to decide, as of any {@link Write}.
+ * Commits a transaction, even across a failover.
+ *
+ * <p>If the response is lost, asks the leader for the outcome. If the commit was not applied,
+ * resumes the transaction and commits again with the same sequence number, so that the session
+ * deduplicates the two attempts. If the transaction cannot be resumed, the first commit may still
+ * be in flight, so the leader is asked for a final decision, as for any {@link Write}.
  */
 final class CommitTransaction extends Write {
-  /** What was sent last, until the leader is told to decide. */
+  /** The kind of message sent last. Irrelevant once a final decision has been requested. */
   private enum Phase {
     RESUME,
     COMMIT,
-    /** Outcome, which may answer that the commit was not applied so far. */
+    /** A non-final {@code Outcome} request, whose answer may be "not applied yet". */
     ASK
   }
 
@@ -23,7 +25,7 @@ final class CommitTransaction extends Write {
   private final Transaction transaction;
   private Phase phase = Phase.COMMIT;
 
-  /** Whether the leader has said, since the last commit was lost, that it is not applied so far. */
+  /** Whether the leader has reported the most recent lost commit as not applied yet. */
   private boolean notAppliedSoFar;
 
   CommitTransaction(ClientState state, Transaction transaction) {
@@ -81,7 +83,7 @@ final class CommitTransaction extends Write {
     if (reason.isTransactionLost()) {
       transaction.leave();
     }
-    // Said of this attempt; the one before may be applied nevertheless.
+    // The error concerns only this attempt. An earlier attempt may still have been applied.
     giveUp(reason.toSqlException());
   }
 
@@ -102,7 +104,7 @@ final class CommitTransaction extends Write {
   @Override
   void busy() {
     if (phase == Phase.COMMIT) {
-      // The node may have given up the transaction with the commit that it could not propose.
+      // The node may have discarded the transaction when it could not propose the commit.
       transaction.leave();
     }
   }

@@ -7,13 +7,15 @@ import java.net.Socket;
 import java.net.StandardSocketOptions;
 import java.util.concurrent.TimeUnit;
 
-/** Opens sockets. A name may stand for several machines: the first that answers is taken. */
+/** Opens a socket to the first address of a host that accepts the connection. */
 final class Connecting {
   private Connecting() {}
 
   /**
-   * @param timeoutMillis for all addresses together
-   * @throws IOException the first address's failure, if none answers
+   * Tries the addresses in order.
+   *
+   * @param timeoutMillis the total timeout for all addresses
+   * @throws IOException the first address's failure, if all of them fail
    */
   static Socket to(InetAddress[] addresses, int port, int timeoutMillis, boolean keepAlive)
       throws IOException {
@@ -21,7 +23,7 @@ final class Connecting {
     IOException failure = null;
     for (int i = 0; i < addresses.length; i++) {
       long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-      // One that does not answer at all leaves the others their share of the time.
+      // Divide the remaining time, so that an unresponsive address cannot use all of it.
       int share = (int) Math.max(1, left / (addresses.length - i));
       Socket socket = new Socket();
       try {

@@ -5,18 +5,18 @@ import dev.lockstep.protocol.ScramVerifier;
 import java.util.List;
 
 /**
- * How a connection proves who it is, and finds out who answers.
+ * The settings with which client and node authenticate each other.
  *
- * @param password of the user; never sent
- * @param nodeSecret what a node of this process asks for instead while it has no users; never sent
- *     either
- * @param tls how the connection is encrypted
+ * @param password the user's password, which is never sent
+ * @param nodeSecret the secret that an embedded node requires instead while it has no users; never
+ *     sent either
+ * @param tls the TLS settings
  */
 public record Credentials(ScramPassword password, ScramPassword nodeSecret, TlsClient tls) {
   /**
-   * What a node asks for.
+   * Returns the node secret if the node asks for it, otherwise the user's password.
    *
-   * @param offer names of mechanisms, as the node has sent them
+   * @param offer the mechanism names that the node sent
    */
   ScramPassword askedFor(List<String> offer) {
     return nodeSecret != null && offer.contains(ScramVerifier.NODE_SECRET) ? nodeSecret : password;

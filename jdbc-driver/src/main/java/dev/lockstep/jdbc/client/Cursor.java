@@ -12,8 +12,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * The rest of a result at the node that holds it, and what has been received of it so far, so that
- * it can go on at another node. Guarded by the client's lock.
+ * The client side of a cursor on a node. Tracks the rows received so far, so that the result can
+ * continue on another node. Guarded by the client's lock.
  */
 public final class Cursor {
   private final Request request;
@@ -22,10 +22,10 @@ public final class Cursor {
   private final RowsDigest received = new RowsDigest();
   private final boolean alone;
 
-  /** The transaction it belongs to, or null. */
+  /** The transaction that opened this cursor, or null in autocommit mode. */
   private final Transaction transaction;
 
-  /** Of its step, if that covers all rows, as in a transaction that may write; else null. */
+  /** The fingerprint of the whole result, known only in a read-write transaction; else null. */
   private Fingerprint whole;
 
   private Link link;
@@ -33,21 +33,23 @@ public final class Cursor {
   private boolean complete;
   private boolean closed;
 
-  /** Why its node has stopped giving rows; null if it has not. */
+  /** The error of a failed fetch, or null. */
   private SQLException failure;
 
-  /** Whether its node has been told to let it go, though the application may still read it. */
+  /** Whether the cursor was closed on its node, although the application may still read it. */
   private boolean detached;
 
-  /** Rows that come next, from the transaction that has taken the place of its own; or null. */
+  /** Rows that an {@link Upgrade} has already fetched and that come next, or null. */
   private Rows pending;
 
-  /** Where the rows after those come from; or null. */
+  /** The cursor that replaces this one after an {@link Upgrade}, or null. */
   private Cursor successor;
 
   /**
-   * @param result its place among the results of the request
-   * @param alone whether it is the only result, so that it can go on without the others
+   * Creates a cursor after the first batch of a result.
+   *
+   * @param result the result's index among the results of the request
+   * @param alone whether this is the request's only result, so that it can fail over by itself
    */
   Cursor(
       Request request, int result, boolean alone, RowSet rows, Transaction transaction, Link link) {
@@ -106,12 +108,12 @@ public final class Cursor {
     return !complete && !closed && failure == null;
   }
 
-  /** Whether the node at its link has it, as far as is known. */
+  /** Returns whether the node still has this cursor open, as far as the client knows. */
   boolean isHeld() {
     return !detached && link.isOpen();
   }
 
-  /** It is given back to its node, and goes on as if that were lost. */
+  /** Marks the cursor as closed on its node. The next fetch behaves as after a failover. */
   void detach() {
     detached = true;
   }
@@ -122,30 +124,30 @@ public final class Cursor {
     }
   }
 
-  /** Null if no fetch has failed since the last rows came. */
+  /** Returns the error of a fetch that failed since rows were last received, or null. */
   SQLException failure() {
     return failure;
   }
 
   /**
-   * Goes on with another result, which has begun with the same rows.
+   * Redirects this cursor to another result that starts with the rows already received.
    *
-   * @param rows what was received of that one beyond those
-   * @param rest null if these are the last
+   * @param rows further rows that were already fetched from the other result
+   * @param rest the other result's cursor, or null if it has no more rows
    */
   void continueWith(RowBatch rows, Cursor rest) {
     pending = rest == null || rows.rowCount() > 0 ? new Rows(rows, rest == null) : null;
     successor = rest;
   }
 
-  /** Rows that need no fetch, once; or null. */
+  /** Removes and returns the rows that were already fetched, or returns null if there are none. */
   Rows takePending() {
     Rows rows = pending;
     pending = null;
     return rows;
   }
 
-  /** The cursor that is asked in place of this one. */
+  /** Returns the cursor to fetch from: the replacement if there is one, otherwise this cursor. */
   Cursor current() {
     return successor == null ? this : successor;
   }
@@ -154,18 +156,21 @@ public final class Cursor {
     whole = step;
   }
 
-  /** Whether it may show its transaction's own writes, and so can move only together with that. */
+  /**
+   * Returns whether the result may include its transaction's own writes, and can therefore fail
+   * over only together with the transaction.
+   */
   boolean needsTransaction() {
     return whole != null;
   }
 
-  /** The application wants no more rows, so the next leader need not keep them. */
+  /** Records that the application closed the result, so a new leader need not keep its rows. */
   void closed() {
     closed = true;
     pending = null;
   }
 
-  /** What tells another node where to go on. */
+  /** Returns the row count and fingerprint with which another node can continue the result. */
   RowsSeen seen() {
     RowsSeen seen = received.seen();
     return whole == null ? seen : new RowsSeen(seen.count(), whole);

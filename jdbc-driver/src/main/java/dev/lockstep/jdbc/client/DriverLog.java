@@ -3,9 +3,9 @@ package dev.lockstep.jdbc.client;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** The driver's log: all of it is of interest only to somebody who looks for a fault. */
+/** The driver's debug log. All messages have the level FINE. */
 public final class DriverLog {
-  /** Name of the logger; also the parent that {@code Driver.getParentLogger} answers. */
+  /** The driver's logger, which {@code Driver.getParentLogger} returns. */
   public static final Logger LOGGER = Logger.getLogger("dev.lockstep.jdbc");
 
   private DriverLog() {}

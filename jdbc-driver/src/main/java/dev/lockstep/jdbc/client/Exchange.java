@@ -13,9 +13,9 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * Sends one operation until it has an answer that is final: at other nodes where one was lost or
- * does not lead, after a pause where it is busy, with a session where one is needed. The table of
- * failures in PROTOCOL.md is this class. Used once, by one thread.
+ * The retry loop of one operation. Fails over if a node is lost or is not the leader, backs off if
+ * the node is busy, and opens a session when one is needed. Implements the table of failures in
+ * PROTOCOL.md. Used once, by one thread.
  */
 final class Exchange {
   private final Links links;
@@ -23,18 +23,18 @@ final class Exchange {
   private final Operation operation;
   private final Retry retry;
 
-  /** Whether another node than the leader may be asked. */
+  /** Whether a follower may serve the operation. */
   private boolean follower;
 
   /** Whether a session is to be opened first. */
   private boolean opens;
 
-  /** What was sent last to prepare the node for the operation; null if that was its own message. */
+  /** The setup message of this attempt, or null if the attempt sends the operation itself. */
   private ClientMessage preparation;
 
   private volatile boolean cancelled;
 
-  /** An answer, and where it came from. */
+  /** A response and the link that delivered it. */
   record Answer(ServerMessage message, Link link) {}
 
   Exchange(Links links, ClientState state, Operation operation, Retry retry, boolean follower) {
@@ -45,7 +45,7 @@ final class Exchange {
     this.follower = follower;
   }
 
-  /** Stops the repetition; a node that is working is told by {@link Links#cancel}. */
+  /** Stops further retries. {@link Links#cancel} cancels a request that is running on a node. */
   void cancel() {
     cancelled = true;
   }
@@ -66,7 +66,7 @@ final class Exchange {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      // The connection is as good as before, so this is no failure of it.
+      // The connection is still usable, so do not report a connection failure.
       SqlState code = operation.mayBeApplied() ? SqlState.OUTCOME_UNKNOWN : SqlState.CANCELED;
       throw code.exception("interrupted while waiting for the cluster", e);
     }
@@ -95,7 +95,7 @@ final class Exchange {
           : links.toLeader(deadline, this::isUnwanted);
     } catch (SQLException e) {
       if (operation.mayBeApplied()) {
-        // The nodes do not let the user in any more, for one.
+        // For example, the nodes no longer accept the user's login.
         throw SqlState.OUTCOME_UNKNOWN.exception(
             "it is not known whether the write was applied: " + e.getMessage(), e);
       }
@@ -103,11 +103,11 @@ final class Exchange {
     }
   }
 
-  /** What the node must be told before the operation's own message, or null. */
+  /** Returns a setup message that must precede the operation, or null if none is needed. */
   private ClientMessage preparation(Link link) throws SQLException {
     if (opens) {
-      // A new one with each attempt: one that was sent before might be opened late, and be closed
-      // again, or not be; under an id that is used once only, no write can be taken for another.
+      // Use a new id for every attempt. A delayed duplicate could otherwise reopen a closed session
+      // and let a write be applied twice.
       return new OpenSession(SessionId.random());
     }
     if (operation.foreignKeys(link) == link.foreignKeys()) {
@@ -134,7 +134,7 @@ final class Exchange {
     }
   }
 
-  /** Sends once; null if there was no answer and it is to be sent again. */
+  /** Sends one attempt. Returns null if there was no response and a retry is needed. */
   private ServerMessage attempt(Link link) throws SQLException {
     ClientMessage message =
         preparation != null ? preparation : operation.message(link, retry.timeoutMillisLeft());
@@ -208,7 +208,7 @@ final class Exchange {
       operation.reached(link);
     }
     if (reason.isDiskFull()) {
-      // That may take hours: the application is told at once, if nothing was done before.
+      // A disk may stay full for hours, so fail at once unless an earlier attempt may be applied.
       operation.giveUp(reason.toSqlException());
     }
     if (preparation == null) {
@@ -222,7 +222,7 @@ final class Exchange {
     }
   }
 
-  /** Of a write that may be applied it is to be told what became of it. */
+  /** Returns whether a cancel may end the search. It may not while a write's outcome is unknown. */
   private boolean isUnwanted() {
     return cancelled && !operation.mayBeApplied();
   }

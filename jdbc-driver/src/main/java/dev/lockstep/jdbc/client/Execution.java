@@ -9,18 +9,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What an executed request gave. */
+/** The results and open cursors of an executed request. */
 public final class Execution {
   private static final StatementResult NOTHING = StatementResult.ofCounts(0);
 
   private final List<StatementResult> results;
   private final String warning;
 
-  /** By their numbers at the node that has executed; of the results that did not come whole. */
+  /** The cursors of results that have more rows, by cursor id. */
   private final Map<Long, Cursor> cursors = new LinkedHashMap<>(2);
 
   /**
-   * @param transaction the one it belongs to, or null
+   * @param transaction the transaction that ran the request, or null in autocommit mode
    */
   Execution(Request request, Executed answer, Transaction transaction, Link link) {
     this.results = answer.results();
@@ -40,7 +40,7 @@ public final class Execution {
     this.cursors.putAll(cursors);
   }
 
-  /** The same with results of statements that changed no row, before and after the others. */
+  /** Returns a copy with the given numbers of zero update counts before and after the results. */
   public Execution between(int before, int after) {
     List<StatementResult> all = new ArrayList<>(Collections.nCopies(before, NOTHING));
     all.addAll(results);
@@ -48,7 +48,7 @@ public final class Execution {
     return new Execution(all, warning, cursors);
   }
 
-  /** What needed no node: a statement that changed no row. */
+  /** Returns an update count of 0, for a statement that the driver handled itself. */
   public static Execution ofNothing(Request request) {
     return new Execution(request, new Executed(0, false, List.of(NOTHING)), null, null);
   }
@@ -62,12 +62,12 @@ public final class Execution {
     return results;
   }
 
-  /** Where the rest of these rows is, or null if they are all. */
+  /** Returns the cursor for the remaining rows, or null if the row set is complete. */
   public Cursor cursorOf(RowSet rows) {
     return cursors.get(rows.cursor());
   }
 
-  /** Those of the results that did not come whole. */
+  /** Returns the cursors of all results that have more rows. */
   List<Cursor> cursors() {
     return List.copyOf(cursors.values());
   }

@@ -20,24 +20,24 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Frames over a blocking socket. A wait for a frame that ends without one keeps what has arrived of
- * it. Used by one thread at a time; {@link #close} may be called by any.
+ * Sends and receives frames over a blocking socket. A partly received frame survives a read
+ * timeout. Not thread-safe, except for {@link #close}.
  */
 final class FrameSocket implements Closeable {
   private static final int BUFFER_BYTES = 16 << 10;
 
-  /** A writer that grew beyond this is not kept. */
+  /** A write buffer that has grown beyond this size is discarded after use. */
   private static final int KEPT_WRITER_BYTES_MAX = 1 << 20;
 
-  /** Bytes that the buffers of a connection take even if the node reads nothing. */
+  /** The chunk size for writes. Socket buffers accept this much even if the node reads nothing. */
   private static final int PART_BYTES = 64 << 10;
 
-  /** Time after which a node that takes no further part of a frame is given up. */
+  /** The timeout for writing one chunk. */
   private static final int PART_SECONDS_MAX = 5;
 
   private final Socket socket;
 
-  /** The same, with TLS around it if the node speaks that. */
+  /** The socket used for I/O: {@code socket} itself, or a TLS socket layered over it. */
   private final Socket stream;
 
   private final InputStream in;
@@ -54,9 +54,9 @@ final class FrameSocket implements Closeable {
   private int timeoutMillis;
 
   /**
-   * Connects.
+   * Connects to a node.
    *
-   * @param tls null for plain text
+   * @param tls the TLS settings, or null for plaintext
    */
   FrameSocket(NodeAddress address, int connectTimeoutMillis, boolean keepAlive, TlsClient tls)
       throws IOException {
@@ -87,7 +87,7 @@ final class FrameSocket implements Closeable {
     }
   }
 
-  /** What ties a login to this connection; null in plain text. */
+  /** Returns the TLS channel binding for the login, or null without TLS. */
   byte[] channelBinding() throws IOException {
     return stream instanceof SSLSocket tls
         ? ChannelBinding.of(tls.getSession().getPeerCertificates()[0])
@@ -113,8 +113,8 @@ final class FrameSocket implements Closeable {
   }
 
   /**
-   * A socket has no timeout for writing, and would wait for a dead node as long as TCP does. So a
-   * large frame goes in parts, and the JDK's timer closes the socket if one of them is stuck.
+   * Writes a frame with a timeout, which sockets do not offer for writes. A large frame is written
+   * in chunks, and a timer closes the socket if a chunk blocks for too long.
    */
   private void write(byte[] frame, int length) throws IOException {
     if (length <= PART_BYTES) {
@@ -147,7 +147,7 @@ final class FrameSocket implements Closeable {
   /**
    * Waits for a frame from the node.
    *
-   * @return the frame, or null if the time is over; whatever came of it then is kept
+   * @return the frame, or null on timeout; the next call continues a partly received frame
    */
   Frame receive(int waitMillis) throws IOException {
     if (waitMillis != timeoutMillis) {
@@ -198,7 +198,7 @@ final class FrameSocket implements Closeable {
   private void read() throws IOException {
     int bytes;
     if (content != null && content.length - contentBytes > BUFFER_BYTES) {
-      // A large frame goes to its place without a copy in between.
+      // Read a large frame directly into its array, bypassing the buffer.
       bytes = in.read(content, contentBytes, content.length - contentBytes);
       contentBytes += Math.max(0, bytes);
     } else {
@@ -216,10 +216,10 @@ final class FrameSocket implements Closeable {
   @Override
   public void close() {
     try {
-      // Not the stream: TLS would wait for its turn to say goodbye.
+      // Close the raw socket, since closing the TLS socket could block while sending close_notify.
       socket.close();
     } catch (IOException e) {
-      // Nothing more can be done with it, and nothing was lost.
+      // The socket is unusable either way, and no data was lost.
       DriverLog.fine("closing a socket failed", e);
     }
   }

@@ -3,7 +3,7 @@ package dev.lockstep.jdbc.client;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import java.io.IOException;
 
-/** A node sent an unexpected answer to the greeting: a failure. */
+/** Thrown when a node rejects the handshake or the login. */
 final class HandshakeRefusedException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -2,7 +2,7 @@ package dev.lockstep.jdbc.client;
 
 import dev.lockstep.protocol.ClientMessage;
 
-/** A request without an effect: any node may be asked, as often as needed. */
+/** A request without side effects, which can be retried freely at any node. */
 final class Inquiry extends Operation {
   private final ClientMessage message;
 

@@ -22,15 +22,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A greeted connection to one node: requests and their answers. While an answer is awaited, a node
- * that says nothing is asked for a sign of life now and then, so that one that was cut off is
- * noticed. Used by one thread at a time; {@link #close} and {@link #isOpen} by any.
+ * A connection to one node that has completed the handshake. While waiting for a response, pings a
+ * silent node to detect a network partition. Not thread-safe, except for {@link #close} and {@link
+ * #isOpen}.
  */
 final class Link implements Closeable {
-  /** Silence after which the node is asked for a sign of life. */
+  /** How long a node may be silent before it is pinged. */
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Time for the sign of life. */
+  /** How long a node has to answer a ping. */
   private static final long SIGN_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final NodeAddress address;
@@ -44,11 +44,11 @@ final class Link implements Closeable {
   private boolean foreignKeys = true;
 
   /**
-   * Connects, greets, and logs in if the node asks for it.
+   * Connects, performs the handshake, and logs in if the node requires it.
    *
-   * @param tls null for plain text
-   * @param topologyListener told what the node says of its cluster
-   * @throws HandshakeRefusedException if the node does not want this client
+   * @param tls the TLS settings, or null for plaintext
+   * @param topologyListener receives the topologies that the node reports
+   * @throws HandshakeRefusedException if the node rejects this client
    */
   Link(
       NodeAddress address,
@@ -147,24 +147,23 @@ final class Link implements Closeable {
     return foreignKeys;
   }
 
-  /** The node has taken over the connection's settings. */
+  /** Records that the node has accepted these settings. */
   void configured(ClientMessage.Configure settings) {
     foreignKeys = settings.foreignKeys();
   }
 
-  /** Whether the node said of itself, when it was greeted, that it leads. */
+  /** Returns whether the node reported itself as the leader in the handshake. */
   boolean isGreetedByLeader() {
     return !welcome.nodeId().isEmpty() && welcome.nodeId().equals(welcome.topology().leader());
   }
 
   /**
-   * Sends a request and waits for its answer.
+   * Sends a request and waits for its response.
    *
-   * @param silenceMillisMax the application's limit of time without an answer, 0 for none
-   * @param deadline {@link System#nanoTime} at which the answer must be there, 0 for none
-   * @throws SilenceException if the first limit is exceeded
-   * @throws IOException if the node is gone or the second limit is exceeded; the link is of no use
-   *     any more and to be closed
+   * @param silenceMillisMax the application's network timeout, or 0 for none
+   * @param deadline the {@link System#nanoTime} by which the response must arrive, or 0 for none
+   * @throws SilenceException if the network timeout expires
+   * @throws IOException if the node is gone or the deadline passes; the caller must close the link
    */
   ServerMessage call(ClientMessage message, int silenceMillisMax, long deadline)
       throws IOException {
@@ -196,7 +195,7 @@ final class Link implements Closeable {
     }
   }
 
-  /** Sends a request whose answer does not matter. */
+  /** Sends a request without waiting for the response, and returns the request id. */
   int send(ClientMessage message) throws IOException {
     lastRequestId = lastRequestId == Integer.MAX_VALUE ? 1 : lastRequestId + 1;
     socket.send(lastRequestId, message, welcome == null ? Frame.OLDEST_VERSION : welcome.version());
@@ -213,7 +212,7 @@ final class Link implements Closeable {
               : frame.message().type().toString();
       throw new IOException(address + " ended the connection: " + reason);
     }
-    // Anything else answers a request whose answer does not matter.
+    // Any other frame answers a request that nobody waits for, and is dropped.
   }
 
   private static int waitMillis(
@@ -225,7 +224,7 @@ final class Link implements Closeable {
     if (deadline != 0) {
       until = earlier(until, deadline);
     }
-    // Rounded up: a wait that is a little too short would only be repeated.
+    // Round up, since waking slightly too early would only cause another wait.
     return (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime()) + 1);
   }
 

@@ -10,22 +10,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * The links of one connection: one to the leader, and one for reads that need not go there. Both
- * are opened when they are needed, and again when they were lost. {@link #abort}, {@link #cancel}
- * and the getters may be called by any thread, the rest under the client's lock.
+ * The node links of one connection: one to the leader, and one for reads that other nodes may
+ * serve. Both are opened on demand and reopened when lost. Any thread may call {@link #abort},
+ * {@link #cancel} and the getters; the other methods require the client's lock.
  */
 final class Links {
   private final ClientOptions options;
   private final Cluster cluster;
   private final NodeFinder finder;
 
-  /** Null, or perhaps closed already. */
+  /** The link to the leader; may be null or closed. */
   private volatile Link leader;
 
-  /** Null, or perhaps closed already. */
+  /** The link for reads; may be null or closed. */
   private volatile Link reader;
 
-  /** The link that an answer is awaited on, or null. */
+  /** The link with a request in flight, or null. */
   private volatile Link busy;
 
   private volatile boolean aborted;
@@ -43,7 +43,7 @@ final class Links {
     return cluster;
   }
 
-  /** What the node said that was greeted last. */
+  /** Returns the handshake response of the most recently connected node. */
   Welcome welcome() {
     return welcome;
   }
@@ -84,9 +84,9 @@ final class Links {
   }
 
   /**
-   * A link to the leader, or empty if none was found before the deadline.
+   * Returns a link to the leader, or empty if none was found before the deadline.
    *
-   * @param unwanted asked now and then whether to give up before
+   * @param unwanted polled during the search, which stops early if it returns true
    */
   Optional<Link> toLeader(long deadline, BooleanSupplier unwanted)
       throws SQLException, InterruptedException {
@@ -102,7 +102,7 @@ final class Links {
     return opened;
   }
 
-  /** A link to a node that may serve a read, or empty as above. */
+  /** Like {@link #toLeader}, but returns a link to any node that may serve a read. */
   Optional<Link> toReader(long deadline, BooleanSupplier unwanted)
       throws SQLException, InterruptedException {
     Link open = reader;
@@ -130,13 +130,13 @@ final class Links {
     }
   }
 
-  /** The node does not lead, or cannot serve the database. */
+  /** Closes the link to a node that is not the leader or cannot serve the database. */
   void leave(Link link) {
     cluster.notLeading(link.address());
     link.close();
   }
 
-  /** The node is gone, or its answers are of no use. */
+  /** Closes a link after an I/O or protocol error. */
   void lost(Link link) {
     if (!aborted) {
       cluster.notLeading(link.address());
@@ -144,7 +144,7 @@ final class Links {
     link.close();
   }
 
-  /** Asks the node that is working for this connection, if any, to stop it. */
+  /** Cancels the request in flight, if any, over a separate link to its node. */
   void cancel() throws SQLException {
     Link working = busy;
     if (working == null) {
@@ -161,7 +161,7 @@ final class Links {
     }
   }
 
-  /** Closes everything, for good. Idempotent. */
+  /** Closes all links permanently. Idempotent. */
   void abort() {
     aborted = true;
     close(leader);

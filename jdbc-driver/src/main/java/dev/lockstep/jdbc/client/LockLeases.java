@@ -11,13 +11,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * Renews the sessions of the connections that have asked for named locks, so that they keep them
- * while the application says nothing. One thread for all of them, which lives while there are such
- * connections; a connection that the application has lost without closing it is let go. Safe for
- * use by several threads.
+ * Periodically renews the sessions of connections that have requested named locks, so that idle
+ * connections keep their locks. One thread serves all of them, and ends when none is left.
+ * Connections are held weakly, so a leaked connection stops being renewed. Thread-safe.
  */
 final class LockLeases {
-  /** A quarter of the lease that the cluster gives. */
+  /** The renewal interval: a quarter of the lease time that the cluster grants. */
   static final long PERIOD_MILLIS = 15_000;
 
   private static volatile LockLeases shared = new LockLeases(PERIOD_MILLIS, SessionRenewal::renew);
@@ -41,19 +40,19 @@ final class LockLeases {
     this.renewal = renewal;
   }
 
-  /** Those of this JVM. */
+  /** Returns the JVM-wide instance. */
   static LockLeases shared() {
     return shared;
   }
 
-  /** For tests, which cannot wait so long; gives back the former ones. */
+  /** Replaces the JVM-wide instance and returns the old one, for tests that need a short period. */
   static LockLeases share(LockLeases leases) {
     LockLeases former = shared;
     shared = leases;
     return former;
   }
 
-  /** The connection's session is renewed from now on. */
+  /** Starts renewing the connection's session. */
   void hold(ClusterClient client) {
     lock.lock();
     try {
@@ -68,7 +67,7 @@ final class LockLeases {
     }
   }
 
-  /** The connection is closed; nothing happens if it does not hold anything. */
+  /** Stops renewing the connection's session, if it was being renewed. */
   void drop(ClusterClient client) {
     lock.lock();
     try {
@@ -80,7 +79,7 @@ final class LockLeases {
     }
   }
 
-  /** Connections whose sessions are renewed. */
+  /** Returns the number of connections whose sessions are being renewed. */
   int count() {
     lock.lock();
     try {
@@ -94,12 +93,12 @@ final class LockLeases {
     List<ClusterClient> present = next();
     while (!present.isEmpty()) {
       renewal.accept(present);
-      // Not kept while waiting, so that lost connections can be found.
+      // The list is not used during the wait, so leaked connections can be garbage collected.
       present = next();
     }
   }
 
-  /** Waits for the next period; empty if the thread is to end. */
+  /** Waits one period and returns the connections to renew. An empty list ends the thread. */
   private List<ClusterClient> next() {
     lock.lock();
     try {
@@ -111,7 +110,7 @@ final class LockLeases {
       running = !present.isEmpty();
       return present;
     } catch (InterruptedException e) {
-      // Nobody has this thread.
+      // Not expected, since no other code has a reference to this thread.
       running = false;
       return List.of();
     } finally {

@@ -7,19 +7,19 @@ import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.Set;
 
-/** A node answered with a failure. */
+/** A node's {@code Failure} response as an exception. */
 public final class NodeFailure extends Exception {
   private static final long serialVersionUID = 1L;
 
   private static final String FOREIGN_KEY = "23503";
 
-  /** An operator has ended the connection. */
+  /** The SQLSTATE of a connection that an operator has ended. */
   private static final String CONNECTION_ENDED = "57P01";
 
-  /** Of logins and of the database's name. */
+  /** The SQLSTATE classes for failed logins and unknown databases. */
   private static final Set<String> CLASSES_OF_CONNECTIONS = Set.of("28", "3D");
 
-  /** Of values, constraints and texts. */
+  /** The SQLSTATE classes for invalid data, constraint violations and invalid SQL. */
   private static final Set<String> CLASSES_OF_STATEMENTS = Set.of("22", "23", "42");
 
   private final transient Failure failure;
@@ -37,7 +37,7 @@ public final class NodeFailure extends Exception {
     return failure.kind() == FailureKind.TRANSACTION_LOST;
   }
 
-  /** Whether the transaction was rolled back for what it has done, and not for a limit. */
+  /** Returns whether the transaction was rolled back for a conflict rather than for a limit. */
   boolean isConflict() {
     return isTransactionLost() && failure.sqlState().startsWith("40");
   }
@@ -51,8 +51,8 @@ public final class NodeFailure extends Exception {
   }
 
   /**
-   * Of an answer to a question for an outcome: whether the question was refused, and nothing is
-   * said of the write. None of these ever is the result of a command in the log.
+   * Returns whether an {@code Outcome} request itself failed, so that this error says nothing about
+   * the write. A command in the log never produces these errors.
    */
   boolean isOfTheQuestion() {
     String state = failure.sqlState();
@@ -63,7 +63,7 @@ public final class NodeFailure extends Exception {
   }
 
   /**
-   * The write would not fit into the log, and nothing was done. The same in smaller writes may go.
+   * Returns whether the write was rejected as too large for the log. Smaller writes may succeed.
    */
   public boolean isEntryTooLarge() {
     return failure.kind() == FailureKind.STATEMENT
@@ -71,24 +71,24 @@ public final class NodeFailure extends Exception {
         && failure.vendorCode() == Limits.ENTRY_TOO_LARGE;
   }
 
-  /** Whether the same statements may go without a transaction, or in smaller ones. */
+  /** Returns whether the statements might succeed without a transaction, or in smaller ones. */
   public boolean isOfATransaction() {
     return isTransactionLost() || failure.sqlState().equals(SqlState.TOO_LARGE.code());
   }
 
-  /** Another transaction has a row that the statement waits for; nothing was done. */
+  /** Returns whether the statement did not run because another transaction has locked a row. */
   boolean isRowLocked() {
     return isBusy() && failure.sqlState().equals("55P03");
   }
 
-  /** There is no room for a write; nothing was done. */
+  /** Returns whether a write was rejected, without effect, because the disk is full. */
   boolean isDiskFull() {
     return isBusy() && failure.sqlState().equals("53100");
   }
 
   /**
-   * Whether a statement or its values were wrong, so that its place is known. A foreign key may
-   * have been looked at only after all of them.
+   * Returns whether {@link #statement} and {@link #row} identify the cause. False for foreign key
+   * violations, which may be detected only after the last statement.
    */
   public boolean isOfAStatement() {
     String state = failure.sqlState();

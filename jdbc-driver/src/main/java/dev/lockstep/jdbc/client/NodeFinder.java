@@ -27,8 +27,8 @@ final class NodeFinder {
   private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
 
   /**
-   * Time for the node that is expected to lead. One that accepts connections and says nothing, as a
-   * paused process does, must not hold up the search among the others.
+   * The timeout for connecting to the presumed leader. A paused process accepts connections but
+   * never responds, and must not delay the search among the other nodes.
    */
   private static final long EXPECTED_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
@@ -54,11 +54,12 @@ final class NodeFinder {
   /**
    * Opens a link to the leader.
    *
-   * @param deadline until when to look for it
-   * @param patient whether to go on looking while no node can be reached at all
-   * @param unwanted asked now and then whether nobody wants the link any more
-   * @return a link, or empty if the time is over or nobody wants it
-   * @throws SQLException if the nodes do not want this client, or none can be reached
+   * @param deadline the {@link System#nanoTime} at which the search ends
+   * @param patient whether to keep searching while no node is reachable
+   * @param unwanted polled during the search, which stops early if it returns true
+   * @return the link, or empty if the search timed out or was stopped
+   * @throws SQLException if the nodes reject this client, or none is reachable and {@code patient}
+   *     is false
    */
   Optional<Link> openLeader(long deadline, boolean patient, BooleanSupplier unwanted)
       throws SQLException, InterruptedException {
@@ -97,10 +98,10 @@ final class NodeFinder {
   /**
    * Opens a link to any node.
    *
-   * @param patient whether there are other ways if no node can be reached
-   * @return a link, or empty if none can be reached or the time is over
-   * @throws SQLException if the nodes do not want this client; without patience also if none can be
-   *     reached
+   * @param patient whether to return empty instead of throwing if no node is reachable
+   * @return the link, or empty if no node was reached in time
+   * @throws SQLException if the nodes reject this client, or none is reachable and {@code patient}
+   *     is false
    */
   Optional<Link> openAny(long deadline, boolean patient) throws SQLException, InterruptedException {
     List<NodeAddress> candidates = cluster.candidates();
@@ -116,7 +117,7 @@ final class NodeFinder {
     return link;
   }
 
-  /** Why there is no first link when the time for the login is over. */
+  /** Returns the exception to throw when the login timeout expires without a link. */
   SQLException noneFound() {
     return full != null
         ? exception(full)
@@ -124,7 +125,7 @@ final class NodeFinder {
             "no leader was found in " + options.loginTimeoutMillis() + " ms");
   }
 
-  /** Opens a link to this very node. */
+  /** Opens a link to the given node. */
   Link open(NodeAddress address, long deadline) throws IOException {
     long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
     int timeoutMillis = (int) Math.max(1, Math.min(options.connectTimeoutMillis(), left));
@@ -215,7 +216,7 @@ final class NodeFinder {
       throws SQLException, InterruptedException {
     ReentrantLock search = cluster.search();
     if (!search.tryLock()) {
-      // Somebody else is looking; what it finds is news.
+      // Another thread is searching, so wait for it to update the topology.
       cluster.awaitNews(Math.min(PAUSE_NANOS_MAX, Math.max(0, deadline - System.nanoTime())));
       return Optional.empty();
     }
@@ -238,8 +239,8 @@ final class NodeFinder {
   }
 
   /**
-   * Whether the leader may only have been slow: some nodes run and do not serve yet, because they
-   * join or stop, and the others did not answer.
+   * Returns whether the failures may be transient: some nodes are joining or stopping, and others
+   * did not respond, so the leader may just have been slow.
    */
   static boolean mayPass(Collection<IOException> failures) {
     boolean unavailable = false;
@@ -289,10 +290,10 @@ final class NodeFinder {
   }
 
   /**
-   * Throws a refusal that all nodes would repeat, as of an unknown user.
+   * Throws if every node would reject the client in the same way, as for an unknown user.
    *
-   * @param last whether no other node can help; while a cluster is upgraded some may speak the
-   *     driver's version of the protocol, and others not
+   * @param last whether no other node is left to try. Only then is a protocol error final, since
+   *     nodes support different versions during a rolling upgrade
    */
   private static void throwIfFinal(HandshakeRefusedException refused, boolean last)
       throws SQLException {

@@ -5,72 +5,74 @@ import dev.lockstep.protocol.ServerMessage;
 import java.sql.SQLException;
 
 /**
- * One request of the application while it is carried out, perhaps at several nodes one after the
- * other and by several messages: what is sent, and what its answer or its loss means. Used by one
- * thread.
+ * One request of the application, which may take several messages to several nodes. Subclasses
+ * choose the next message and interpret its response or loss; {@link Exchange} does the sending.
+ * Used by one thread.
  */
 abstract class Operation {
-  /** Where it must go if that can be, or null if any link to the right kind of node will do. */
+  /** Returns the link that the operation should use, or null if any suitable node will do. */
   Link link() {
     return null;
   }
 
   /**
-   * What to send to this node now.
+   * Returns the next message to send over this link.
    *
-   * @param timeoutMillis what is left of the statement's time, 0 for no limit
-   * @throws SQLException if the operation cannot go on
+   * @param timeoutMillis the remaining statement timeout, or 0 for none
+   * @throws SQLException if the operation cannot continue
    */
   abstract ClientMessage message(Link link, int timeoutMillis) throws SQLException;
 
-  /** Whether the next message must run with foreign keys; by default as the node has it. */
+  /**
+   * Returns whether the next message needs foreign keys enforced; by default, the link's setting.
+   */
   boolean foreignKeys(Link link) {
     return link.foreignKeys();
   }
 
   /**
-   * The last message was answered, not by a failure.
+   * Called when the last message got a response other than {@code Failure}.
    *
-   * @return whether this is the operation's own answer; else it goes on
-   * @throws SQLException if the answer says that the statement failed
+   * @return true if this response completes the operation, false to send another message
+   * @throws SQLException if the response reports that the statement failed
    */
   boolean answered(Link link, ServerMessage answer) throws SQLException {
     return true;
   }
 
   /**
-   * The last message was answered by a failure that another attempt would not change: of kind
-   * STATEMENT, TRANSACTION_LOST, NOT_APPLIED or PROTOCOL.
+   * Called when the last message got a non-retryable failure: STATEMENT, TRANSACTION_LOST,
+   * NOT_APPLIED or PROTOCOL.
    *
-   * @throws SQLException the failure, unless the operation goes on in another way
+   * @throws SQLException the failure, unless the operation can continue in another way
    */
   void failed(Link link, NodeFailure reason) throws SQLException {
     throw reason.toSqlException();
   }
 
   /**
-   * The application does not want to wait any longer, or the driver cannot send what it wants.
+   * Called when the operation is cancelled, times out, or cannot be sent.
    *
-   * @throws SQLException the reason, unless it is to be found out first whether that is the outcome
+   * @throws SQLException {@code reason}, unless the outcome of a write must be determined first
    */
   void giveUp(SQLException reason) throws SQLException {
     throw reason;
   }
 
-  /** The last message had no effect; it, or what takes its place, is sent to another node. */
+  /** Called when the last message had no effect and the operation moves to another node. */
   void notDone() {}
 
-  /** This node has answered the last message with BUSY, whether that is sent again or not. */
+  /** Called when this node answered BUSY, whether or not a retry follows. */
   void reached(Link link) {}
 
-  /** The node had too much to do for the last message, which is sent again. */
+  /** Called before the last message is retried after a BUSY response. */
   void busy() {}
 
-  /** The last message may have had an effect, now or later. */
+  /** Called when the outcome of the last message is unknown: it may take effect, now or later. */
   void lost() {}
 
   /**
-   * The node does not know the session; nothing was changed by the last message.
+   * Called when the last message had no effect because the node does not know the session.
    *
    * @throws SQLException if the operation cannot go on with a new session
    */
@@ -81,7 +83,7 @@ abstract class Operation {
     return false;
   }
 
-  /** Whether it was given up, and only its outcome is asked for. */
+  /** Returns whether retries have stopped and the operation only asks for its final outcome. */
   boolean isAsking() {
     return false;
   }

@@ -14,9 +14,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
 /**
- * Asks several nodes at once and takes the first that suits; the others are closed as they come, so
- * that one that does not answer costs no time. Each node is asked by a thread that lives for
- * seconds.
+ * Connects to several nodes in parallel and keeps the first suitable link, so that an unresponsive
+ * node causes no delay. The other links are closed as they open. Each probe runs on a short-lived
+ * thread.
  */
 final class ProbeRound {
   private static final ThreadPoolExecutor THREADS =
@@ -29,7 +29,7 @@ final class ProbeRound {
           task -> {
             Thread thread = new Thread(task, "lockstep-probe");
             thread.setDaemon(true);
-            // The thread may outlive the application that the caller belongs to.
+            // Do not retain the caller's class loader: the thread may outlive that application.
             thread.setContextClassLoader(null);
             return thread;
           });
@@ -53,7 +53,7 @@ final class ProbeRound {
     this.suits = suits;
   }
 
-  /** Asks all of them and waits for the first that suits, at most until the deadline. */
+  /** Probes all addresses and returns the first suitable link that opens before the deadline. */
   Optional<Link> run(List<NodeAddress> addresses, long deadline) throws InterruptedException {
     lock.lock();
     try {
@@ -74,7 +74,7 @@ final class ProbeRound {
     }
   }
 
-  /** Why nodes could not be reached or did not want this client. */
+  /** Returns the error of each node that was unreachable or rejected this client. */
   Map<NodeAddress, IOException> failures() {
     lock.lock();
     try {
@@ -92,7 +92,7 @@ final class ProbeRound {
     } catch (IOException e) {
       failure = e;
     } catch (RuntimeException e) {
-      // For one, a host name that no resolver accepts.
+      // For example, a host name that the resolver rejects.
       failure = new IOException(address + ": " + e, e);
     }
     List<Link> unused = new ArrayList<>();

@@ -2,17 +2,19 @@ package dev.lockstep.jdbc.client;
 
 import dev.lockstep.protocol.Consistency;
 
-/** How fresh reads are, as the user of the driver asks for it. */
+/** The values of the connection property {@code readConsistency}. */
 public enum ReadConsistency {
-  /** All acknowledged writes are seen. */
+  /** Reads see all acknowledged writes. */
   LINEARIZABLE(Consistency.LINEARIZABLE),
-  /** What the connection has written and seen. */
+  /** Reads see everything that this connection has written or read. */
   SESSION(Consistency.SESSION),
-  /** What the connections of this process have written and seen that have the same URL's hosts. */
+  /**
+   * Reads see everything that this process's connections to the same hosts have written or read.
+   */
   PROCESS(Consistency.SESSION),
-  /** A state that is not older than a given time. */
+  /** Reads see a state that is no older than {@code maxStaleness}. */
   BOUNDED(Consistency.BOUNDED),
-  /** What the node has. */
+  /** Reads see whatever the serving node has applied so far. */
   LOCAL(Consistency.LOCAL);
 
   private final Consistency atNode;
@@ -21,7 +23,7 @@ public enum ReadConsistency {
     this.atNode = atNode;
   }
 
-  /** What a node is asked for. */
+  /** Returns the consistency level to request from the node. */
   Consistency atNode() {
     return atNode;
   }

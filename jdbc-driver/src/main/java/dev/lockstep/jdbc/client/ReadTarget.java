@@ -2,7 +2,7 @@ package dev.lockstep.jdbc.client;
 
 /** Which node serves the reads of a read-only connection in autocommit mode. */
 public enum ReadTarget {
-  /** The leader, as for everything else. */
+  /** The leader, which also serves all writes. */
   PRIMARY,
   /** Any node: whichever answers first. */
   ANY,

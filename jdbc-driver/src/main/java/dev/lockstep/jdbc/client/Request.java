@@ -11,12 +11,12 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * What the application wants to be executed.
+ * The statements that the application wants to execute, with their options.
  *
- * @param readOnly whether a write is to be refused
- * @param fetchSize rows in the first batch of a result, 0 for as many as the node likes
- * @param maxRows rows of a result at most, 0 for no limit
- * @param timeoutMillis time for the whole, 0 for no limit
+ * @param readOnly whether writes are rejected
+ * @param fetchSize the number of rows in a result's first batch, or 0 to let the node choose
+ * @param maxRows the maximum number of rows of a result, or 0 for no limit
+ * @param timeoutMillis the timeout of the whole request, or 0 for none
  */
 public record Request(
     boolean readOnly,
@@ -26,10 +26,10 @@ public record Request(
     long maxRows,
     int timeoutMillis,
     List<StatementCall> calls) {
-  /** One of these is in each WITH that writes. */
+  /** Every WITH statement that writes contains one of these keywords. */
   private static final List<String> WRITING = List.of("INSERT", "REPLACE", "UPDATE", "DELETE");
 
-  /** What a query can do that a read-only transaction cannot: lock rows, and use sequences. */
+  /** Matches row locks and sequence calls, which a read-only transaction cannot run. */
   private static final Pattern NEEDS_WRITER =
       Pattern.compile(
           "\\b(FOR\\s+(NO\\s+KEY\\s+)?(UPDATE|SHARE|KEY)|NEXTVAL|SETVAL|NEXT\\s+VALUE)\\b",
@@ -38,7 +38,7 @@ public record Request(
   private static final String LOCK = "lockstep_lock";
   private static final int UNDERSCORE = LOCK.indexOf('_');
 
-  /** As a request by itself. */
+  /** Builds the message that runs this request in autocommit mode. */
   Execute message(
       ClientState state,
       long sequence,
@@ -48,7 +48,7 @@ public record Request(
     return message(state, sequence, 0, null, timeoutMillisLeft, options, seen, false);
   }
 
-  /** As a step of a transaction, which begins with it if it has taken none. */
+  /** Builds the message that runs this request in a transaction, beginning it if it is empty. */
   Execute step(
       ClientState state,
       Transaction transaction,
@@ -95,7 +95,7 @@ public record Request(
         fitsAnswer);
   }
 
-  /** Whether it certainly writes nothing, as far as the texts alone tell. */
+  /** Returns whether the read-only flag or the SQL proves that this request writes nothing. */
   boolean onlyReads() {
     if (readOnly) {
       return true;
@@ -108,7 +108,9 @@ public record Request(
     return !namesLocks();
   }
 
-  /** Another statement may follow any semicolon but the last. */
+  /**
+   * Returns whether the SQL is surely a single query. Any inner semicolon may start a statement.
+   */
   private static boolean isSelect(String sql) {
     String text = withoutLeadingComments(sql).toUpperCase(Locale.ROOT);
     int semicolon = text.indexOf(';');
@@ -134,7 +136,7 @@ public record Request(
     return sql.substring(start).stripTrailing();
   }
 
-  /** Whether it may ask for a named lock. */
+  /** Returns whether this request may acquire a named lock. */
   boolean namesLocks() {
     for (StatementCall call : calls) {
       if (names(call.sql())) {
@@ -153,7 +155,7 @@ public record Request(
     return false;
   }
 
-  /** The same with another text, without parameters. */
+  /** Returns a copy with different SQL and no parameters. */
   public Request with(String sql) {
     return new Request(
         readOnly,
@@ -165,33 +167,33 @@ public record Request(
         List.of(new StatementCall(sql)));
   }
 
-  /** The same, and a write is refused. */
+  /** Returns a read-only copy. */
   Request forReading() {
     return new Request(true, expectation, keys, fetchSize, maxRows, timeoutMillis, calls);
   }
 
-  /** Whether a read-only transaction can certainly run it. */
+  /** Returns whether a read-only transaction can certainly run this request. */
   boolean isPlainQuery() {
     return onlyReads() && calls.stream().noneMatch(call -> needsWriter(call.sql()));
   }
 
-  /** The pattern is slow, and most texts have no part of it. */
+  /** Matches {@link #NEEDS_WRITER}, after a substring check that usually avoids the slow regex. */
   private static boolean needsWriter(String sql) {
     String text = sql.toUpperCase(Locale.ROOT);
     return (text.contains("FOR") || text.contains("VAL")) && NEEDS_WRITER.matcher(sql).find();
   }
 
-  /** What it is recognized by when it comes again. */
+  /** Returns the SQL of the first call, which identifies repetitions of this request. */
   String text() {
     return calls.get(0).sql();
   }
 
-  /** The same with other limits. */
+  /** Returns a copy with a different fetch size, row limit and timeout. */
   Request limited(int firstRows, long rows, int millis) {
     return new Request(readOnly, expectation, keys, firstRows, rows, millis, calls);
   }
 
-  /** The same with another number of rows in the first batch, and without a limit of time. */
+  /** Returns a copy with a different fetch size and no timeout. */
   Request again(int rows) {
     return new Request(readOnly, expectation, keys, rows, maxRows, 0, calls);
   }

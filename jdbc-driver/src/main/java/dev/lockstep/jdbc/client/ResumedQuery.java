@@ -10,7 +10,7 @@ final class ResumedQuery extends Operation {
   private final ClientOptions options;
   private final RowsSeen seen;
 
-  /** Of no write: a node answers the last one again when its number comes again. */
+  /** A fresh sequence number. Reusing the last one would return the result of the last write. */
   private final long sequence;
 
   ResumedQuery(ClientState state, Request request, ClientOptions options, RowsSeen seen) {

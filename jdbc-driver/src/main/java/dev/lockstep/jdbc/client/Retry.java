@@ -5,15 +5,15 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time limits of one operation: how long it is tried again after something went wrong, and the
- * statement's own limit. The former begins with the first failure, so that a slow statement does
- * not use it up. Used by one thread.
+ * The backoff and deadlines of one operation: the failover timeout and the statement timeout. The
+ * failover timeout starts at the first failure, so that a slow statement does not use it up. Used
+ * by one thread.
  */
 final class Retry {
   private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(5);
   private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
 
-  /** Time beyond the statement's limit that the node is given to report it. */
+  /** The extra time after the statement timeout in which the node can report that timeout. */
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final Operation operation;
@@ -22,22 +22,20 @@ final class Retry {
   private final long begun = System.nanoTime();
   private long failoverDeadline;
 
-  /** When to stop asking for the outcome of an operation that was given up; 0 before that. */
+  /** The deadline for learning the outcome of an abandoned write; 0 until it is abandoned. */
   private long questionDeadline;
 
   private long pause = PAUSE_NANOS_MIN;
   private Exception lastFailure;
 
-  /**
-   * @param timeoutMillis the statement's own limit, 0 for none
-   */
+  /** Starts the clock. {@code timeoutMillis} is the statement timeout, or 0 for none. */
   Retry(Operation operation, int failoverMillis, int timeoutMillis) {
     this.operation = operation;
     this.failoverNanos = TimeUnit.MILLISECONDS.toNanos(failoverMillis);
     this.timeoutMillis = timeoutMillis;
   }
 
-  /** When to stop looking for a node to send it to. */
+  /** Returns the deadline for finding a node to send the operation to. */
   long searchDeadline() {
     if (lastFailure == null) {
       failed(null);
@@ -51,7 +49,7 @@ final class Retry {
         : statement;
   }
 
-  /** When to stop waiting for an answer that was promised earlier; 0 for never. */
+  /** Returns the deadline for the node's response, or 0 for none. */
   long answerDeadline() {
     if (operation.isAsking()) {
       return questionDeadline();
@@ -59,24 +57,24 @@ final class Retry {
     return timeoutMillis == 0 ? 0 : Math.max(System.nanoTime(), statementDeadline()) + GRACE_NANOS;
   }
 
-  /** What is left of the statement's limit, in milliseconds; 0 if there is no limit. */
+  /** Returns the remaining statement timeout, or 0 if there is no timeout. */
   int timeoutMillisLeft() {
     return timeoutMillis == 0
         ? 0
         : (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(statementDeadline() - System.nanoTime()));
   }
 
-  /** Whether the statement's own limit is over. */
+  /** Returns whether the statement timeout has expired. */
   boolean isStatementOver() {
     return timeoutMillis > 0 && System.nanoTime() - statementDeadline() >= 0;
   }
 
-  /** Whether the outcome of an operation was asked for in vain. */
+  /** Returns whether the deadline for learning an abandoned write's outcome has passed. */
   boolean isQuestionOver() {
     return operation.isAsking() && System.nanoTime() - questionDeadline() >= 0;
   }
 
-  /** The limits so far were for the operation; what became of it is worth a time of its own. */
+  /** Returns the deadline for learning a write's outcome, which gets a fresh failover timeout. */
   private long questionDeadline() {
     if (questionDeadline == 0) {
       questionDeadline = System.nanoTime() + failoverNanos;
@@ -84,7 +82,7 @@ final class Retry {
     return questionDeadline;
   }
 
-  /** Something went wrong that may be better later. */
+  /** Records a retryable failure. The first failure restarts the failover timeout. */
   void failed(Exception reason) {
     boolean first = lastFailure == null && reason != null;
     if (failoverDeadline == 0 || first) {
@@ -103,9 +101,9 @@ final class Retry {
   }
 
   /**
-   * Waits a little, longer each time, or until there is news of the leader.
+   * Sleeps with jittered exponential backoff, waking early if the topology changes.
    *
-   * @throws SQLException if the time is over
+   * @throws SQLException if the deadline has passed
    */
   void pause(Cluster cluster) throws SQLException, InterruptedException {
     checkNotOver();
@@ -115,7 +113,7 @@ final class Retry {
     pause = Math.min(PAUSE_NANOS_MAX, pause * 2);
   }
 
-  /** The exception for an operation whose time is over. */
+  /** Returns the exception for an operation that ran out of time. */
   SQLException over() {
     String seconds =
         String.format("%.1f s", (System.nanoTime() - begun) / (double) TimeUnit.SECONDS.toNanos(1));
@@ -135,7 +133,7 @@ final class Retry {
         "no leader for " + seconds + "; nothing was changed" + last, lastFailure);
   }
 
-  /** The exception for a statement whose own limit is over. */
+  /** Returns the exception for an expired statement timeout. */
   SQLException timeout() {
     String last = lastFailure == null ? "" : "; at last: " + lastFailure.getMessage();
     return SqlState.timeout(

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells the leader that sessions are still used, on a link of its own: the connections' links may
- * be busy. What fails is tried again in the next period.
+ * Renews sessions at the leader over a separate link, because the connections' own links may be
+ * busy. Failed renewals are retried in the next period.
  */
 final class SessionRenewal {
-  /** Time for one cluster, which must not keep the others from being renewed in time. */
+  /** The timeout per cluster, so that one slow cluster does not delay renewals at the others. */
   private static final long CLUSTER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private SessionRenewal() {}
@@ -56,7 +56,7 @@ final class SessionRenewal {
     }
   }
 
-  /** Takes those out of the list that are renewed, or cannot be. */
+  /** Renews sessions over this link, removing each client from {@code left} once it is handled. */
   private static void renewOn(Link link, List<ClusterClient> left, long deadline)
       throws IOException {
     while (!left.isEmpty()) {

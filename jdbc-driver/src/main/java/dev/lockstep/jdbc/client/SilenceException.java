@@ -2,7 +2,7 @@ package dev.lockstep.jdbc.client;
 
 import java.io.IOException;
 
-/** The application's own limit of time for an answer (the network timeout) is over. */
+/** Thrown when the application's network timeout expires while waiting for a response. */
 final class SilenceException extends IOException {
   private static final long serialVersionUID = 1L;
 

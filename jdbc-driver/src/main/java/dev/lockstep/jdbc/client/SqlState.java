@@ -14,16 +14,16 @@ import java.sql.SQLTransientConnectionException;
 import java.sql.SQLTransientException;
 
 /**
- * The SQLSTATEs that the driver itself reports, and the exception class that belongs to each class
- * of SQLSTATEs, also to those that come from the server. Pools evict connections on {@code 08*} and
- * on {@code 0A000}: a connection that is usable never reports these.
+ * The SQLSTATEs that the driver reports itself, and the mapping from any SQLSTATE to its JDBC
+ * exception class. Pools evict connections on {@code 08*} and {@code 0A000}, so a usable connection
+ * never reports these.
  */
 public enum SqlState {
   /** The requested type of result set was replaced by one that is supported. */
   WARNING_DOWNGRADED("01000"),
   /** A node warns that a statement may not mean what it says. */
   WARNING("01000"),
-  /** Something the application asked for has no meaning here and was ignored. */
+  /** A setting or clause has no meaning in Lockstep and was ignored. */
   WARNING_IGNORED("01S00"),
   /** A parameter of the statement has no value. */
   PARAMETER_MISSING("07001"),
@@ -42,21 +42,21 @@ public enum SqlState {
   /** The value cannot be converted to the wanted type. */
   INVALID_CAST("22018"),
   INVALID_ARGUMENT("22023"),
-  /** A stream is shorter than its length. */
+  /** A stream ended before its declared length. */
   LENGTH_MISMATCH("22026"),
   /** The result is not on a row. */
   NO_CURRENT_ROW("24000"),
-  /** The call is not allowed while a transaction is open, or only then. */
+  /** The call is not allowed in the current transaction state. */
   WRONG_TRANSACTION_STATE("25001"),
   /** A write where only reads are allowed. */
   READ_ONLY("25006"),
   /** There is no transaction: the connection is in autocommit mode. */
   NO_TRANSACTION("25P01"),
-  /** The transaction was rolled back, and its end is awaited. */
+  /** The transaction was rolled back, and the application has not ended it yet. */
   TRANSACTION_ABORTED("25P02"),
   INVALID_SAVEPOINT("3B001"),
   TRANSACTION_LOST("40001"),
-  /** What the driver itself reads of the language, JDBC's escapes, is malformed. */
+  /** A JDBC escape is malformed. */
   SYNTAX_ERROR("42601"),
   UNKNOWN_COLUMN("42703"),
   /** JDBC has no such function. */
@@ -89,7 +89,7 @@ public enum SqlState {
     return exception(code, 0, message, cause);
   }
 
-  /** The exception of JDBC that belongs to an SQLSTATE. */
+  /** Creates the {@link SQLException} subclass that JDBC prescribes for an SQLSTATE. */
   static SQLException exception(String state, int vendorCode, String message, Throwable cause) {
     return switch (state.substring(0, 2)) {
       case "08" ->
@@ -108,7 +108,7 @@ public enum SqlState {
     };
   }
 
-  /** The statement's own time limit was over. */
+  /** Creates the exception for an expired statement timeout. */
   public static SQLException timeout(String message, Throwable cause) {
     return new SQLTimeoutException(message, CANCELED.code, 0, cause);
   }

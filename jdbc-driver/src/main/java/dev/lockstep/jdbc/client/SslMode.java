@@ -1,15 +1,15 @@
 package dev.lockstep.jdbc.client;
 
-/** How a connection is encrypted, in the words of PostgreSQL's drivers. */
+/** The TLS modes, named as in PostgreSQL's {@code sslmode}. */
 public enum SslMode {
-  /** Never. */
+  /** Never uses TLS. */
   DISABLE,
-  /** If the node speaks TLS only; whoever answers is taken for the node. */
+  /** Uses TLS if the node requires it. Verifies the certificate only if a CA file is given. */
   PREFER,
-  /** Always; whoever answers is taken for the node, unless there is a file of authorities. */
+  /** Always uses TLS. Verifies the certificate only if a CA file is given. */
   REQUIRE,
-  /** Always, and an authority vouches for the node. */
+  /** Always uses TLS, and requires a certificate from a trusted CA. */
   VERIFY_CA,
-  /** The same, and the certificate is made out to the host that was asked for. */
+  /** Like {@link #VERIFY_CA}, and also verifies the host name. */
   VERIFY_FULL
 }

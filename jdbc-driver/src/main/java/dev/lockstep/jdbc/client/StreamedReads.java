@@ -12,24 +12,24 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a transaction has shown since it became read-only for a large result, so that an {@link
- * Upgrade} can check it. The receipts of these steps mean nothing to a transaction that may write.
- * Guarded by the client's lock.
+ * Records what a transaction has read since it became read-only to stream a large result, so that
+ * an {@link Upgrade} can validate these reads. Their receipts are not valid in a read-write
+ * transaction. Guarded by the client's lock.
  */
 final class StreamedReads {
   /**
-   * A request and what came of it.
+   * A request and its outcome.
    *
-   * @param results null for each that has no rows
-   * @param failure null if there are results
+   * @param results the results, with null for each result that has no rows
+   * @param failure the error, or null if the request succeeded
    */
   record Read(Request request, List<Shown> results, SQLException failure) {}
 
   /**
-   * The rows of a result.
+   * The rows of a result that the application has received.
    *
-   * @param cursor null if they came at once
-   * @param atOnce those, else null
+   * @param cursor the result's cursor, or null if all rows came in the first batch
+   * @param atOnce the count and digest of the rows if there is no cursor, otherwise null
    */
   record Shown(List<Column> columns, Cursor cursor, RowsSeen atOnce) {
     /** The rows that were received so far. */
@@ -45,7 +45,7 @@ final class StreamedReads {
       return cursor != null && cursor.isOpen();
     }
 
-    /** Whether the rest of its rows will never be seen. */
+    /** Returns whether the result was closed or failed before all rows were received. */
     boolean isAbandoned() {
       return !isComplete() && !isOpen();
     }
@@ -55,14 +55,16 @@ final class StreamedReads {
   private final String text;
   private final List<Read> steps = new ArrayList<>();
 
-  /** Errors that tell about the database, but were no steps. */
+  /** Failed requests that did not become steps, but whose errors depend on the schema or data. */
   private final List<Read> refusals = new ArrayList<>();
 
   private boolean kept = true;
 
   /**
-   * @param before the steps that the transaction took while it could write
-   * @param text of the query for which it became read-only
+   * Starts recording.
+   *
+   * @param before the steps taken while the transaction was read-write
+   * @param text the query whose large result made the transaction read-only
    */
   StreamedReads(TransactionScript before, String text) {
     this.before = before;
@@ -77,7 +79,7 @@ final class StreamedReads {
     return text;
   }
 
-  /** Whether nothing is missing. More than a transaction can take again is not kept. */
+  /** Returns whether all reads were recorded. Recording stops at a transaction's step limit. */
   boolean isKept() {
     return kept;
   }
@@ -113,7 +115,7 @@ final class StreamedReads {
     }
   }
 
-  /** Whether it comes from schema or rows, not from a node or a limit. */
+  /** Returns whether the error was caused by the schema or data, not by a node or a limit. */
   static boolean isOfTheDatabase(SQLException failure) {
     String state = Objects.requireNonNullElse(failure.getSQLState(), "");
     return state.startsWith("42") || state.startsWith("22");
@@ -128,7 +130,8 @@ final class StreamedReads {
   }
 
   /**
-   * All that was shown. The steps come first, because their random values depend on their place.
+   * Returns all reads to validate. Steps come first, because their random values depend on their
+   * position in the transaction.
    */
   List<Read> all() {
     List<Read> all = new ArrayList<>(steps);

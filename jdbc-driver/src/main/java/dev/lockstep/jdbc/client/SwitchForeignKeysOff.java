@@ -2,7 +2,7 @@ package dev.lockstep.jdbc.client;
 
 import dev.lockstep.protocol.ClientMessage;
 
-/** Finds out whether the leader can do without foreign keys, and prepares it. */
+/** Turns foreign keys off on the link to the leader, and fails if that is not supported. */
 final class SwitchForeignKeysOff extends Operation {
   @Override
   boolean foreignKeys(Link link) {

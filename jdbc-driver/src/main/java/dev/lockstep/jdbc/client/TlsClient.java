@@ -21,13 +21,13 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** TLS as one connection wants it, with the JDK's own means. Safe for use by several threads. */
+/** A connection's TLS configuration, based on the JDK's TLS implementation. Thread-safe. */
 public final class TlsClient {
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
   private final SslMode mode;
 
-  /** Null until it is needed, as few clusters need one that trusts everybody. */
+  /** Created lazily if certificates are not verified, since few clusters need such a context. */
   private volatile SSLContext context;
 
   private TlsClient(SslMode mode, SSLContext context) {
@@ -36,10 +36,9 @@ public final class TlsClient {
   }
 
   /**
-   * Reads the authorities.
+   * Loads the trusted CA certificates.
    *
-   * @param rootCertificate PEM file with the authorities that are trusted; empty for those that the
-   *     JVM trusts
+   * @param rootCertificate a PEM file of trusted CAs, or empty to use the JVM's trust store
    * @throws SQLException if the file cannot be used
    */
   public static TlsClient of(SslMode mode, String rootCertificate) throws SQLException {
@@ -54,7 +53,7 @@ public final class TlsClient {
       factory.init(rootCertificate.isEmpty() ? null : authorities(rootCertificate));
       return new TlsClient(mode, context(factory.getTrustManagers()));
     } catch (FileNotFoundException e) {
-      // Its message has the value of the property.
+      // Omit the cause, whose message would reveal the property's value.
       throw SqlState.INVALID_ARGUMENT.exception(
           "property sslrootcert: there is no such file, or it may not be read");
     } catch (IOException | GeneralSecurityException e) {
@@ -84,17 +83,17 @@ public final class TlsClient {
     return store;
   }
 
-  /** Whether plain text is not to be tried. */
+  /** Returns whether plaintext connections are forbidden. */
   boolean isRequired() {
     return mode.compareTo(SslMode.REQUIRE) >= 0;
   }
 
-  /** Whether a node that speaks TLS only is to be spoken to. */
+  /** Returns whether TLS may be used when a node requires it. */
   boolean isAllowed() {
     return mode != SslMode.DISABLE;
   }
 
-  /** Begins TLS on a connected socket, whose timeout counts for each step. */
+  /** Performs the TLS handshake on a connected socket, whose timeout applies to each read. */
   SSLSocket wrap(Socket socket, NodeAddress address) throws IOException {
     if (context == null) {
       try {
@@ -122,7 +121,7 @@ public final class TlsClient {
     return tls;
   }
 
-  /** Trusts whoever answers; a login with a password notices a stranger between the two. */
+  /** Trusts every certificate. A password login still detects a man in the middle. */
   private static final class Everybody extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}

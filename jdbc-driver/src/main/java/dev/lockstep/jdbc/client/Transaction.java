@@ -9,11 +9,11 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * The transaction in progress. It lives at one node at a time, and is carried over to another one
- * by its script. Guarded by the client's lock.
+ * The client's state of an open transaction. The transaction runs on one node at a time, and fails
+ * over by replaying its {@link TransactionScript}. Guarded by the client's lock.
  */
 final class Transaction {
-  /** Bytes of a result that a transaction which may write gets in one answer. */
+  /** The largest result that a read-write transaction receives in one response. */
   private static final int RESULT_BYTES_MAX = 15 << 20;
 
   private final ClientState state;
@@ -22,36 +22,38 @@ final class Transaction {
   private final TransactionScript script;
   private boolean foreignKeys;
 
-  /** Whether its steps so far have certainly written nothing. */
+  /** Whether all steps so far are known to have only read. */
   private boolean onlyRead = true;
 
-  /** Whether a read-only transaction could take its steps again, and results may be large. */
+  /**
+   * Whether large results are allowed and the steps could be replayed as a read-only transaction.
+   */
   private boolean mayStream;
 
-  /** What it has shown since it became a read-only one by itself; null if it has not. */
+  /** The reads since this transaction became read-only to stream a result; null if it has not. */
   private StreamedReads streamed;
 
-  /** Whether it takes the place of one that had become read-only, with its clock and seed. */
+  /** Whether this transaction replaces one that became read-only, inheriting its clock and seed. */
   private boolean successor;
 
-  /** Where it lives, if the link is open; null before a node has answered. */
+  /** The link to the node that holds this transaction, or null. May be closed. */
   private Link link;
 
-  /** Why the cluster has ended it, and the application must do so too; null if it has not. */
+  /** The error that rolled this transaction back, or null. The application must still end it. */
   private SQLException end;
 
-  /** Its number there, and before that the one it was last begun with. */
+  /** The number under which this transaction was last begun or resumed on a node. */
   private long number;
 
-  // From the receipts; 0 before the first.
+  // The transaction's clock value, from the steps' receipts; 0 before the first receipt.
   private long clockMillis;
   private long seed;
 
-  /** One that begins with the request. */
+  /** Creates a transaction that begins with the given request. */
   Transaction(ClientState state, ClientOptions options, Request first) {
     this(state, options, new TransactionScript(options.failoverScriptBytesMax()));
     readOnly = first.readOnly();
-    // Not where the application has set a limit itself.
+    // Do not stream if the application has set a lower limit on result size.
     mayStream = !readOnly && options.transaction().resultBytesMax() >= RESULT_BYTES_MAX;
     if (state.expectsLargeResult(first)) {
       becomeReadOnly(first);
@@ -69,19 +71,19 @@ final class Transaction {
     return readOnly;
   }
 
-  /** Whether it runs with foreign keys. */
+  /** Returns whether this transaction enforces foreign keys. */
   boolean foreignKeys() {
     return foreignKeys;
   }
 
-  /** Whether what its steps did is the same without foreign keys, and can be done again. */
+  /** Returns whether the steps so far can be replayed with the same effect without foreign keys. */
   boolean canLeaveForeignKeys() {
     return onlyRead && script.isKept();
   }
 
   /**
-   * Goes on without foreign keys. SQLite switches them before a transaction only, so its steps are
-   * taken again in one that begins without them.
+   * Continues without foreign keys. SQLite can change the setting only between transactions, so the
+   * steps will be replayed in a new transaction.
    */
   void leaveForeignKeys() {
     foreignKeys = false;
@@ -92,18 +94,16 @@ final class Transaction {
     return mayStream && script.isKept() && request.isPlainQuery();
   }
 
-  /**
-   * Whether the node is to refuse a large result of the request, rather than write it to a file.
-   */
+  /** Returns whether the node should reject a large result instead of spooling it to a file. */
   boolean prefersStreaming(Request request) {
     return canStream(request) && !state.expectsWriteAfter(request);
   }
 
   /**
-   * Goes on as a read-only one, where results are streamed, if it has done nothing but read.
+   * Switches to read-only, where results are streamed, if this transaction has only read so far.
    *
-   * @param large the request whose result was too large: no step
-   * @return false if it cannot: then it goes on as before
+   * @param large the request whose result was too large, which is removed from the script
+   * @return false if the switch is impossible; the transaction is then unchanged
    */
   boolean becomeReadOnly(Request large) {
     if (!canStream(large)) {
@@ -118,12 +118,15 @@ final class Transaction {
     return true;
   }
 
-  /** Null unless it has become a read-only one by itself. */
+  /** Returns the reads since {@link #becomeReadOnly}, or null if that has not happened. */
   StreamedReads streamed() {
     return streamed;
   }
 
-  /** One that may write, and is where this one was when it became read-only. It lives nowhere. */
+  /**
+   * Returns a read-write copy of this transaction as it was before it became read-only. No node
+   * holds the copy yet.
+   */
   Transaction successor() {
     Transaction next = new Transaction(state, options, streamed.before().copy());
     next.successor = true;
@@ -137,18 +140,18 @@ final class Transaction {
     return successor;
   }
 
-  /** Whether a node of this version of the protocol needs a Resume, or it can begin anew there. */
+  /** Returns whether a new node with this protocol version needs a Resume before the next step. */
   boolean needsResume(int version) {
     return !script.isEmpty()
         || (successor && clockMillis != 0 && version >= ClientMessage.Resume.NO_STEPS_VERSION);
   }
 
-  /** Whether this very request is its last step. */
+  /** Returns whether this request instance is the transaction's last step. */
   boolean endsWith(Request request) {
     return script.endsWith(request);
   }
 
-  /** Whether it has shown or changed nothing so far, so that losing it loses nothing. */
+  /** Returns whether no step has run yet, so that the transaction can simply be restarted. */
   boolean isEmpty() {
     return script.isEmpty();
   }
@@ -157,12 +160,12 @@ final class Transaction {
     return script.isKept();
   }
 
-  /** Whether it goes on at the end of this link. */
+  /** Returns whether the node behind this link holds the transaction. */
   boolean livesAt(Link other) {
     return link == other;
   }
 
-  /** The link to the node where it lives, or null if it lives nowhere at the moment. */
+  /** Returns the open link to the node that holds this transaction, or null if there is none. */
   Link link() {
     return link != null && link.isOpen() ? link : null;
   }
@@ -171,31 +174,31 @@ final class Transaction {
     return number;
   }
 
-  /** A number that no node has seen of this connection. */
+  /** Assigns and returns a transaction number that this connection has not used before. */
   long renumber() {
     number = ++state.lastTransaction;
     return number;
   }
 
-  /** A node has answered for it. */
+  /** Records that the node behind this link now holds the transaction. */
   void livesAtNow(Link answering) {
     link = answering;
   }
 
-  /** It lives nowhere; what the node still has of it is rolled back. */
+  /** Detaches the transaction from its node, which will roll back whatever it still holds. */
   void leave() {
     link = null;
   }
 
-  /** It is rolled back, and nothing may take its place before the application has noticed. */
+  /** Marks the transaction as rolled back. Statements fail until the application ends it. */
   void endedBy(SQLException reason) {
     leave();
     end = reason;
   }
 
   /**
-   * It is rolled back, and may succeed if it is run again. Libraries such as Quartz catch the error
-   * and go on writing: they count on a transaction that stays failed.
+   * Marks the transaction as rolled back by a retryable conflict. With {@code requireRollback} it
+   * stays failed, which libraries such as Quartz rely on: they catch the error and keep writing.
    */
   void lostTo(SQLException conflict) {
     endedBy(conflict);
@@ -209,9 +212,9 @@ final class Transaction {
   }
 
   /**
-   * To be called before anything is done in it.
+   * Checks that the transaction is still usable. Call before every request.
    *
-   * @throws SQLException 25P02 if it was ended
+   * @throws SQLException 25P02 if the transaction has been rolled back
    */
   void checkNotEnded() throws SQLException {
     if (end != null) {
@@ -223,7 +226,7 @@ final class Transaction {
     }
   }
 
-  /** A step was taken. */
+  /** Records a completed step. */
   void took(Request request, Stepped step, List<Cursor> cursors) {
     Receipt receipt = step.receipt();
     clockMillis = receipt.clockMillis();
@@ -237,8 +240,8 @@ final class Transaction {
   }
 
   /**
-   * Whether a read-only transaction can check the step's receipt: that of errors and of rows in a
-   * file it cannot. A step that was too large is forgotten.
+   * Returns whether a read-only replay can verify the step's receipt. That excludes spooled rows
+   * and errors, except "result too large", whose step is dropped from the script.
    */
   private static boolean isComparable(Stepped step) {
     if (step.failure() != null) {
@@ -253,9 +256,9 @@ final class Transaction {
   }
 
   /**
-   * The request that carries it over to another node.
+   * Builds the request that replays this transaction on another node.
    *
-   * @throws SQLException 40001 if its script is not kept
+   * @throws SQLException 40001 if the script was discarded
    */
   ClientMessage resume(int timeoutMillis) throws SQLException {
     if (!script.isKept()) {

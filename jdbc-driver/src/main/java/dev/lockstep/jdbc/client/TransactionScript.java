@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The steps of a transaction, with what they have shown, so that another node can take them again.
- * One that grows beyond its limit is given up: the transaction cannot be carried over then. Guarded
- * by the client's lock.
+ * Records a transaction's requests and their receipts for replay on another node. A script that
+ * exceeds its size limit is discarded, and the transaction can then no longer fail over. Guarded by
+ * the client's lock.
  */
 final class TransactionScript {
   private final int bytesMax;
@@ -19,7 +19,7 @@ final class TransactionScript {
   private int bytes;
   private boolean kept = true;
 
-  /** A step, and those of its results that did not come whole. */
+  /** A recorded step, with the cursors of its results. */
   private record Kept(Request request, Receipt receipt, List<Cursor> cursors) {
     ScriptStep step() {
       return new ScriptStep(
@@ -47,7 +47,7 @@ final class TransactionScript {
       bytes += WireWriter.sizeOf(step.step()::encode, Limits.FRAME_BYTES_MAX);
       kept = bytes <= bytesMax;
     } catch (ProtocolException e) {
-      // Larger than any message.
+      // The step is too large for any message.
       kept = false;
     }
     if (kept) {
@@ -57,7 +57,7 @@ final class TransactionScript {
     }
   }
 
-  /** One with the same steps, which goes on by itself. */
+  /** Returns an independent copy. */
   TransactionScript copy() {
     TransactionScript copy = new TransactionScript(bytesMax);
     copy.steps.addAll(steps);
@@ -66,13 +66,13 @@ final class TransactionScript {
     return copy;
   }
 
-  /** Whether the last step was this very request: the same may have come before. */
+  /** Returns whether the last step is this request, by identity since equal requests may repeat. */
   @SuppressWarnings("ReferenceEquality")
   boolean endsWith(Request request) {
     return !steps.isEmpty() && steps.get(steps.size() - 1).request() == request;
   }
 
-  /** Takes the last step back, if it was this very request. */
+  /** Removes the last step if it is this request instance. */
   void forget(Request request) {
     if (endsWith(request)) {
       steps.remove(steps.size() - 1);
@@ -84,7 +84,7 @@ final class TransactionScript {
     return kept && steps.isEmpty();
   }
 
-  /** Whether all of its steps are there. */
+  /** Returns whether all steps are still recorded, so that replay is possible. */
   boolean isKept() {
     return kept;
   }

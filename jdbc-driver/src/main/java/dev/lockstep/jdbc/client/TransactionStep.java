@@ -8,8 +8,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Statements of a transaction. Where the node that holds it is lost, the transaction is carried
- * over to another one first. Until a step was taken it just begins anew there.
+ * One request inside a transaction. If the transaction's node is lost, first resumes the
+ * transaction on another node, or simply begins it there if no step has run yet.
  */
 final class TransactionStep extends Operation {
   private final ClientState state;
@@ -17,7 +17,7 @@ final class TransactionStep extends Operation {
   private final Request request;
   private final ClientOptions options;
 
-  /** Rows of the request's result that are known already; then the step itself is not a new one. */
+  /** The rows already received, if this request only continues the result of an earlier step. */
   private final RowsSeen seen;
 
   private boolean resuming;
@@ -111,7 +111,7 @@ final class TransactionStep extends Operation {
 
   @Override
   void sessionUnknown(Exception reason) {
-    // The steps are taken again with the new session.
+    // Force a replay of the steps under the new session.
     transaction.leave();
   }
 }

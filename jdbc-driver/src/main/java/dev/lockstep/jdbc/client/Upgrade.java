@@ -13,9 +13,10 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The first write of a transaction that has become read-only for a large result. A transaction that
- * may write takes its place, and repeats its reads as ordinary steps. These must show what the
- * application has seen, which the commit then certifies. Used once, under the client's lock.
+ * Handles the first write of a transaction that became read-only to stream a large result. A
+ * read-write transaction replaces it and repeats its reads as ordinary steps. They must return what
+ * the application has already seen, and the commit then validates them. Used once, under the
+ * client's lock.
  */
 final class Upgrade {
   private final ClusterClient client;
@@ -25,7 +26,7 @@ final class Upgrade {
   private final Request write;
   private final long beganNanos = System.nanoTime();
 
-  /** What is done to the open results, once everything is known to be the same. */
+  /** Actions that redirect open results to the new transaction, run once all reads have matched. */
   private final List<Runnable> moves = new ArrayList<>();
 
   private volatile boolean cancelled;
@@ -38,17 +39,17 @@ final class Upgrade {
     this.write = write;
   }
 
-  /** Stops it between two requests. For any thread. */
+  /** Stops the upgrade before its next request. May be called from any thread. */
   void cancel() {
     cancelled = true;
   }
 
   /**
-   * Replaces the transaction, and executes the write in the new one.
+   * Replaces the transaction and executes the write in the new one. After an error that does not
+   * end the transaction, the read-only transaction continues as after a failover.
    *
-   * @throws SQLException 40001 if what was seen has changed; 25006 if the nodes or the connection
-   *     allow a transaction that writes no large result. After an error that ends no transaction,
-   *     the read-only one goes on, as if its node had been lost
+   * @throws SQLException 40001 if the data read has changed; 25006 if the nodes or the connection
+   *     do not allow large results in a read-write transaction
    */
   Execution run() throws SQLException {
     StreamedReads reads = reading.streamed();
@@ -71,7 +72,7 @@ final class Upgrade {
     }
     moves.forEach(Runnable::run);
     if (reads.cursors().stream().anyMatch(cursor -> cursor.isOpen() || cursor.isComplete())) {
-      // Where results are closed early, streaming stays the cheaper way.
+      // Do not stream this query next time. If results were closed early, streaming stays cheaper.
       state.hadLargeResult(reads.text(), true);
     }
     return client.step(
@@ -87,7 +88,7 @@ final class Upgrade {
 
   private void abandon(Exception reason) {
     if (writing.isEnded()) {
-      // Run again, it may write from its beginning.
+      // Let a retry of the transaction be read-write from the start.
       state.hadLargeResult(reading.streamed().text(), true);
       return;
     }
@@ -119,7 +120,10 @@ final class Upgrade {
     return same;
   }
 
-  /** Of a result that was closed early only the rows received are asked for: it may have no end. */
+  /**
+   * Builds the request that repeats a read. A result that was closed early may be endless, so only
+   * the rows received are requested.
+   */
   private Request again(Read read) throws SQLException {
     Request request = read.request();
     Shown only = read.results().size() == 1 ? read.results().get(0) : null;
@@ -133,7 +137,9 @@ final class Upgrade {
   }
 
   /**
-   * @throws SQLException if the error says nothing about what was read
+   * Returns whether the repeated read failed with the same error as the original.
+   *
+   * @throws SQLException {@code now}, if that error does not show whether the data has changed
    */
   private boolean failsSame(Read read, SQLException now) throws SQLException {
     SQLException before = read.failure();
@@ -149,7 +155,7 @@ final class Upgrade {
               + " cannot write any more; commit or roll back first",
           now);
     }
-    // The error of a row that was not fetched yet is no change, and would come with every try.
+    // An error in a row that was not fetched yet is not a conflict, and would recur on every retry.
     boolean open = read.results().stream().anyMatch(shown -> shown != null && shown.isOpen());
     if (open || !StreamedReads.isOfTheDatabase(now)) {
       throw now;
@@ -158,9 +164,9 @@ final class Upgrade {
   }
 
   /**
-   * Reads as many rows as the application has got, and compares them.
+   * Returns whether the new result starts with the rows that the application has received.
    *
-   * @param cursor of the rows behind the first batch, or null
+   * @param cursor the cursor for the rows after the first batch, or null
    */
   private boolean beginsWith(Shown shown, RowSet rows, Cursor cursor) throws SQLException {
     if (!rows.columns().equals(shown.columns())) {
@@ -188,7 +194,7 @@ final class Upgrade {
     return digest.seen().equals(shown.rows()) && !(shown.isComplete() && longer);
   }
 
-  /** What is left of the write's time, 0 for no limit. */
+  /** Returns the write's remaining timeout, or 0 if it has none. */
   private int millisLeft() throws SQLException {
     checkWanted();
     return write.timeoutMillis() == 0 ? 0 : (int) Math.max(1, write.timeoutMillis() - millisUsed());

@@ -5,17 +5,18 @@ import dev.lockstep.protocol.ClientMessage.Outcome;
 import java.sql.SQLException;
 
 /**
- * Something that may change the database. It has one outcome, which the log decides. As long as no
- * attempt can have arrived, a refusal is that outcome. After that it proves nothing: the leader is
- * asked what became of the write, and told to decide. The refusal is reported only if the write was
- * not applied and never will be.
+ * An operation that may change the database, and whose outcome only the log decides.
+ *
+ * <p>An error is final as long as no attempt can have reached a node. Afterwards an error proves
+ * nothing, so the driver asks the leader for a final decision. It reports the error only if the
+ * write was not applied and never will be.
  */
 abstract class Write extends Operation {
   private final ClientState state;
   private final long sequence;
   private boolean mayBeApplied;
 
-  /** What is true if the write was not applied; null while the leader is not told to decide. */
+  /** The error to report if the write was not applied; null until a decision is requested. */
   private SQLException refusal;
 
   Write(ClientState state) {
@@ -24,19 +25,19 @@ abstract class Write extends Operation {
   }
 
   /**
-   * The next attempt to have it done.
+   * Returns the message for the next attempt.
    *
-   * @throws SQLException if there can be none
+   * @throws SQLException if no further attempt is possible
    */
   abstract ClientMessage attempt(Link link, int timeoutMillis) throws SQLException;
 
-  /** Whether what was sent last may change the database, and is no preparation of it. */
+  /** Returns whether the last message could change the database, unlike a preparatory message. */
   abstract boolean isAttempted();
 
   /**
-   * An attempt was refused for good.
+   * Called when an attempt fails with a non-retryable error.
    *
-   * @throws SQLException the write's outcome, if this is it
+   * @throws SQLException the error, if it is known to be the write's outcome
    */
   void refused(NodeFailure reason) throws SQLException {
     giveUp(reason.toSqlException());
@@ -72,7 +73,7 @@ abstract class Write extends Operation {
   final void failed(Link link, NodeFailure reason) throws SQLException {
     if (refusal == null) {
       if (reason.isCancelled() && isAttempted()) {
-        // A cancel and a time limit race with the log; a node may have lost without noticing.
+        // Cancels and timeouts race with the log, so the write may be applied despite this error.
         mayHaveArrived();
       }
       refused(reason);
@@ -83,10 +84,10 @@ abstract class Write extends Operation {
     } else if (!reason.isCancelled()) {
       throw unknown(reason.getMessage(), reason);
     }
-    // To cancel the question does not answer it.
+    // Only the Outcome request was cancelled, so it is sent again.
   }
 
-  /** An attempt that may take effect was sent, and not answered. */
+  /** Records that an attempt was sent and may still take effect. */
   final void mayHaveArrived() {
     // Without a session nothing is ever written.
     mayBeApplied |= !state.session.isNone();

@@ -1,5 +1,5 @@
 /**
- * The driver's client of the store: sockets, leader discovery, sessions and retries, without
- * anything of JDBC but its exceptions.
+ * The driver's cluster client: sockets, leader discovery, sessions and retries. Uses only the
+ * exception classes of JDBC.
  */
 package dev.lockstep.jdbc.client;

@@ -3,18 +3,18 @@ package dev.lockstep.jdbc.metadata;
 import java.util.Locale;
 
 /**
- * What SQLite makes of the values in a column, by the type in its declaration
- * (https://sqlite.org/datatype3.html, section 3.1).
+ * SQLite's type affinity, which follows from a column's declared type and determines how values are
+ * converted when stored (https://sqlite.org/datatype3.html, section 3.1).
  */
 public enum Affinity {
   INTEGER,
   TEXT,
-  /** Values stay as they are; SQLite calls it BLOB. */
+  /** Stores values unchanged. SQLite calls this affinity BLOB. */
   NONE,
   REAL,
   NUMERIC;
 
-  /** SQLite's own rules, in their order. */
+  /** Returns the affinity of a declared type, applying SQLite's rules in order. */
   public static Affinity of(String declaration) {
     String upper = declaration.toUpperCase(Locale.ROOT);
     if (upper.contains("INT")) {

@@ -9,16 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads SQLite's catalog through its pragma functions, which are ordinary queries. Names match as
- * JDBC's patterns do: {@code %} and {@code _} are wild, {@code \} takes that away.
+ * Reads SQLite's catalog by querying its pragma functions. Name patterns follow JDBC: {@code %} and
+ * {@code _} are wildcards, and {@code \} escapes them.
  */
 final class Catalog {
-  /** Lockstep's own tables, which are no one else's business, are left out. */
+  /** Selects the tables that match a pattern, excluding Lockstep's internal tables. */
   private static final String TABLES =
       "FROM pragma_table_list t WHERE t.schema = 'main' AND t.name NOT LIKE 'sqlite\\_lockstep\\_%'"
           + " ESCAPE '\\' AND t.name LIKE ? ESCAPE '\\'";
 
-  /** Of the tables that tell what the nodes know; not the database's. */
+  /** The schema of the system tables, which show the nodes' state and are not part of the data. */
   static final String SYSTEM_SCHEMA = "lockstep";
 
   private static final String SYSTEM_TABLES =
@@ -27,8 +27,8 @@ final class Catalog {
           + ".sqlite_schema t WHERE t.type = 'table' AND t.name LIKE ? ESCAPE '\\'";
 
   /**
-   * Whether a table's primary key is its rowid. A key that has an index is not, though its type may
-   * be INTEGER: SQLite makes an exception of {@code INTEGER PRIMARY KEY DESC}.
+   * An SQL condition for whether a column is the rowid. A key with an index is not, even if its
+   * type is INTEGER, as with {@code INTEGER PRIMARY KEY DESC}.
    */
   private static final String IS_ROWID =
       "t.type = 'table' AND t.wr = 0 AND x.pk = 1 AND upper(x.type) = 'INTEGER'"
@@ -44,7 +44,7 @@ final class Catalog {
 
   /** A table or view; {@code type} is SQLite's: table, view, virtual, shadow. */
   record Table(String name, String type) {
-    /** Whether it is SQLite's own, or holds the content of a virtual table. */
+    /** Returns whether this is an internal table of SQLite or a virtual table's shadow table. */
     boolean isSystem() {
       return type.equals("shadow") || name.regionMatches(true, 0, "sqlite_", 0, 7);
     }
@@ -95,8 +95,8 @@ final class Catalog {
   /**
    * A column of an index.
    *
-   * @param column the text of an expression
-   * @param condition which rows are in the index, or null for all
+   * @param column the column name, or the text of the indexed expression
+   * @param condition the WHERE clause of a partial index, otherwise null
    */
   record IndexColumn(
       String table,
@@ -122,7 +122,7 @@ final class Catalog {
         pattern(namePattern));
   }
 
-  /** The columns of these tables. */
+  /** Returns the matching columns of system tables. */
   List<TableColumn> systemColumns(String tablePattern, String columnPattern) throws SQLException {
     return query(
         "SELECT t.name, x.name, x.cid + 1, x.type "
@@ -144,12 +144,12 @@ final class Catalog {
         pattern(columnPattern));
   }
 
-  /** Without the columns of views that do not work, because what they show is gone. */
+  /** Returns the matching columns, skipping views that refer to dropped tables or columns. */
   List<TableColumn> columns(String tablePattern, String columnPattern) throws SQLException {
     try {
       return columnsOfAll(tablePattern, columnPattern);
     } catch (SQLSyntaxErrorException e) {
-      // One such view spoils the query for all tables.
+      // One broken view fails the whole query, so query the tables one by one.
       List<TableColumn> columns = new ArrayList<>();
       for (Table table : tables(tablePattern)) {
         try {
@@ -213,8 +213,7 @@ final class Catalog {
   }
 
   /**
-   * What tells the rows of a table apart: the columns of its primary key, if none of them may be
-   * null.
+   * Returns the columns of a table's primary key, which may be nullable.
    *
    * @param table a name and not a pattern
    */
@@ -225,8 +224,8 @@ final class Catalog {
   }
 
   /**
-   * The columns of foreign keys, by table, key and place in the key. The parent's names are its
-   * own, however the key writes them.
+   * Returns the columns of foreign keys, ordered by table, key and position. Parent names are
+   * spelled as the parent table declares them.
    *
    * @param table as for {@link #primaryKeys}
    */
@@ -303,8 +302,8 @@ final class Catalog {
   }
 
   /**
-   * The rowid of tables that have one and give no column of theirs that name, and the hidden
-   * columns of virtual tables.
+   * Returns each table's rowid, unless a real column has that name, and the hidden columns of
+   * virtual tables.
    */
   List<PseudoColumn> pseudoColumns(String tablePattern, String columnPattern) throws SQLException {
     return query(
@@ -353,7 +352,7 @@ final class Catalog {
     return namePattern == null ? "%" : namePattern;
   }
 
-  /** A pattern that only this name matches; all names for null and a percent sign alone. */
+  /** Escapes a name for use as a pattern. Null and "%" match all names. */
   private static String exactly(String name) {
     return name == null || name.equals("%")
         ? "%"
@@ -380,7 +379,7 @@ final class Catalog {
     }
   }
 
-  /** Makes an object of a row. */
+  /** Converts the current row to an object. */
   private interface RowMapper<T> {
     T map(ResultSet row) throws SQLException;
   }

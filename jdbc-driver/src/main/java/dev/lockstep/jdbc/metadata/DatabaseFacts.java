@@ -9,8 +9,8 @@ import java.sql.SQLException;
 import java.sql.Types;
 
 /**
- * The answers that are the same for every Lockstep database: they are SQLite's and the driver's.
- * Longer than other files, because the interface asks so much.
+ * The constant part of the database metadata: the capabilities and limits of SQLite and the driver.
+ * The file is long because the interface has so many methods.
  */
 abstract class DatabaseFacts implements DatabaseMetaData {
 
@@ -146,7 +146,7 @@ abstract class DatabaseFacts implements DatabaseMetaData {
     return false;
   }
 
-  // Words and functions.
+  // Keywords and functions.
 
   @Override
   public final String getSQLKeywords() {
@@ -660,7 +660,7 @@ abstract class DatabaseFacts implements DatabaseMetaData {
 
   @Override
   public final boolean supportsConvert(int fromType, int toType) {
-    // SQLite converts from anything; a test compares this with what {fn CONVERT} takes.
+    // SQLite converts from any type. A test checks this list against {fn CONVERT}.
     return switch (toType) {
       case Types.ARRAY,
           Types.DATALINK,
@@ -680,7 +680,7 @@ abstract class DatabaseFacts implements DatabaseMetaData {
     };
   }
 
-  /** Weaker levels may be asked for and get this one, as JDBC allows. */
+  /** Accepts all levels. As JDBC allows, weaker levels are upgraded to serializable. */
   @Override
   public final boolean supportsTransactionIsolationLevel(int level) {
     return level == Connection.TRANSACTION_SERIALIZABLE

@@ -4,16 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What stands in a pair of parentheses of a CREATE statement.
+ * A parenthesized, comma-separated list in a CREATE statement.
  *
- * @param parts what the commas divide
- * @param end index of the token behind the closing parenthesis
+ * @param parts the tokens of each list element
+ * @param end the index of the token after the closing parenthesis
  */
 public record DeclarationParts(List<List<SqlToken>> parts, int end) {
-  /**
-   * The parts between the first parenthesis at or after {@code from} and its counterpart, which
-   * commas divide.
-   */
+  /** Parses the first parenthesized list at or after the token index {@code from}. */
   public static DeclarationParts of(List<SqlToken> tokens, int from) {
     List<List<SqlToken>> parts = new ArrayList<>();
     List<SqlToken> part = new ArrayList<>();

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The JDBC type of a column, from the type in the table's declaration. SQLite itself knows only the
- * affinity of that text; what tools and mappers expect of it follows the names' usual meaning.
+ * The JDBC type of a column, derived from its declared type. SQLite only derives an affinity, but
+ * tools and ORMs expect type names to have their usual meaning.
  *
  * @param jdbcType a constant of {@link Types}
  * @param name the declared name without its length, or {@code ANY} if none is declared
@@ -67,18 +67,20 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
           Map.entry("VARCHAR", Types.VARCHAR),
           Map.entry("TEXT", Types.VARCHAR));
 
-  /** Those read before: every result asks for the types of its columns. */
+  /** Caches parsed declarations, since every result needs the types of its columns. */
   private static final Map<String, DeclaredType> KNOWN = new ConcurrentHashMap<>();
 
-  /** Schemas have few different ones; what programs make up endlessly is not kept. */
+  /**
+   * The maximum cache size. Schemas use few distinct types, but generated SQL may use any number.
+   */
   private static final int KNOWN_MAX = 1_000;
 
-  /** The names that have a type of their own; others go by SQLite's rules. */
+  /** Returns the type names with an explicit JDBC type. Other names are mapped by affinity. */
   public static Set<String> names() {
     return TYPES.keySet();
   }
 
-  /** The type of a declaration such as {@code DECIMAL(10,2)}; the empty text is none. */
+  /** Parses a declaration such as {@code DECIMAL(10,2)}. An empty string means no declared type. */
   public static DeclaredType of(String declaration) {
     DeclaredType known = KNOWN.get(declaration);
     if (known == null) {
@@ -160,7 +162,7 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
     };
   }
 
-  /** The name, of texts with the length that is declared. */
+  /** Returns the type name, including the declared length of a text type. */
   String fullName() {
     return isText() && precision > 0 ? name + "(" + precision + ")" : name;
   }
@@ -199,8 +201,8 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
   }
 
   /**
-   * Name of a class of all that {@code getObject} returns for an expression of this type: values as
-   * they are stored, integers as {@link Integer} if they fit, else {@link Long}.
+   * Returns the common class of the values that {@code getObject} returns for an expression of this
+   * type. They are returned as stored, integers as {@link Integer} or {@link Long} by size.
    */
   public String storedClassName() {
     return switch (jdbcType) {
@@ -213,7 +215,7 @@ public record DeclaredType(int jdbcType, String name, int precision, int scale) 
     };
   }
 
-  /** Whether values of all kinds are to be expected. */
+  /** Returns whether the column can hold values of any type. */
   public boolean isAny() {
     return name.equalsIgnoreCase(ANY);
   }

@@ -4,19 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a CREATE INDEX statement says and SQLite's pragmas do not: the text of expressions, and the
- * condition of a partial index.
+ * The details of a CREATE INDEX statement that SQLite's pragmas do not report.
  *
- * @param terms what is indexed, as it is written but without its direction
- * @param condition null if all rows are in the index
+ * @param terms the indexed columns or expressions as written, without ASC or DESC
+ * @param condition the WHERE clause of a partial index, otherwise null
  */
 record IndexDeclaration(List<String> terms, String condition) {
   private static final IndexDeclaration NONE = new IndexDeclaration(List.of(), null);
 
   /**
-   * Reads a statement.
+   * Parses a CREATE INDEX statement.
    *
-   * @param sql null for an index that a constraint of its table has made
+   * @param sql the statement, or null for the implicit index of a constraint
    */
   static IndexDeclaration of(String sql) {
     if (sql == null) {

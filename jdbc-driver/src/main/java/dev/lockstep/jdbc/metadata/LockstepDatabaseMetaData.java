@@ -49,7 +49,7 @@ public final class LockstepDatabaseMetaData extends DatabaseFacts {
     return source.connection().isReadOnly();
   }
 
-  /** SQLite, since every statement of SQLite's means the same here, and clients ask for that. */
+  /** Returns "SQLite" by default, since clients choose their SQL dialect by this name. */
   @Override
   public String getDatabaseProductName() {
     return source.productName();
@@ -152,7 +152,7 @@ public final class LockstepDatabaseMetaData extends DatabaseFacts {
                 null));
       }
     }
-    // By type, catalog, schema and name, as the method's contract has it.
+    // JDBC requires ordering by type, catalog, schema and name.
     rows.sort(
         Comparator.<Object[], String>comparing(row -> (String) row[3])
             .thenComparing(row -> (String) row[2]));
@@ -207,7 +207,7 @@ public final class LockstepDatabaseMetaData extends DatabaseFacts {
         column.generated() ? "YES" : "NO");
   }
 
-  /** DECIMAL_DIGITS: null where there are none. */
+  /** Returns the value of DECIMAL_DIGITS, which is null for non-numeric types. */
   private static Long digits(DeclaredType type) {
     return type.isNumber() ? (Long) (long) type.scale() : null;
   }
@@ -351,7 +351,8 @@ public final class LockstepDatabaseMetaData extends DatabaseFacts {
       List<Catalog.TableColumn> key = catalog.rowIdentifier(table);
       if (key.isEmpty()
           || (!nullable && key.stream().anyMatch(LockstepDatabaseMetaData::mayBeNull))) {
-        // VACUUM may give other rowids to rows of a table whose key they are not.
+        // A rowid that is not the primary key is not valid for a whole session: VACUUM may change
+        // it.
         if (scope != bestRowSession && catalog.hasRowid(table)) {
           DeclaredType type = DeclaredType.of("INTEGER").asRowid();
           rows.add(identifierRow(bestRowTransaction, "rowid", type, bestRowPseudo));
@@ -428,7 +429,7 @@ public final class LockstepDatabaseMetaData extends DatabaseFacts {
             row("ApplicationName", 256L, "", "Name of the application, for status and logs")));
   }
 
-  // What SQLite does not have: results with the right columns and no rows.
+  // Features that SQLite lacks return empty results with the correct columns.
 
   @Override
   public ResultSet getProcedures(String catalogName, String schemaPattern, String namePattern)
@@ -502,22 +503,22 @@ public final class LockstepDatabaseMetaData extends DatabaseFacts {
     return values;
   }
 
-  /**
-   * Whether the one schema is meant. It has no catalog; its own name is taken for one all the same,
-   * since SQLite's schemas are catalogs to some tools: Liquibase finds a table in the schema main
-   * and asks for its columns in the catalog MAIN.
-   */
-  /** Whether the schema of system tables is meant: by its name, not by a pattern that fits all. */
+  /** Returns whether the arguments name the system schema explicitly. Wildcards do not match it. */
   private static boolean isSystem(String catalogName, String schemaPattern) {
     return isHere(catalogName, null) && Catalog.SYSTEM_SCHEMA.equalsIgnoreCase(schemaPattern);
   }
 
+  /**
+   * Returns whether the arguments select the schema {@code main}. There are no catalogs, but "main"
+   * is accepted as one, because Liquibase finds a table in the schema main and then asks for its
+   * columns in the catalog MAIN.
+   */
   private static boolean isHere(String catalogName, String schemaPattern) {
     return (catalogName == null || catalogName.isEmpty() || catalogName.equalsIgnoreCase(SCHEMA))
         && (schemaPattern == null || schemaPattern.isEmpty() || matches(SCHEMA, schemaPattern));
   }
 
-  /** LIKE as SQLite has it, without regard to the case of ASCII letters. */
+  /** Matches a LIKE pattern, ignoring the case of ASCII letters as SQLite does. */
   private static boolean matches(String name, String pattern) {
     StringBuilder regex = new StringBuilder();
     for (int i = 0; i < pattern.length(); i++) {
@@ -526,7 +527,7 @@ public final class LockstepDatabaseMetaData extends DatabaseFacts {
         i++;
         regex.append(Pattern.quote(String.valueOf(pattern.charAt(i))));
       } else if (c == '%') {
-        // One does what many do, in a time that does not grow with their number.
+        // Collapse consecutive % wildcards to avoid excessive backtracking.
         regex.append(regex.indexOf(".*", regex.length() - 2) < 0 ? ".*" : "");
       } else if (c == '_') {
         regex.append('.');

@@ -6,14 +6,14 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
-/** What the metadata needs of the connection that it describes. */
+/** The information that {@link LockstepDatabaseMetaData} needs from its connection. */
 public interface MetaDataSource {
   /** The connection itself; the catalog is read by ordinary queries on it. */
   Connection connection();
 
   String url();
 
-  /** Empty if the connection has no user. */
+  /** Returns the user name, or an empty string if there is none. */
   String user();
 
   /**
@@ -21,7 +21,7 @@ public interface MetaDataSource {
    */
   String productName();
 
-  /** Whether the names of types in {@code getColumns} have their lengths. */
+  /** Returns whether {@code getColumns} includes lengths in type names, as in VARCHAR(200). */
   boolean namesLengths();
 
   /** Version of the nodes' SQLite, such as 3.54.1. */
@@ -30,6 +30,6 @@ public interface MetaDataSource {
   /** Version of this driver, such as 0.1.0. */
   String driverVersion();
 
-  /** A result of rows that are known already; its statement is not one of the application's. */
+  /** Wraps in-memory rows in a result set that has an internal statement of its own. */
   ResultSet resultOf(List<Column> columns, List<Object[]> rows) throws SQLException;
 }

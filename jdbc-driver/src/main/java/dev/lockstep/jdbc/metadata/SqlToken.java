@@ -5,15 +5,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A part of a statement's text: a word, a number, a quoted name, a text, or another character.
- * White space and comments are none.
+ * A token of SQL text: a word, number, quoted name, string literal or symbol. White space and
+ * comments produce no tokens.
  *
- * @param text without quotes
- * @param start index of its first character
- * @param end index of the character after it
+ * @param text the token's text, without quotes
+ * @param start the index of the token's first character
+ * @param end the index after the token's last character
  */
 public record SqlToken(String text, Kind kind, int start, int end) {
-  /** What a token is. */
   public enum Kind {
     WORD,
     QUOTED_NAME,
@@ -21,7 +20,7 @@ public record SqlToken(String text, Kind kind, int start, int end) {
     SYMBOL
   }
 
-  /** All tokens of a text; what is not closed goes on to the end. */
+  /** Tokenizes SQL. An unterminated quote or comment extends to the end of the text. */
   public static List<SqlToken> of(String sql) {
     List<SqlToken> tokens = new ArrayList<>();
     int i = 0;
@@ -37,7 +36,7 @@ public record SqlToken(String text, Kind kind, int start, int end) {
     return tokens;
   }
 
-  /** The index after the white space or the comment that begins here; here if none does. */
+  /** Skips one white space character or comment. Returns {@code start} if there is none. */
   public static int afterBlank(String sql, int start) {
     // SQLite takes a byte order mark for white space.
     if (Character.isWhitespace(sql.charAt(start)) || sql.charAt(start) == '\ufeff') {
@@ -94,7 +93,7 @@ public record SqlToken(String text, Kind kind, int start, int end) {
     return new SqlToken(text.toString(), kind, start, i);
   }
 
-  /** As SQLite has it: every character beyond ASCII may be a part of a name. */
+  /** Returns whether an identifier may contain the character. SQLite allows all non-ASCII ones. */
   private static boolean isNamePart(char c) {
     return c >= 0x80
         || c == '_'
@@ -104,12 +103,12 @@ public record SqlToken(String text, Kind kind, int start, int end) {
         || c >= '0' && c <= '9';
   }
 
-  /** Whether it is this word, in any case, or this character; not in quotes. */
+  /** Returns whether this token is the given unquoted word or symbol, ignoring case. */
   public boolean is(String wordOrSymbol) {
     return !keyword().isEmpty() && text.equalsIgnoreCase(wordOrSymbol);
   }
 
-  /** A word in upper case, or a character; empty for what stands in quotes and for numbers. */
+  /** Returns a word or symbol in upper case, or an empty string for literals and quoted names. */
   public String keyword() {
     return kind == Kind.WORD || kind == Kind.SYMBOL ? text.toUpperCase(Locale.ROOT) : "";
   }

@@ -6,36 +6,32 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a CREATE TABLE statement says of keys and SQLite's pragmas do not: their names, and when
- * foreign keys are checked.
+ * The details of a CREATE TABLE statement that SQLite's pragmas do not report: the names of keys,
+ * and the deferrability of foreign keys.
  *
- * @param primaryKey name of the primary key, or null if it has none
- * @param foreignKeys in the order of the statement
+ * @param primaryKey the primary key's constraint name, or null
+ * @param foreignKeys the foreign keys in declaration order
  */
 record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
   private static final TableDeclaration NONE = new TableDeclaration(null, List.of());
 
-  /** Words that begin a table's constraint, where a column's name would stand otherwise. */
+  /** The keywords that begin a table constraint instead of a column definition. */
   private static final Set<String> CONSTRAINTS =
       Set.of("CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN");
 
-  /** Words that begin another constraint of a column, to which an earlier name does not belong. */
+  /** The keywords of other column constraints, which use up a preceding constraint name. */
   private static final Set<String> OTHERS =
       Set.of("UNIQUE", "CHECK", "DEFAULT", "NOT", "NULL", "COLLATE", "GENERATED", "AS");
 
   /**
-   * A foreign key.
+   * A declared foreign key.
    *
-   * @param name null if it has none
-   * @param deferrability one of {@link DatabaseMetaData#importedKeyNotDeferrable} and its like
+   * @param name the constraint name, or null
+   * @param deferrability a constant such as {@link DatabaseMetaData#importedKeyNotDeferrable}
    */
   record ForeignKey(String name, int deferrability) {}
 
-  /**
-   * Reads a statement.
-   *
-   * @param sql null for none
-   */
+  /** Parses a CREATE TABLE statement. Null gives a declaration without keys. */
   static TableDeclaration of(String sql) {
     if (sql == null) {
       return NONE;
@@ -45,15 +41,15 @@ record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
     return new TableDeclaration(reader.primaryKey, List.copyOf(reader.foreignKeys));
   }
 
-  /** The primary key's name, or one made of the table's, the same wherever it is mentioned. */
+  /** Returns the primary key's declared name, or a stable name derived from the table's. */
   String primaryKeyOf(String table) {
     return primaryKey == null ? "PK_" + table : primaryKey;
   }
 
   /**
-   * A foreign key by SQLite's number of it, with a name in any case.
+   * Returns the foreign key with SQLite's id, generating a name if it has none.
    *
-   * @param id counted from 0, which is the last one of the statement
+   * @param id counts backwards, from 0 for the last key of the statement
    */
   ForeignKey foreignKey(String table, int id) {
     int index = foreignKeys.size() - 1 - id;
@@ -66,7 +62,7 @@ record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
         : new ForeignKey("FK_" + table + "_" + id, declared.deferrability());
   }
 
-  /** Goes through the columns and constraints. */
+  /** Collects the keys from column definitions and table constraints. */
   private static final class Reader {
     private final List<ForeignKey> foreignKeys = new ArrayList<>();
     private String primaryKey;
@@ -91,7 +87,7 @@ record TableDeclaration(String primaryKey, List<ForeignKey> foreignKeys) {
         } else if (word.equals("REFERENCES")) {
           foreignKeys.add(new ForeignKey(name, DatabaseMetaData.importedKeyNotDeferrable));
           name = null;
-          // The parent's name may be any word.
+          // Skip the parent table's name, which could look like a keyword.
           i++;
         } else if (word.equals("DEFERRABLE")) {
           defer(part, i);

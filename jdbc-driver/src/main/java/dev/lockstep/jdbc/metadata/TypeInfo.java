@@ -5,15 +5,15 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A type that columns are declared with, as {@link DatabaseMetaData#getTypeInfo} lists it. SQLite
- * takes any name; these are the ones whose meaning the driver knows.
+ * A column type as listed by {@link DatabaseMetaData#getTypeInfo}. SQLite accepts any type name;
+ * these are the names that the driver interprets.
  *
- * @param name as in a declaration
- * @param parameters what stands in parentheses behind it, or null
- * @param prefix what a literal begins with; null for none
+ * @param name the name used in declarations
+ * @param parameters the type's parameters, such as "length", or null
+ * @param prefix the prefix of a literal, or null
  */
 record TypeInfo(String name, String parameters, String prefix) {
-  /** The best ones of a JDBC type before others of it. */
+  /** All types. Among those with the same JDBC type, the closest match comes first. */
   private static final List<TypeInfo> ALL =
       List.of(
           new TypeInfo("BOOLEAN", null, null),
@@ -40,7 +40,7 @@ record TypeInfo(String name, String parameters, String prefix) {
           new TypeInfo("CLOB", null, "'"),
           new TypeInfo("TIMESTAMP WITH TIME ZONE", null, "'"));
 
-  /** The rows, by JDBC type and how well a type fits it. */
+  /** Returns the rows of {@code getTypeInfo}, ordered by JDBC type and then by closeness. */
   static List<Object[]> rows() {
     return ALL.stream()
         .map(TypeInfo::row)
@@ -66,7 +66,7 @@ record TypeInfo(String name, String parameters, String prefix) {
       name.equals("INTEGER") ? 1L : 0L,
       name,
       0L,
-      // No limit: a number whose digits a double does not hold is kept as a text.
+      // MAXIMUM_SCALE: SQLite puts no limit on a declared scale.
       decimal ? (long) Short.MAX_VALUE : 0L,
       0L,
       0L,

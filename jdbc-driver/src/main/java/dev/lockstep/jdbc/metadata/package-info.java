@@ -1,2 +1,2 @@
-/** What the driver says about the database: constants of SQLite, and its catalog. */
+/** The JDBC database metadata: SQLite's capabilities and the schema catalog. */
 package dev.lockstep.jdbc.metadata;

@@ -3,13 +3,14 @@ package dev.lockstep.jdbc.spi;
 import java.sql.SQLException;
 
 /**
- * Runs nodes inside this process, for {@code jdbc:lockstep:embedded:…}. The driver has no node in
- * it; {@code lockstep-embedded} on the class path provides this. Used by several threads.
+ * The service that runs nodes inside this process for {@code jdbc:lockstep:embedded:…} URLs. The
+ * artifact {@code lockstep-embedded} provides it. Implementations must be thread-safe.
  */
 public interface EmbeddedNodes {
   /**
-   * Where the node of a place accepts clients; starts it if it does not run. It goes on running
-   * while there are connections to it, and for a while after this call and after the last one.
+   * Returns the address of the node for a data location, starting the node if necessary. The node
+   * keeps running while it has connections, and for a grace period after this call and after the
+   * last connection closes.
    *
    * @param place a directory, or {@code memory:} and a name
    * @throws SQLException 08001 if the node cannot be started, with what to do about it
@@ -17,18 +18,18 @@ public interface EmbeddedNodes {
   Address open(String place) throws SQLException;
 
   /**
-   * Where a node is reached.
+   * The connection details of an embedded node.
    *
-   * @param database the database that it keeps
-   * @param secret which the node asks of its clients while it has no users; empty if it asks none
+   * @param database the name of the node's database
+   * @param secret the secret that clients need while the node has no users; empty if none is needed
    */
   record Address(String host, int port, String database, String secret) {
-    /** Of a node that asks for no secret. */
+    /** Creates the address of a node that requires no secret. */
     public Address(String host, int port, String database) {
       this(host, port, database, "");
     }
 
-    /** Without the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
       return host + ":" + port + "/" + database;

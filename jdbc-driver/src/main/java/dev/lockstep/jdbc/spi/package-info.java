@@ -1,2 +1,2 @@
-/** What the driver asks others for: found by {@link java.util.ServiceLoader}. */
+/** The driver's service provider interfaces, loaded by {@link java.util.ServiceLoader}. */
 package dev.lockstep.jdbc.spi;

@@ -8,10 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
 
-/** Empties the database, in one transaction: all tables, views, indexes and triggers go. */
+/** Drops all tables, views, indexes and triggers in one transaction. */
 final class DatabaseReset {
   /**
-   * Views first; virtual tables before others, and without their shadow tables, which go with them.
+   * Generates the DROP statements, with virtual tables and views before ordinary tables. Shadow
+   * tables are omitted, since they are dropped with their virtual table.
    */
   private static final String OBJECTS =
       """
@@ -29,7 +30,7 @@ final class DatabaseReset {
     try (Connection connection = dataSource.getConnection();
         Statement statement = connection.createStatement()) {
       connection.setAutoCommit(false);
-      // To the end, when parents and children are both gone: tables can be dropped in any order.
+      // Defer foreign key checks to the commit, so that tables can be dropped in any order.
       statement.execute("PRAGMA defer_foreign_keys = ON");
       for (String drop : drops(statement)) {
         statement.execute(drop);

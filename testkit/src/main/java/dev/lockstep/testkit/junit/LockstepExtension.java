@@ -60,14 +60,14 @@ public final class LockstepExtension
   private final List<Connection> connections = new ArrayList<>();
   private boolean keepsData;
 
-  /** Test classes, one within the other, that are being run. */
+  /** The nesting depth of the test classes that are running. */
   private int depth;
 
   private Path directory;
   private LocalCluster cluster;
   private LockstepDataSource dataSource;
 
-  /** Makes tables, and rows that all tests start with. */
+  /** Creates the tables and rows that every test starts with. */
   @FunctionalInterface
   public interface Schema {
     void create(DataSource dataSource) throws Exception;
@@ -77,23 +77,23 @@ public final class LockstepExtension
     this.nodeCount = nodeCount;
   }
 
-  /** Enough for an application that is to find its database; starts soonest. */
+  /** Creates an extension with a single node, which starts fastest. */
   public static LockstepExtension oneNode() {
     return new LockstepExtension(1);
   }
 
-  /** For tests that look at what the application does when the leader is lost. */
+  /** Creates an extension with three nodes, for tests of failover. */
   public static LockstepExtension threeNodes() {
     return new LockstepExtension(NODES);
   }
 
-  /** Has this done before each test, after the database was emptied; several are done in order. */
+  /** Adds a setup step that runs before each test, on the emptied database. Steps run in order. */
   public LockstepExtension withSchema(Schema schema) {
     schemas.add(schema);
     return this;
   }
 
-  /** Empties nothing between tests: what one has written the next one finds. */
+  /** Keeps the data between tests instead of emptying the database. */
   public LockstepExtension keepingData() {
     keepsData = true;
     return this;
@@ -104,7 +104,7 @@ public final class LockstepExtension
     return started().jdbcUrl();
   }
 
-  /** Makes a new connection each time; put a pool before it if your application does. */
+  /** Returns an unpooled data source. Wrap it in a pool if your application uses one. */
   public DataSource dataSource() {
     started();
     return dataSource;
@@ -115,12 +115,12 @@ public final class LockstepExtension
     return started().running();
   }
 
-  /** Waits for a leader; gives its node's id. */
+  /** Waits for a leader and returns its id. */
   public String leader() {
     return started().awaitLeader(PATIENCE);
   }
 
-  /** Ends the node that leads, as if its process was killed; gives its id. */
+  /** Stops the leader as if its process had been killed, and returns its id. */
   public String killLeader() {
     String leader = leader();
     kill(leader);
@@ -166,7 +166,7 @@ public final class LockstepExtension
         createSchema();
       }
     } catch (Exception | Error e) {
-      // At once; afterAll, which JUnit calls nevertheless, then finds nothing to give back.
+      // Clean up now. JUnit still calls afterAll, which then has nothing to release.
       depth--;
       stop();
       throw e;
@@ -215,7 +215,7 @@ public final class LockstepExtension
     }
     depth--;
     if (depth == 0) {
-      // Those of methods that run before or after all tests.
+      // Close the connections that were injected into @BeforeAll and @AfterAll methods.
       try {
         afterEach(context);
       } finally {

@@ -1,2 +1,2 @@
-/** A cluster for the tests of an application, by JUnit. */
+/** A JUnit extension that provides a cluster for an application's tests. */
 package dev.lockstep.testkit.junit;

@@ -3,7 +3,7 @@ package dev.lockstep.testkit.simulation;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** The only source of chance in a simulation; the same seed gives the same answers. */
+/** The only source of randomness in a simulation, so that a seed reproduces a run. */
 public final class Chance {
   private final SplittableRandom random;
 
@@ -15,7 +15,7 @@ public final class Chance {
     this.random = random;
   }
 
-  /** A source of its own, so that one part's questions do not change another part's answers. */
+  /** Returns an independent generator, so that one component's draws do not affect another's. */
   public Chance split() {
     return new Chance(random.split());
   }
@@ -41,9 +41,7 @@ public final class Chance {
     return random.nextLong();
   }
 
-  /**
-   * A delay: mostly short, now and then as long as {@code max} (the cube of an even distribution).
-   */
+  /** Returns a random delay up to {@code max}, usually short (a uniform value, cubed). */
   long delay(long max) {
     double even = random.nextDouble();
     return (long) (even * even * even * max);

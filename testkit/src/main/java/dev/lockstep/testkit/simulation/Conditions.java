@@ -1,20 +1,20 @@
 package dev.lockstep.testkit.simulation;
 
 /**
- * How rough it is in a simulated group. Times are the longest of random delays, in virtual
- * microseconds; chances lie between 0 and 1.
+ * The delays and fault rates of a simulated Raft group. Times are upper bounds of random delays, in
+ * virtual microseconds; probabilities are between 0 and 1.
  *
- * @param networkMicros until a message is handled by its receiver
- * @param diskMicros until appended entries are forced to the disk
- * @param applyMicros until the next batch is handed to the state machine
- * @param electionTimeoutMicros silence of the leader that others take for its death
- * @param messageLoss chance that a message, or its answer, is lost
- * @param busy chance that a proposal is refused though the queue is not full
- * @param synchronousRefusal chance that a refusal is reported inside the call of {@code propose}
- * @param proposalsMax proposals that may wait on a member
- * @param batchMax entries of a batch
- * @param replicatedMax entries sent in one message
- * @param snapshotEntries entries after which a member takes a snapshot; 0 for never
+ * @param networkMicros the delay until a message is handled by its receiver
+ * @param diskMicros the delay until appended entries are fsynced
+ * @param applyMicros the delay until the next batch reaches the state machine
+ * @param electionTimeoutMicros how long a leader may be silent before an election starts
+ * @param messageLoss the probability that a message or its response is lost
+ * @param busy the probability that a proposal is rejected although the queue is not full
+ * @param synchronousRefusal the probability that a rejection is reported inside {@code propose}
+ * @param proposalsMax the maximum number of pending proposals per member
+ * @param batchMax the maximum number of entries per applied batch
+ * @param replicatedMax the maximum number of entries per message
+ * @param snapshotEntries the number of entries between snapshots, or 0 for no snapshots
  */
 public record Conditions(
     long networkMicros,
@@ -29,12 +29,14 @@ public record Conditions(
     int replicatedMax,
     int snapshotEntries) {
 
-  /** Everything works, quickly. */
+  /** Returns conditions with short delays and no faults. */
   public static Conditions calm() {
     return new Conditions(2_000, 1_000, 1_000, 150_000, 0, 0, 0, 1_000, 64, 64, 0);
   }
 
-  /** Each seed another character: some lose messages, some have slow disks or tiny batches. */
+  /**
+   * Returns random conditions: some seeds lose messages, others have slow disks or tiny batches.
+   */
   public static Conditions drawn(Chance chance) {
     return new Conditions(
         chance.between(500, 40_000),
