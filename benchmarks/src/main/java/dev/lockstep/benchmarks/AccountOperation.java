@@ -13,9 +13,7 @@ final class AccountOperation implements Operation {
   private final int accounts;
   private final double updateShare;
 
-  /**
-   * @param updateShare how many of all operations are updates: from 0 to 1
-   */
+  /** Prepares the statements. {@code updateShare} is the fraction of updates, from 0 to 1. */
   AccountOperation(Connection connection, int accounts, double updateShare) throws SQLException {
     this.select =
         connection.prepareStatement("SELECT balance, note FROM bench_account WHERE id = ?");

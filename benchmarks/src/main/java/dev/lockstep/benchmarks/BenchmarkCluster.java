@@ -39,9 +39,7 @@ final class BenchmarkCluster implements AutoCloseable {
     this(base, firstPort, jvmOptions, List.of());
   }
 
-  /**
-   * @param arguments more of the command that starts a node
-   */
+  /** Creates a cluster whose nodes get additional command line {@code arguments}. */
   BenchmarkCluster(Path base, int firstPort, List<String> jvmOptions, List<String> arguments) {
     this.arguments = List.copyOf(arguments);
     this.base = base;
@@ -55,7 +53,7 @@ final class BenchmarkCluster implements AutoCloseable {
         .collect(Collectors.joining(",", "jdbc:lockstep://", "/" + DATABASE));
   }
 
-  /** What the nodes and this process, with its clients, use of the processor. */
+  /** Returns a clock for the CPU time of the nodes and of this process. */
   CpuClock cpu() {
     return CpuClock.ofThisAnd(processes());
   }
@@ -95,7 +93,7 @@ final class BenchmarkCluster implements AutoCloseable {
     return nodes.get(node).process().pid();
   }
 
-  /** Ends a node's process at once, without its doing. */
+  /** Kills a node's process and waits for it to exit. */
   synchronized void kill(int node) throws InterruptedException {
     nodes.get(node).kill();
   }
@@ -155,7 +153,7 @@ final class BenchmarkCluster implements AutoCloseable {
     }
   }
 
-  /** Called by the main thread and by the shutdown hook. */
+  /** Stops all nodes. Called by both the main thread and the shutdown hook. */
   @Override
   public synchronized void close() {
     processes().forEach(Process::destroy);

@@ -19,7 +19,7 @@ final class BenchmarkTables {
 
   private BenchmarkTables() {}
 
-  /** Makes the tables anew and fills the account table. */
+  /** Recreates the tables and fills the account table. */
   static void create(Connection connection, int rows) throws SQLException {
     drop(connection);
     try (Statement statement = connection.createStatement()) {
@@ -47,7 +47,7 @@ final class BenchmarkTables {
     }
   }
 
-  /** Transfers neither make nor lose money: whether all balances together are what they were. */
+  /** Returns whether the sum of all balances is unchanged, as it must be after transfers. */
   static boolean moneyIsAllThere(Connection connection, int rows) throws SQLException {
     return count(connection, "SELECT sum(balance) FROM bench_account")
         == (long) rows * START_BALANCE;

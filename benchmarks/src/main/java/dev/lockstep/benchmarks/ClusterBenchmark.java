@@ -18,9 +18,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Measures a cluster of three processes on this machine with all workloads, and sets the figures in
- * relation to the disk's own: what the machine can do differs from machine to machine, and on a
- * shared one from minute to minute.
+ * Runs the workloads on a local cluster of three processes. Also reports the results relative to
+ * the disk's fsync rate, which varies between machines and, on a shared machine, over time.
  */
 @Command(
     name = "benchmarks/run-cluster.sh",
@@ -104,7 +103,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
   @Option(names = "--json", paramLabel = "FILE", description = "Write the figures to this file.")
   private Path json;
 
-  @SuppressWarnings("unused") // picocli looks at it.
+  @SuppressWarnings("unused") // Read by picocli.
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
@@ -158,7 +157,7 @@ public final class ClusterBenchmark implements Callable<Integer> {
     return LocalDateTime.now().format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT));
   }
 
-  /** A Markdown table, so that it can be put into documents as it is. */
+  /** Returns the header of the results table, in Markdown for pasting into documents. */
   private static String header() {
     return """
     | workload | clients | ops/s | ÷ fdatasync/s | p50 µs | ÷ fdatasync p50 | CPU µs | p99 µs | p99.9 µs \

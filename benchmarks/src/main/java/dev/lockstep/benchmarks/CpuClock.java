@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What processes have used of the processor so far. On a shared machine it tells more than the
- * throughput does, which depends on what others leave.
+ * Measures the CPU time of a set of processes. On a shared machine, CPU time depends less on other
+ * load than throughput does.
  */
 final class CpuClock {
   private final List<ProcessHandle> processes;
@@ -15,16 +15,14 @@ final class CpuClock {
     this.processes = List.copyOf(processes);
   }
 
-  /** This process, with its clients, and others. */
+  /** Returns a clock for this process, which runs the clients, and the given processes. */
   static CpuClock ofThisAnd(List<Process> others) {
     return new CpuClock(
         Stream.concat(Stream.of(ProcessHandle.current()), others.stream().map(Process::toHandle))
             .toList());
   }
 
-  /**
-   * Microseconds of all of them together; of a process that has ended nothing is known any more.
-   */
+  /** Returns the total CPU time in microseconds. Processes that have exited count as zero. */
   long micros() {
     return processes.stream()
         .map(process -> process.info().totalCpuDuration().orElse(Duration.ZERO))

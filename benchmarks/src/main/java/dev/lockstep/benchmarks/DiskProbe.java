@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
-/** How fast a directory's disk is: every figure with fsync on must be read beside it. */
+/** Measures a disk's fsync latency, the baseline for every benchmark of durable writes. */
 final class DiskProbe {
   private static final int BLOCK_BYTES = 4_096;
   private static final long HIGHEST_NANOS = TimeUnit.SECONDS.toNanos(60);

@@ -6,16 +6,16 @@ import java.nio.file.Path;
 import org.HdrHistogram.Histogram;
 
 /**
- * How fast a disk makes 4 KiB durable: the measure for everything that waits for it.
+ * A disk's speed for 4 KiB writes that are each followed by fdatasync.
  *
- * @param perSecond writes of 4 KiB, each followed by fdatasync, one after the other
- * @param p50Micros half of them took no longer than so many microseconds
+ * @param perSecond the number of sequential writes per second
+ * @param p50Micros the median latency
  */
 record DiskRate(double perSecond, long p50Micros) {
   private static final int SECONDS = 2;
 
   /**
-   * Measures for two seconds; leaves nothing behind.
+   * Measures for two seconds, using a temporary file in the directory.
    *
    * @throws IOException if the directory cannot be written to
    */

@@ -8,9 +8,7 @@ import java.sql.PreparedStatement;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Makes a connection seem far away: each execution, commit and rollback takes a round trip longer.
- */
+/** Simulates network latency by delaying each execution, commit and rollback of a connection. */
 final class Distance {
   private Distance() {}
 

@@ -18,10 +18,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Compares the driver, with a node behind it, with SQLite's own driver over the same file. Both
- * take turns, round by round, so that the ratios hold on a machine whose speed changes from minute
- * to minute. One client; processor time and memory are its thread's: of SQLite alone the whole
- * work, of Lockstep the driver's part.
+ * Compares Lockstep's driver and node with sqlite-jdbc on the same file. The two alternate in
+ * rounds, so that the ratios stay valid when the machine's speed varies. CPU time and allocation
+ * are measured on the single client thread: they cover all of SQLite's work, but only the driver's
+ * part of Lockstep's.
  */
 @Command(
     name = "benchmarks/run-driver.sh",
@@ -55,19 +55,19 @@ public final class DriverBenchmark implements Callable<Integer> {
       description = "Client port of the first node. Default: ${DEFAULT-VALUE}.")
   private int port;
 
-  @SuppressWarnings("unused") // picocli looks at it.
+  @SuppressWarnings("unused") // Read by picocli.
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
       description = "Print this and end.")
   private boolean help;
 
-  /** One run of a workload; gives the rows that it has read or written. */
+  /** One run of a workload, which returns the number of rows read or written. */
   private interface Work {
     long run(Connection connection) throws SQLException;
   }
 
-  /** What one of the two has shown. */
+  /** The measurements for one of the two drivers. */
   private static final class Side {
     private final Connection connection;
     private final List<Double> perSecond = new ArrayList<>();

@@ -22,8 +22,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Time for a row through the driver and a node, or through SQLite's own driver in that node's file;
- * with {@code -prof gc} the memory that it takes. Three nodes run beside it, as processes.
+ * Measures the time per row through Lockstep's driver, and through sqlite-jdbc on a node's file.
+ * With {@code -prof gc}, also measures allocation. Starts three node processes.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)

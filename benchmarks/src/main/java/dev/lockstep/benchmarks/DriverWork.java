@@ -13,7 +13,7 @@ import java.util.Properties;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
-/** What the driver is compared with SQLite's own by; the same calls for both. */
+/** The JDBC workloads for comparing Lockstep's driver with sqlite-jdbc. */
 final class DriverWork {
   static final int ROWS = 200_000;
   static final int INSERTS = 100_000;
@@ -35,9 +35,7 @@ final class DriverWork {
     return check(sum, READS);
   }
 
-  /**
-   * @param query of {@link #BY_KEY}
-   */
+  /** Reads a random row with a statement prepared from {@link #BY_KEY}. */
   static long readOneByKey(PreparedStatement query) throws SQLException {
     query.setInt(1, ThreadLocalRandom.current().nextInt(ROWS));
     try (ResultSet rows = query.executeQuery()) {
@@ -54,7 +52,7 @@ final class DriverWork {
     }
   }
 
-  /** Reads all columns of all rows; gives their number. */
+  /** Reads all columns of all rows and returns the row count. */
   private static long read(ResultSet rows) throws SQLException {
     long count = 0;
     while (rows.next()) {
@@ -77,7 +75,7 @@ final class DriverWork {
         insert.setString(3, BenchmarkTables.NOTE);
         insert.addBatch();
         if ((id + 1) % BATCH_ROWS == 0) {
-          // A batch is one transaction on both sides.
+          // Make each batch one transaction in both drivers.
           connection.setAutoCommit(!alone);
           insert.executeBatch();
           connection.setAutoCommit(true);
@@ -94,7 +92,7 @@ final class DriverWork {
     return rows;
   }
 
-  /** SQLite's own driver, as careful with the disk as a node. */
+  /** Opens a file with sqlite-jdbc, configured for the same durability as a node. */
   static Connection sqlite(Path file) throws SQLException {
     Properties properties = new Properties();
     properties.setProperty("journal_mode", "WAL");
@@ -103,7 +101,7 @@ final class DriverWork {
     return DriverManager.getConnection("jdbc:sqlite:" + file, properties);
   }
 
-  /** The file with the state, in the directory of a node's database. */
+  /** Finds the SQLite file in a node's database directory. */
   static Path stateFile(Path directory) throws IOException {
     try (Stream<Path> files = Files.walk(directory.resolve("state"))) {
       return files
@@ -113,7 +111,7 @@ final class DriverWork {
     }
   }
 
-  /** Waits until a query gives the number. */
+  /** Polls a query until it returns the wanted number. */
   static void await(Connection reader, String sql, long wanted)
       throws SQLException, InterruptedException {
     while (true) {

@@ -21,9 +21,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * The bare port: commands that a state machine without a state applies. Three members in three
- * processes, the log forced to disk; the commands are proposed in the leader's process. Shows what
- * consensus alone allows, and beside it what the disk does.
+ * Measures the replicated log alone, with a no-op state machine, next to the disk's fsync rate.
+ * Three members run in three processes and fsync their logs. Commands are proposed in the leader's
+ * process.
  */
 @Command(name = "engine", mixinStandardHelpOptions = true, description = "Measures the bare log.")
 public final class EngineBenchmark implements Callable<Integer> {
@@ -143,13 +143,13 @@ public final class EngineBenchmark implements Callable<Integer> {
     JRaftLog log = JRaftLog.open(options, new StatelessMachine());
     LogLoad load = new LogLoad(log, bytes);
     load.awaitLeadership();
-    // One round that does not count: the JIT.
+    // Warm up the JIT with an unreported round.
     load.run(inFlight.get(inFlight.size() - 1), seconds);
     for (int count : inFlight) {
       System.out.println("result " + load.run(count, seconds));
     }
     System.out.println("done");
-    // Until the parent ends it.
+    // Block until the parent kills this process.
     new CountDownLatch(1).await();
   }
 

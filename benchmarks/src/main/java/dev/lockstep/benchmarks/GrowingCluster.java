@@ -37,7 +37,7 @@ final class GrowingCluster implements AutoCloseable {
     this.jvmOptions = List.copyOf(jvmOptions);
   }
 
-  /** Of all nodes that may be there. */
+  /** Returns a JDBC URL that lists all three nodes, whether or not they have joined. */
   String url() {
     return "jdbc:lockstep://%s:%d,%s:%d,%s:%d/%s"
         .formatted(HOST, firstPort + 1, HOST, firstPort + 2, HOST, firstPort + 3, DATABASE);
@@ -51,7 +51,7 @@ final class GrowingCluster implements AutoCloseable {
     return String.valueOf(firstPort + HTTP_PORT_OFFSET + node);
   }
 
-  /** Makes the first node of a database file, without starting it. */
+  /** Creates the first node from a SQLite file, without starting it. */
   void create(Path file) throws Exception {
     NodeConfig.Member self = NodeConfig.Member.parse("n1=" + address(1));
     NewCluster.create(
@@ -81,7 +81,7 @@ final class GrowingCluster implements AutoCloseable {
             httpPort(node)));
   }
 
-  /** Takes a node that is gone out of the cluster. */
+  /** Removes a dead node from the cluster. */
   void remove(int node) throws IOException, InterruptedException {
     Process process = run("member", "remove", HOST + ":" + (firstPort + 1), "n" + node);
     if (process.waitFor() != 0) {
@@ -89,7 +89,7 @@ final class GrowingCluster implements AutoCloseable {
     }
   }
 
-  /** Waits until one of three nodes may be killed, and writes go on. */
+  /** Waits until the cluster can tolerate the loss of one node. */
   void awaitSpareNode() throws IOException, InterruptedException {
     String status;
     do {
@@ -132,7 +132,7 @@ final class GrowingCluster implements AutoCloseable {
     }
   }
 
-  /** Waits until a node answers a read of what the cluster has now, and says how long it took. */
+  /** Waits until a node can serve up-to-date reads, and returns the seconds waited. */
   double awaitAnswer(int node) throws InterruptedException {
     long begin = System.nanoTime();
     while (!answers(node)) {
@@ -145,7 +145,7 @@ final class GrowingCluster implements AutoCloseable {
     return (System.nanoTime() - begin) / 1e9;
   }
 
-  /** Whether it does so itself: the driver would go to any node that answers sooner. */
+  /** Checks this node's readiness over HTTP, since the driver could connect to a different node. */
   private boolean answers(int node) {
     try {
       HttpURLConnection asked =
@@ -161,7 +161,7 @@ final class GrowingCluster implements AutoCloseable {
     }
   }
 
-  /** The most memory that a node's process has had, in MiB; 0 where the system does not tell. */
+  /** Returns the peak resident memory of a node's process in MiB, or 0 if unavailable. */
   long memoryMib(int node) {
     Path status = Path.of("/proc", String.valueOf(processes.get(node).pid()), "status");
     try {

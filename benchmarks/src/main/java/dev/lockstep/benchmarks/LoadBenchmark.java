@@ -85,7 +85,7 @@ public final class LoadBenchmark implements Callable<Integer> {
   @Option(names = "--json", paramLabel = "FILE", description = "Write the figures to this file.")
   private Path json;
 
-  @SuppressWarnings("unused") // picocli looks at it.
+  @SuppressWarnings("unused") // Read by picocli.
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,

@@ -1,6 +1,6 @@
 package dev.lockstep.benchmarks;
 
-/** Tells the threads of a run where it is. Safe for use by several threads. */
+/** The phase of a run (warm-up, measurement or end), shared by its threads. Thread-safe. */
 final class LoadPhase {
   private volatile boolean measuring;
   private volatile boolean ended;

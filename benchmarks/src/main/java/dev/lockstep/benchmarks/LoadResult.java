@@ -6,16 +6,16 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
- * What a run measured.
+ * The results of a benchmark run.
  *
- * @param seconds how long was measured, the warm-up not included
- * @param operations how many succeeded in that time
- * @param rowsEach rows that one operation reads or writes
- * @param micros latencies of the operations in microseconds, their repetitions after 40001 included
- * @param cpuMicros processor time of the measured processes while it was measured
- * @param errors operations that failed
- * @param rolledBack how many times an operation was run again because of SQLSTATE class 40
- * @param firstError the first failure's message, or the empty text
+ * @param seconds the measured duration, excluding warm-up
+ * @param operations the number of successful operations in that time
+ * @param rowsEach the number of rows that one operation reads or writes
+ * @param micros the latencies in microseconds, including retries after 40001
+ * @param cpuMicros the CPU time that the processes used during the measurement
+ * @param errors the number of failed operations
+ * @param rolledBack the number of retries after SQLSTATE class 40
+ * @param firstError the first failure's message, or an empty string
  */
 record LoadResult(
     Workload workload,

@@ -9,10 +9,9 @@ import java.util.concurrent.locks.Lock;
 import org.HdrHistogram.Histogram;
 
 /**
- * Runs one workload with a number of threads, each with a connection of its own. The threads send
- * an operation when they have the answer to the one before (a closed loop): the latencies of a
- * database that pauses are those of as many operations as there are threads, not of all that would
- * have come in the meantime.
+ * Runs one workload on several threads, each with its own connection. The load is closed-loop: a
+ * thread sends its next operation only after the previous response. A database pause therefore
+ * affects only one latency sample per thread (coordinated omission).
  */
 final class LoadRun {
   private final ConnectionSource connections;
@@ -50,7 +49,7 @@ final class LoadRun {
   }
 
   /**
-   * Makes the tables, warms up, measures.
+   * Creates the tables, warms up, measures, and drops the tables.
    *
    * @throws SQLException if the tables cannot be made
    * @throws IllegalStateException if the content of the tables is wrong afterwards
@@ -130,7 +129,7 @@ final class LoadRun {
         firstError);
   }
 
-  /** A fast database that loses writes is not fast. */
+  /** Verifies that the database has not lost any acknowledged writes. */
   private void check(List<LoadThread> workers) throws SQLException {
     boolean failed = workers.stream().anyMatch(worker -> worker.errors() > 0);
     long succeeded = workers.stream().mapToLong(LoadThread::succeeded).sum();

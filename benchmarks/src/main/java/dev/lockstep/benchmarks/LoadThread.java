@@ -5,9 +5,9 @@ import java.sql.SQLException;
 import java.util.SplittableRandom;
 import org.HdrHistogram.Histogram;
 
-/** One client: a connection and what it does. Its figures are read after its end. */
+/** A client thread with its own connection. Read its statistics only after it has ended. */
 final class LoadThread extends Thread {
-  /** A client whose operations all fail gives up after so many. */
+  /** The client stops after this many consecutive failures. */
   private static final int FAILURES_IN_A_ROW_MAX = 100;
 
   private final LoadRun.ConnectionSource connections;
@@ -75,7 +75,7 @@ final class LoadThread extends Thread {
     }
   }
 
-  /** Until the end, or until the connection is lost. */
+  /** Repeats the operation until the run ends or the connection is lost. */
   private void repeat(Operation operation, Connection connection) throws SQLException {
     while (!phase.hasEnded() && failuresInARow < FAILURES_IN_A_ROW_MAX) {
       try {
@@ -105,7 +105,7 @@ final class LoadThread extends Thread {
     }
   }
 
-  /** False if the database has rolled the operation back and wants it to be run again. */
+  /** Runs the operation once. Returns false if it was rolled back and should be retried. */
   private boolean attempt(Operation operation) throws SQLException {
     try {
       operation.run(random);

@@ -23,14 +23,14 @@ final class LogLoad {
     this.command = new byte[bytes];
   }
 
-  /** Waits until this member leads; for ever, where another one does. */
+  /** Waits until this member is the leader. Never returns if another member stays the leader. */
   void awaitLeadership() {
     while (!log.status().leads()) {
       LockSupport.parkNanos(POLL_NANOS);
     }
   }
 
-  /** Runs for some seconds, and gives a line with the figures. */
+  /** Runs the load for the given time and returns a line of results. */
   String run(int inFlight, int seconds) throws InterruptedException {
     Round round = new Round(new Semaphore(inFlight));
     long start = System.nanoTime();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Looks at the nodes' memory and files several times a second, on a thread of its own. */
+/** Samples the nodes' memory use and file sizes several times a second, on its own thread. */
 final class NodeWatch implements AutoCloseable {
   private static final long INTERVAL_MILLIS = 100;
 
@@ -17,7 +17,7 @@ final class NodeWatch implements AutoCloseable {
   private final Thread thread = new Thread(this::run, "node-watch");
   private final TreeSet<String> snapshots = new TreeSet<>();
 
-  /** Snapshots that were there at the beginning. */
+  /** The number of snapshots that existed when sampling began. */
   private final int before;
 
   private volatile boolean closed;
@@ -69,7 +69,7 @@ final class NodeWatch implements AutoCloseable {
     }
   }
 
-  /** Bytes of a process in memory, 0 if it has ended. */
+  /** Returns the resident memory of a process in bytes, or 0 if it has exited. */
   private static long resident(long pid) {
     try {
       for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
@@ -83,7 +83,7 @@ final class NodeWatch implements AutoCloseable {
     }
   }
 
-  /** Bytes of all files below a directory whose names end so. */
+  /** Returns the total size of the files under a directory whose names end with the suffix. */
   static long bytes(Path directory, String suffix) {
     long sum = 0;
     try (Stream<Path> walk = Files.walk(directory)) {
@@ -91,7 +91,7 @@ final class NodeWatch implements AutoCloseable {
         sum += size(file);
       }
     } catch (IOException | UncheckedIOException e) {
-      // A file went while it was looked at; the next look counts.
+      // A file was deleted during the walk. Skip this sample.
       return 0;
     }
     return sum;
@@ -111,7 +111,7 @@ final class NodeWatch implements AutoCloseable {
     thread.join();
   }
 
-  /** After {@link #close}. */
+  /** Returns a summary of the samples. Call after {@link #close}. */
   String result() {
     return ("%d snapshots finished, one in progress %d %% of the time; at most: memory %d MiB,"
             + " WAL %d MiB, log %d MiB")

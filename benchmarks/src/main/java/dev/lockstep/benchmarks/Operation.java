@@ -3,7 +3,7 @@ package dev.lockstep.benchmarks;
 import java.sql.SQLException;
 import java.util.SplittableRandom;
 
-/** What one thread repeats on its connection; its latency is what is measured. */
+/** The unit of work that a client thread repeats, and whose latency is measured. */
 interface Operation extends AutoCloseable {
   void run(SplittableRandom random) throws SQLException;
 

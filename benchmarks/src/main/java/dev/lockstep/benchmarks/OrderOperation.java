@@ -30,7 +30,7 @@ final class OrderOperation implements Operation {
 
   @Override
   public void run(SplittableRandom random) throws SQLException {
-    // In the order of their keys, so that databases with row locks have no deadlocks.
+    // Update the accounts in key order, to avoid deadlocks in databases with row locks.
     int[] charged = random.ints(LINES, 0, accounts).sorted().toArray();
     try {
       long id = insertOrder();

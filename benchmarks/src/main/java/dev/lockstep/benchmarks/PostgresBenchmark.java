@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Runs the same workloads on three nodes and on PostgreSQL, by turns, and prints the ratios. */
+/** Runs the same workloads alternately on three nodes and on PostgreSQL, and prints the ratios. */
 @Command(
     name = "benchmarks/run-postgres.sh",
     sortOptions = false,
@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 public final class PostgresBenchmark implements Callable<Integer> {
   private static final int ROWS = 1_000;
 
-  /** How long the clients of a cell run before they are measured. */
+  /** The warm-up time before each measurement. */
   private static final int SETTLE_SECONDS = 4;
 
   /** The last three columns have Lockstep's figure, and then PostgreSQL's. */
@@ -67,7 +67,7 @@ public final class PostgresBenchmark implements Callable<Integer> {
   @Option(names = "--data", hidden = true, required = true)
   private Path data;
 
-  @SuppressWarnings("unused") // picocli looks at it.
+  @SuppressWarnings("unused") // Read by picocli.
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
@@ -108,7 +108,7 @@ public final class PostgresBenchmark implements Callable<Integer> {
       }
       for (Workload workload : workloads) {
         System.out.println("Warming up: " + workload.label());
-        // With few clients: many would leave the compilers of the JVMs no processor.
+        // Warm up with few clients, to leave CPU time for the JIT compilers.
         run(new Cell(workload, 4, 0), scale, cluster.url(), warmUpSeconds);
       }
       System.out.printf(
@@ -154,7 +154,7 @@ public final class PostgresBenchmark implements Callable<Integer> {
     void run(Connection connection) throws SQLException;
   }
 
-  /** Does work that is not measured on all databases at the same time. */
+  /** Runs unmeasured setup or cleanup on all databases in parallel. */
   private static void onAll(List<String> urls, TableWork work) {
     urls.parallelStream()
         .forEach(

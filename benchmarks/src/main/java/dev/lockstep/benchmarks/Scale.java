@@ -18,7 +18,7 @@ record Scale(int rows, int records, int warehouses, int items, int customers) {
     }
   }
 
-  /** With as many items and customers as TPC-C specifies. */
+  /** Returns a scale with the numbers of items and customers that TPC-C specifies. */
   static Scale of(int rows, int warehouses) {
     return new Scale(rows, 50_000, warehouses, 100_000, 3_000);
   }

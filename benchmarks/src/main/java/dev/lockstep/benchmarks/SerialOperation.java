@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.Lock;
 
-/** An operation that runs while its thread holds a lock, as if the database gave one to it. */
+/** Runs an operation under a shared lock, to model a database with one global lock. */
 final class SerialOperation implements Operation {
   private final Operation operation;
   private final Lock lock;

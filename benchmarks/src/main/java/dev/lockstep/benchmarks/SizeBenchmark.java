@@ -17,9 +17,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * What grows with a database: the time to import it, to take a node in, to start one again and to
- * replace one, with the longest pause of a client that writes all the while. All nodes share one
- * machine and its disk.
+ * Measures the times that grow with database size: importing, and adding, restarting or replacing a
+ * node. Also reports the longest pause of a concurrent writer. All nodes share one machine and
+ * disk.
  */
 @Command(
     name = "benchmarks/run-sizes.sh",
@@ -119,7 +119,7 @@ public final class SizeBenchmark implements Callable<Integer> {
       row.add(cluster.memoryMib(1) + " MiB, " + memory + " MiB");
       writer.end();
     }
-    // After a failure the nodes' log says why; the next run removes everything.
+    // Delete only on success, to keep the logs of a failed run until the next run.
     GrowingCluster.delete(directory);
     return "| " + String.join(" | ", row.stream().map(String::valueOf).toList()) + " |";
   }
@@ -150,7 +150,7 @@ public final class SizeBenchmark implements Callable<Integer> {
     }
   }
 
-  /** Writes one small row after another, and knows how long the slowest took. */
+  /** Inserts small rows continuously and records the longest pause between two inserts. */
   private static final class Writer extends Thread {
     private final String url;
     private final AtomicLong longestNanos = new AtomicLong();

@@ -25,9 +25,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * How long writers wait while snapshots of a large database are taken, and while one is sent to a
- * node that was away. Three nodes on one machine share its disk, so that all three copies of the
- * database are written there.
+ * Measures write pauses while snapshots of a large database are taken, and while one is sent to a
+ * lagging node. All three nodes share one machine and disk.
  */
 @Command(
     name = "benchmarks/run-snapshots.sh",
@@ -180,9 +179,8 @@ public final class SnapshotBenchmark implements Callable<Integer> {
         disk.perSecond());
   }
 
-  /** Random rows are updated, by as many clients as there are threads. */
-  private Histogram load(BenchmarkCluster cluster, int limit, BooleanSupplier done)
-      throws Exception {
+  /** Updates random rows from several clients and returns the latencies. */
+  private Histogram load(BenchmarkCluster cluster, int limit, BooleanSupplier done) throws Exception {
     Histogram micros = new ConcurrentHistogram(TimeUnit.MINUTES.toMicros(PATIENCE_MINUTES), 3);
     AtomicReference<Exception> failure = new AtomicReference<>();
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(limit);
@@ -226,12 +224,15 @@ public final class SnapshotBenchmark implements Callable<Integer> {
     }
   }
 
-  /** The last node is away until the others have dropped the log that it needs. */
+  /**
+   * Measures a snapshot installation by keeping a node down until the others compact their logs.
+   */
   private void installation(BenchmarkCluster cluster) throws Exception {
     int away = BenchmarkCluster.NODES - 1;
     cluster.kill(away);
     int limit = (int) TimeUnit.MINUTES.toSeconds(PATIENCE_MINUTES);
-    // The first may have been begun before, and the log is kept back to the last but one.
+    // Wait for three snapshots: the first may have begun before the kill, and the log is kept back
+    // to the second-newest snapshot.
     List<SnapshotCount> others = new ArrayList<>();
     for (int node = 0; node < away; node++) {
       others.add(new SnapshotCount(cluster.directory(node)));
@@ -244,7 +245,7 @@ public final class SnapshotBenchmark implements Callable<Integer> {
     measure("after the installation", cluster, seconds / 2, () -> false);
   }
 
-  /** Grows with each snapshot that is installed. */
+  /** Returns the generation of a node's state, which increases with each installed snapshot. */
   private static long generation(Path state) {
     try (Stream<Path> entries = Files.list(state)) {
       return entries
@@ -254,7 +255,7 @@ public final class SnapshotBenchmark implements Callable<Integer> {
           .max()
           .orElse(0);
     } catch (IOException e) {
-      // Looked at while one was replaced.
+      // The directory was listed while a generation was being replaced.
       return 0;
     }
   }
@@ -278,7 +279,7 @@ public final class SnapshotBenchmark implements Callable<Integer> {
             .filter(name -> name.startsWith("snapshot_"))
             .forEach(seen::add);
       } catch (IOException e) {
-        // Looked at while one was replaced; the next look counts it.
+        // A snapshot was being replaced. The next call will count it.
         return seen.size() - known.size();
       }
       return seen.size() - known.size();

@@ -6,7 +6,7 @@ import dev.lockstep.server.log.StateMachine;
 import java.nio.file.Path;
 import java.util.Iterator;
 
-/** A state machine that only says that it has applied an entry. */
+/** A no-op state machine that only acknowledges the entries it receives. */
 final class StatelessMachine implements StateMachine {
   @Override
   public void apply(Iterator<CommittedEntry> batch) {
@@ -27,7 +27,7 @@ final class StatelessMachine implements StateMachine {
 
       @Override
       public void close() {
-        // Nothing was taken.
+        // There is nothing to release.
       }
     };
   }
@@ -39,7 +39,7 @@ final class StatelessMachine implements StateMachine {
 
   @Override
   public void leadershipGained(long term) {
-    // The load looks at the status.
+    // LogLoad polls the log's status instead.
   }
 
   @Override
@@ -49,7 +49,7 @@ final class StatelessMachine implements StateMachine {
 
   @Override
   public void leaderChanged(String leader, long term) {
-    // Of no interest.
+    // Only this member's own leadership matters.
   }
 
   @Override

@@ -91,7 +91,9 @@ final class TpccConsistency {
   }
 
   /**
-   * @throws IllegalStateException naming all conditions that do not hold
+   * Checks all consistency conditions.
+   *
+   * @throws IllegalStateException naming the conditions that do not hold
    */
   static void check(Connection connection) throws SQLException {
     List<String> violations = new ArrayList<>();

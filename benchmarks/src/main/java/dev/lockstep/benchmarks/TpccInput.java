@@ -5,7 +5,7 @@ import static dev.lockstep.benchmarks.RandomValues.between;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Draws what a terminal of TPC-C enters (clauses 2.1.6 and 4.3.2.3 of the specification). */
+/** Generates random TPC-C terminal input (clauses 2.1.6 and 4.3.2.3 of the specification). */
 record TpccInput(Scale scale, SplittableRandom random) {
   static final int DISTRICTS = 10;
   static final int LAST_NAMES = 1_000;

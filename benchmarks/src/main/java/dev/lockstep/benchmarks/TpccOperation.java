@@ -104,7 +104,7 @@ final class TpccOperation implements Operation {
     return true;
   }
 
-  /** In the order of the items, so that databases with row locks rarely have a deadlock. */
+  /** Generates order lines sorted by item, so that databases with row locks rarely deadlock. */
   private List<Line> drawLines(TpccInput input) {
     SplittableRandom random = input.random();
     int[] items = IntStream.generate(input::item).limit(between(random, 5, 15)).sorted().toArray();
@@ -192,7 +192,7 @@ final class TpccOperation implements Operation {
     return warehouseRow.text(0) + "    " + districtRow.text(0);
   }
 
-  /** Books a payment for a customer. One with bad credit gets a note of it. */
+  /** Books a customer's payment, and notes it in {@code c_data} if the customer has bad credit. */
   private void charge(int payerWarehouse, int payerDistrict, long payer, int district, int amount)
       throws SQLException {
     terminal.updateOne(
@@ -227,7 +227,7 @@ final class TpccOperation implements Operation {
     }
   }
 
-  /** By number, or in 60 % of the cases the middle one of those who have a last name. */
+  /** Picks a customer by id or, in 60 % of cases, the middle customer with a random last name. */
   private long chooseCustomer(TpccInput input, int ofWarehouse, int district) throws SQLException {
     if (!percent(input.random(), 60)) {
       return input.customer();

@@ -20,9 +20,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Compares transactions in both modes with transactions that hold one lock until their commit is
- * applied, and with SQLite alone. All subjects take turns, round by round, so that the ratios hold
- * on a machine whose speed changes from minute to minute.
+ * Compares queued and optimistic transactions with a global lock held until the commit is applied,
+ * and with plain SQLite. The variants alternate in rounds, so that the ratios stay valid when the
+ * machine's speed varies.
  */
 @Command(
     name = "benchmarks/run-transactions.sh",
@@ -76,7 +76,7 @@ public final class TransactionBenchmark implements Callable<Integer> {
       description = "Client port of the first node. Default: ${DEFAULT-VALUE}.")
   private int port;
 
-  @SuppressWarnings("unused") // picocli looks at it.
+  @SuppressWarnings("unused") // Read by picocli.
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
@@ -86,7 +86,7 @@ public final class TransactionBenchmark implements Callable<Integer> {
   private BenchmarkCluster cluster;
   private Path base;
 
-  /** What is measured, and all that was. */
+  /** One variant under test, with its accumulated measurements. */
   private final class Subject {
     private final String label;
     private final LoadRun.ConnectionSource connections;
@@ -246,7 +246,7 @@ public final class TransactionBenchmark implements Callable<Integer> {
     return () -> DriverManager.getConnection(cluster.url(), properties);
   }
 
-  /** With the same durability, and waiting for each other as best SQLite can. */
+  /** Connects to plain SQLite with the same durability, and with writers waiting for its lock. */
   private LoadRun.ConnectionSource sqlite() {
     Properties properties = new Properties();
     properties.setProperty("journal_mode", "WAL");
@@ -256,7 +256,7 @@ public final class TransactionBenchmark implements Callable<Integer> {
     return () -> DriverManager.getConnection("jdbc:sqlite:" + base.resolve("alone.db"), properties);
   }
 
-  /** A transaction that has written, and now does nothing. */
+  /** Begins a transaction that writes one row and then stays idle. */
   private Connection beginIdle() throws SQLException {
     Connection connection = mode("queued").open();
     try (Statement statement = connection.createStatement()) {

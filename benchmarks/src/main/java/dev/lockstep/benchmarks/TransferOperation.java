@@ -34,7 +34,7 @@ final class TransferOperation implements Operation {
     int amount = 1 + random.nextInt(AMOUNT_MAX);
     try {
       requireBalance(from);
-      // The account with the lower key first, so that databases with row locks have no deadlocks.
+      // Update the lower key first, to avoid deadlocks in databases with row locks.
       add(Math.min(from, to), from < to ? -amount : amount);
       add(Math.max(from, to), from < to ? amount : -amount);
       connection.commit();

@@ -5,9 +5,9 @@ import java.sql.SQLException;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What the threads do over and over. */
+/** The operations that benchmark clients can repeat. */
 enum Workload {
-  /** One row into a table of three columns, about 120 bytes; autocommit. */
+  /** Inserts one row of three columns, about 120 bytes, in autocommit mode. */
   INSERT(1) {
     @Override
     Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
@@ -15,7 +15,7 @@ enum Workload {
       return new InsertOperation(connection, nextId, 1);
     }
   },
-  /** One row of the account table, chosen at random; autocommit. */
+  /** Updates a random account in autocommit mode. */
   UPDATE(1) {
     @Override
     Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
@@ -23,7 +23,7 @@ enum Workload {
       return new AccountOperation(connection, scale.rows(), 1.0);
     }
   },
-  /** A JDBC batch of 100 such inserts; autocommit. */
+  /** Inserts a JDBC batch of 100 rows in autocommit mode. */
   BATCH100(100) {
     @Override
     Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
@@ -31,7 +31,7 @@ enum Workload {
       return new InsertOperation(connection, nextId, 100);
     }
   },
-  /** One account by its key, chosen at random; autocommit. */
+  /** Reads a random account by key in autocommit mode. */
   READ(1) {
     @Override
     Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
@@ -39,7 +39,7 @@ enum Workload {
       return new AccountOperation(connection, scale.rows(), 0.0);
     }
   },
-  /** 95 of 100 as READ, 5 of 100 as UPDATE. */
+  /** 95 % {@link #READ} and 5 % {@link #UPDATE}. */
   MIXED(1) {
     @Override
     Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
@@ -69,7 +69,7 @@ enum Workload {
       BenchmarkTables.createOrders(connection);
     }
   },
-  /** All rows of the account table. */
+  /** Reads all rows of the account table. */
   SCAN(0) {
     @Override
     Operation prepare(Connection connection, Scale scale, AtomicInteger nextId)
@@ -149,7 +149,7 @@ enum Workload {
     return rowsEach == 0 ? tableRows : rowsEach;
   }
 
-  /** As the command line and the JSON file name it. */
+  /** Returns the name used on the command line and in the JSON file. */
   String label() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -1,2 +1,2 @@
-/** Measurements of the store and of its parts. */
+/** Benchmarks of Lockstep and its components. */
 package dev.lockstep.benchmarks;

@@ -18,6 +18,7 @@ import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -32,11 +33,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where an embedded node lives: its directory, and in there its data, {@code node}, and {@code
- * embedded.properties} with the name of its cluster and its ports. These are chosen once, because
- * the log knows its member by the port. Its cluster has a name of its own, so that two never take
- * each other for one. {@code embedded.secret}, which only the directory's owner can read, is asked
- * for at both ports, unless the properties say that everybody on the machine may use the node.
+ * The directory of an embedded node. It contains:
+ *
+ * <ul>
+ *   <li>{@code node}, the node's data.
+ *   <li>{@code embedded.properties}, with the ports and cluster name. The ports are chosen once,
+ *       because the log identifies a member by its port. The name is unique, so that two embedded
+ *       nodes cannot be confused.
+ *   <li>{@code embedded.secret}, readable only by the owner. Both ports require this secret, unless
+ *       the properties open the node to all local accounts.
+ * </ul>
  */
 final class Home {
   private static final Logger LOG = LoggerFactory.getLogger(Home.class);
@@ -46,10 +52,10 @@ final class Home {
   private static final String SECRET_FILE = "embedded.secret";
   private static final String DATA = "node";
 
-  /** What a first start that was cut off leaves, or another process is just making. */
+  /** The files that an interrupted or concurrent first start may have created. */
   private static final Set<String> OURS = Set.of(FILE, NEW_FILE, LOCK_FILE, SECRET_FILE);
 
-  /** Who may use the node while it has no users. */
+  /** The property that controls who may connect while the node has no users. */
   private static final String ACCESS = "access";
 
   private static final String BY_SECRET = "secret";
@@ -59,7 +65,7 @@ final class Home {
   private static final String HOST = "127.0.0.1";
   private static final String NODE = "n1";
 
-  /** Below the ports that systems give to outgoing connections. */
+  /** The range for the node's ports, which lies below the system's ephemeral ports. */
   private static final int PORT_MIN = 10_000;
 
   private static final int PORT_END = 32_000;
@@ -67,7 +73,7 @@ final class Home {
   private Home() {}
 
   /**
-   * What the node of a directory starts with; chosen anew if there is nothing yet.
+   * Loads the node's configuration from a directory, initializing the directory if it is new.
    *
    * @throws IOException if the directory cannot be used, or is not an embedded node's
    */
@@ -99,7 +105,9 @@ final class Home {
   }
 
   /**
-   * @param access what the properties say; null if the directory is older than this property
+   * Returns the node's security settings.
+   *
+   * @param access the value of the {@code access} property; null if the directory predates it
    */
   private static NodeSecurity security(Path directory, String access) throws IOException {
     if (access == null) {
@@ -130,7 +138,9 @@ final class Home {
     };
   }
 
-  /** The directory's secret; drawn if there is none. Nothing that is stored depends on it. */
+  /**
+   * Reads the directory's secret, generating it if missing. No stored data depends on the secret.
+   */
   private static Secret secret(Path directory) throws IOException {
     Path file = directory.resolve(SECRET_FILE);
     if (isMissing(file)) {
@@ -147,12 +157,11 @@ final class Home {
     }
   }
 
-  /** Makes a file. */
   private interface Maker {
     void make() throws IOException;
   }
 
-  /** Of processes that come at the same time the first one chooses for all. */
+  /** Creates a missing file under a file lock, so that only one of several processes does. */
   private static void makeOnce(Path directory, Path file, Maker maker) throws IOException {
     try (FileChannel lock =
             FileChannel.open(
@@ -168,7 +177,7 @@ final class Home {
     return !Files.exists(file) || Files.size(file) == 0;
   }
 
-  /** What else is in there is not ours. */
+  /** Rejects a directory that contains anything but the files of an unfinished first start. */
   private static void checkEmpty(Path directory) throws IOException {
     if (Files.exists(directory.resolve("node.properties"))) {
       throw new IOException(
@@ -199,7 +208,7 @@ final class Home {
     try (Writer writer = Files.newBufferedWriter(unfinished)) {
       properties.store(writer, "The embedded node of this directory.");
     }
-    // Without it the log could not be used any more.
+    // Make the file durable: the log is unusable without its ports and cluster name.
     AtomicFile.move(unfinished, directory.resolve(FILE));
   }
 
@@ -209,7 +218,7 @@ final class Home {
       try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName(HOST))) {
         return socket.getLocalPort();
       } catch (BindException taken) {
-        // The next one may be free.
+        // Try another port.
       }
     }
   }

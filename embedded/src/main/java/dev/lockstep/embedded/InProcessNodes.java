@@ -3,7 +3,7 @@ package dev.lockstep.embedded;
 import dev.lockstep.jdbc.spi.EmbeddedNodes;
 import java.sql.SQLException;
 
-/** Gives the driver the nodes of this process; what {@link java.util.ServiceLoader} finds. */
+/** The {@link java.util.ServiceLoader} provider through which the driver opens embedded nodes. */
 public final class InProcessNodes implements EmbeddedNodes {
   /** Used by {@link java.util.ServiceLoader}. */
   public InProcessNodes() {}

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The nodes of this process. One whose data is in a directory is stopped a while after its last
- * connection was closed; one in memory lives as long as the process. At the process' end all are
- * stopped. Safe for use by several threads, which wait for each other while a node starts or stops.
+ * The embedded nodes of this process. A node with a data directory stops some time after its last
+ * connection closes; an in-memory node runs until the process exits. A shutdown hook stops all
+ * nodes. Thread-safe; callers block while any node starts or stops.
  */
 final class NodeRegistry {
   static final NodeRegistry INSTANCE = new NodeRegistry(TimeUnit.SECONDS.toMillis(10));
@@ -38,7 +38,7 @@ final class NodeRegistry {
   private final long lingerNanos;
   private final Map<String, Running> nodes = new HashMap<>();
 
-  /** Looks for nodes that nobody uses; null while there is nothing to look after. */
+  /** Periodically stops idle nodes; null while no node is running. */
   private ScheduledThreadPoolExecutor watch;
 
   private boolean hooked;
@@ -47,10 +47,10 @@ final class NodeRegistry {
     private final LockstepNode node;
     private final NodeConfig config;
 
-    /** To be deleted with the node; null if the data is the application's. */
+    /** The temporary directory of an in-memory node, deleted when it stops; otherwise null. */
     private final Path temporary;
 
-    /** When it was used the last time, as far as is known. */
+    /** When the node was last known to be in use. */
     private long usedNanos = System.nanoTime();
 
     Running(LockstepNode node, NodeConfig config, Path temporary) {
@@ -63,7 +63,7 @@ final class NodeRegistry {
       try {
         return !"0".equals(node.status().values().get("connections"));
       } catch (RuntimeException e) {
-        // Asked again soon; an exception would end the watch.
+        // Retry at the next check. Throwing would cancel the periodic task.
         LOG.warn("the embedded node of {} gives no status", config.dataDirectory(), e);
         return true;
       }
@@ -75,9 +75,9 @@ final class NodeRegistry {
   }
 
   /**
-   * The node of a place; starts it if it does not run.
+   * Returns the address of the node for a data location, starting the node if necessary.
    *
-   * @throws SQLException 08001 if it does not start; everything taken is given back then
+   * @throws SQLException 08001 if the node fails to start; its resources are released then
    */
   synchronized Address open(String place) throws SQLException {
     boolean inMemory = place.startsWith(MEMORY);
@@ -98,7 +98,7 @@ final class NodeRegistry {
         secret == null ? "" : secret.text());
   }
 
-  /** One path for a directory, however it is written. */
+  /** Returns the canonical path of a directory. */
   private static Path directory(String place) throws SQLException {
     try {
       Path directory = Path.of(place).toAbsolutePath().normalize();
@@ -154,7 +154,7 @@ final class NodeRegistry {
     }
   }
 
-  /** Stops the nodes that nobody has used for a while at the given time of the system's clock. */
+  /** Stops the nodes that have been idle too long as of {@code now}, a {@link System#nanoTime}. */
   synchronized void stopUnused(long now) {
     for (Iterator<Running> all = nodes.values().iterator(); all.hasNext(); ) {
       Running running = all.next();
@@ -181,7 +181,7 @@ final class NodeRegistry {
     }
   }
 
-  /** Places whose nodes run; for tests. */
+  /** Returns the number of running nodes, for tests. */
   synchronized int count() {
     return nodes.size();
   }

@@ -11,10 +11,10 @@ import org.flywaydb.core.api.migration.BaseJavaMigration;
 import org.flywaydb.core.api.migration.Context;
 
 /**
- * Loads a file that SQL cannot read. Flyway finds the class by its package and its name, and gives
- * it a transaction: the rows are there as a whole or not at all.
+ * A Java migration that loads albums from a file. Flyway finds the class by package and name, and
+ * runs it in a transaction.
  */
-@SuppressWarnings("checkstyle:TypeName") // The name tells Flyway version and description.
+@SuppressWarnings("checkstyle:TypeName") // Flyway reads version and description from the name.
 public final class V2__Load_albums extends BaseJavaMigration {
   private static final String FILE = "/chinook/albums.tsv";
 

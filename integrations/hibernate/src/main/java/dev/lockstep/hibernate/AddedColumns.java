@@ -17,14 +17,14 @@ import org.hibernate.mapping.Constraint;
 import org.hibernate.mapping.Table;
 
 /**
- * The columns that existing tables lack. SQLite adds no unique column, so those get an index
- * instead; and to a table with rows it adds none that may not be null without a default, so numbers
- * begin as 0, and the others may be null. Closing gives the mapping its columns back as they were.
+ * Temporarily adapts the mapping of new columns to what SQLite's ADD COLUMN accepts. A unique
+ * column gets a unique index instead. A NOT NULL column without a default gets the default 0 if it
+ * is numeric, and otherwise becomes nullable. Closing restores the original mapping.
  */
 final class AddedColumns implements AutoCloseable {
   private final List<Added> columns;
 
-  /** What gives back what was changed. */
+  /** The actions that undo the changes to the mapping. */
   private final List<Runnable> changes = new ArrayList<>();
 
   private record Added(Table table, Column column) {}
@@ -56,12 +56,12 @@ final class AddedColumns implements AutoCloseable {
     return new AddedColumns(missing);
   }
 
-  /** SQLite's names are the same in capitals. */
+  /** Normalizes a name, since SQLite's names are case-insensitive. */
   private static String key(String name) {
     return name.toLowerCase(Locale.ROOT);
   }
 
-  /** Has the columns ask for no more than SQLite can add. */
+  /** Relaxes the new columns' constraints so that SQLite can add them. */
   void relax() {
     for (Added added : columns) {
       Column column = added.column();

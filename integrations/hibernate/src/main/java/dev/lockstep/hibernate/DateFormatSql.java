@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.hibernate.query.SemanticException;
 
-/** HQL's {@code format(value as 'pattern')}, with the letters of Java's DateTimeFormatter. */
+/** Translates HQL's {@code format(value as 'pattern')}, which uses DateTimeFormatter's letters. */
 final class DateFormatSql {
   private static final String VALUE = "substr(?1,1,19)";
 
@@ -15,12 +15,12 @@ final class DateFormatSql {
   private static final String DAYS =
       "Sunday   Monday   Tuesday  WednesdayThursday Friday   Saturday ";
 
-  /** Length of each name in these texts. */
+  /** The padded width of each name in {@link #MONTHS} and {@link #DAYS}. */
   private static final int NAME = 9;
 
   private final TemporalType type;
 
-  /** What is concatenated. */
+  /** The SQL expressions that are concatenated to form the result. */
   private final List<String> parts = new ArrayList<>();
 
   /** The format of {@code strftime} that is being written. */
@@ -30,7 +30,7 @@ final class DateFormatSql {
     this.type = type;
   }
 
-  /** The value is {@code ?1}. */
+  /** Returns the SQL for a format pattern, with {@code ?1} standing for the value. */
   static String of(String pattern, TemporalType type) {
     DateFormatSql sql = new DateFormatSql(type);
     int i = 0;
@@ -53,7 +53,7 @@ final class DateFormatSql {
     return sql.parts.isEmpty() ? "''" : "(" + String.join("||", sql.parts) + ")";
   }
 
-  /** Text between apostrophes, of which two are one; the index behind it. */
+  /** Appends a quoted literal, where '' is an apostrophe, and returns the index after it. */
   private int quoted(String pattern, int begin) {
     int i = begin + 1;
     if (i < pattern.length() && pattern.charAt(i) == '\'') {
@@ -78,7 +78,7 @@ final class DateFormatSql {
     switch (character) {
       case '%' -> format.append("%%");
       case '\'' -> format.append("''");
-      // It would be taken for an argument.
+      // Hibernate would treat a literal question mark as an argument placeholder.
       case '?' -> expression("char(63)");
       default -> format.append(character);
     }
@@ -121,7 +121,7 @@ final class DateFormatSql {
     }
   }
 
-  /** With its leading zeros if there is more than one letter. */
+  /** Appends a numeric field, with leading zeros if its pattern letter is repeated. */
   private void number(String field, int count) {
     if (count > 1) {
       format.append(field);

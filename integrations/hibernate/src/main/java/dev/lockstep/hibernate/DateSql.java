@@ -4,36 +4,37 @@ import jakarta.persistence.TemporalType;
 import org.hibernate.query.sqm.CastType;
 
 /**
- * HQL's date functions in SQLite's SQL. Dates and times are stored as text: {@code 2026-07-31},
- * {@code 12:34:56.789} or both with a blank between, without a fraction that is zero. SQLite itself
- * counts milliseconds and rounds; so it gets whole seconds, and the fraction is put behind again.
+ * Translates HQL's date functions to SQLite. Dates and times are stored as text: {@code
+ * 2026-07-31}, {@code 12:34:56.789}, or both with a space between; a zero fraction is omitted.
+ * SQLite's functions round to milliseconds, so they are given whole seconds and the fraction is
+ * appended afterwards.
  *
  * <p>In the patterns {@code ?1} and so on are the function's arguments.
  */
 final class DateSql {
-  /** Longer than any month, as {@link java.time.LocalDate#until} counts them. */
+  /** A nominal month length above any real one, as used by {@link java.time.LocalDate#until}. */
   private static final int DAYS_OF_A_MONTH = 32;
 
   private static final int SECONDS_OF_A_DAY = 86_400;
 
   private DateSql() {}
 
-  /** Without a fraction of a second: a date, a time, or both. */
+  /** Returns SQL that cuts the fractional seconds off a timestamp. */
   private static String whole(String value) {
     return "substr(" + value + ",1,19)";
   }
 
-  /** Where the text of a type has the point before its fraction, counted from 1. */
+  /** Returns the one-based position of the decimal point in the stored text of a type. */
   private static int point(TemporalType type) {
     return type == TemporalType.TIME ? 9 : 20;
   }
 
-  /** A text by {@code strftime}, as a number. */
+  /** Returns SQL that extracts a {@code strftime} field as an integer. */
   private static String field(String format, String value) {
     return "cast(strftime('" + format + "'," + whole(value) + ") as integer)";
   }
 
-  /** The literal of a date, a time, or both, from what Hibernate writes of it. */
+  /** Converts Hibernate's rendering of a date or time to a string literal in the stored format. */
   static String literal(String written) {
     String text = written.substring(written.indexOf('(') + 1, written.length() - 1);
     text = text.replace("'", "");
@@ -44,9 +45,9 @@ final class DateSql {
   }
 
   /**
-   * {@code extract(unit from value)}; null for a unit that the dialect of SQLite refuses.
+   * Translates {@code extract(unit from value)}. Returns null for an unsupported unit.
    *
-   * @param unit the name of a constant of Hibernate's TemporalUnit, whose package has changed
+   * @param unit the name of a TemporalUnit constant; a string because the enum moved in Hibernate 7
    */
   static String extract(String unit) {
     String value = "?2";
@@ -60,7 +61,7 @@ final class DateSql {
       case "DAY_OF_YEAR" -> field("%j", value);
       case "HOUR" -> field("%H", value);
       case "MINUTE" -> field("%M", value);
-      // What stands behind the minutes, of which a text may have none.
+      // Parse the text after the minutes, which is empty for a plain date.
       case "SECOND" -> "cast(substr(?2,instr(?2||':',':')+4) as real)";
       case "EPOCH" -> "unixepoch(" + whole(value) + ")";
       case "TIME" -> timeOfDay(value);
@@ -69,7 +70,7 @@ final class DateSql {
   }
 
   /**
-   * {@code timestampadd(unit, amount, value)}.
+   * Translates {@code timestampadd(unit, amount, value)}.
    *
    * @param wholeAmount whether the amount has no fraction
    */
@@ -99,7 +100,10 @@ final class DateSql {
     };
   }
 
-  /** The sum of both fractions may carry a second over; the large number makes it positive. */
+  /**
+   * Returns SQL that adds nanoseconds and carries into the seconds. A large offset keeps the sum
+   * positive for the division.
+   */
   private static String addNanos(String amount, TemporalType type) {
     String function = type == TemporalType.TIME ? "time" : "datetime";
     int point = point(type);
@@ -117,7 +121,7 @@ final class DateSql {
         + " as a)))";
   }
 
-  /** {@code timestampdiff(unit, from, to)}: full units, as Java counts them. */
+  /** Translates {@code timestampdiff(unit, from, to)}, counting whole units as java.time does. */
   static String difference(String unit, TemporalType from, TemporalType to) {
     return switch (unit) {
       case "YEAR" -> months(12);
@@ -165,8 +169,8 @@ final class DateSql {
   }
 
   /**
-   * As {@link java.time.LocalDateTime#until}: the last day does not count if its time of day has
-   * not been reached.
+   * Returns SQL that counts whole periods of this many months. As in {@link
+   * java.time.LocalDateTime#until}, the last day counts only once its time of day is reached.
    */
   private static String months(int months) {
     String before =
@@ -185,7 +189,9 @@ final class DateSql {
     return "(time(" + whole(value) + ")||substr(" + value + ",20))";
   }
 
-  /** Days in a calendar whose months are all alike, so that a full month is one by its days. */
+  /**
+   * Returns SQL for a day number in a calendar of equally long months, for counting whole months.
+   */
   private static String position(String date) {
     return "(("
         + field("%Y", date)
@@ -198,7 +204,7 @@ final class DateSql {
         + ")";
   }
 
-  /** {@code trunc(value, unit)}. */
+  /** Translates {@code trunc(value, unit)}. */
   static String truncate(String unit, TemporalType type) {
     String function = type == TemporalType.DATE ? "date(" : "datetime(";
     String value = function + whole("?1");
@@ -215,7 +221,7 @@ final class DateSql {
     };
   }
 
-  /** {@code cast(value as type)} from and to dates and times; null for other types. */
+  /** Translates a cast to a date or time type. Returns null for other casts. */
   static String cast(CastType from, CastType to) {
     boolean text =
         switch (from) {
@@ -227,7 +233,7 @@ final class DateSql {
     }
     return switch (to) {
       case DATE -> "date(" + whole("?1") + ")";
-      // Hibernate means time(0), as it tells other databases.
+      // Drop a timestamp's fraction, since Hibernate casts to time(0) on other databases.
       case TIME -> isTimestamp(from) ? "time(" + whole("?1") + ")" : timeOfDay("?1");
       case TIMESTAMP, OFFSET_TIMESTAMP, ZONE_TIMESTAMP ->
           "(datetime(" + whole("?1") + ")" + fraction("?1") + ")";
@@ -241,12 +247,12 @@ final class DateSql {
         || type == CastType.ZONE_TIMESTAMP;
   }
 
-  /** The time of a value, with its fraction. */
+  /** Returns SQL for a value's time of day, including fractional seconds. */
   static String timeOfDay(String value) {
     return "(time(" + whole(value) + ")" + fraction(value) + ")";
   }
 
-  /** Appends what stands behind the seconds, of which a date has none. */
+  /** Returns SQL that appends the value's fractional seconds, if it has any. */
   private static String fraction(String value) {
     return "||substr(" + value + ",instr(" + value + "||':',':')+6)";
   }

@@ -12,8 +12,9 @@ import org.hibernate.query.sqm.produce.function.StandardFunctionReturnTypeResolv
 import org.hibernate.query.sqm.tree.expression.SqmExtractUnit;
 
 /**
- * Keeps the fraction of {@code extract(time from value)}. Hibernate makes a cast of it, which has
- * whole seconds. A proxy, because the methods of a function differ between Hibernate 6 and 7.
+ * Preserves fractional seconds in {@code extract(time from value)}, which Hibernate would turn into
+ * a cast to whole seconds. Implemented as a proxy because the function interface differs between
+ * Hibernate 6 and 7.
  */
 final class ExtractedTime implements InvocationHandler {
   private static final String EXTRACT = "extract";
@@ -26,7 +27,7 @@ final class ExtractedTime implements InvocationHandler {
     this.ofOtherUnits = ofOtherUnits;
   }
 
-  /** Stands before the function that is registered. */
+  /** Wraps the registered {@code extract} function. */
   static void register(SqmFunctionRegistry functions) {
     SqmFunctionDescriptor ofTime =
         functions

@@ -7,7 +7,10 @@ import org.hibernate.dialect.Dialect;
 import org.hibernate.id.enhanced.SequenceStyleGenerator;
 import org.hibernate.mapping.SimpleValue;
 
-/** In Hibernate 6 an id names its generator, unless an annotation makes one. */
+/**
+ * Installs {@link SequenceTableGenerator} in Hibernate 6, where an id refers to its generator by
+ * name unless an annotation supplies one.
+ */
 final class GeneratorsOfHibernate6 {
   private static final Set<String> SEQUENCES =
       Set.of(SequenceStyleGenerator.class.getName(), "sequence", "enhanced-sequence");

@@ -7,15 +7,15 @@ import org.hibernate.mapping.GeneratorCreator;
 import org.hibernate.mapping.SimpleValue;
 
 /**
- * In Hibernate 7 an id makes its generator. Called by reflection, since the methods of the same
- * names have other parameters in Hibernate 6, which this is compiled against.
+ * Installs {@link SequenceTableGenerator} in Hibernate 7, where each id has a generator factory.
+ * Uses reflection, because this module compiles against Hibernate 6, whose signatures differ.
  */
 final class GeneratorsOfHibernate7 {
   private static final Method SET = method(SimpleValue.class, "setCustomIdGeneratorCreator");
   private static final Method GET = method(SimpleValue.class, "getCustomIdGeneratorCreator");
   private static final Method IS_ASSIGNED = method(GeneratorCreator.class, "isAssigned");
 
-  /** Whether the Hibernate that runs is one. */
+  /** Whether Hibernate 7 is on the class path. */
   static final boolean ARE_THERE = IS_ASSIGNED != null;
 
   private GeneratorsOfHibernate7() {}

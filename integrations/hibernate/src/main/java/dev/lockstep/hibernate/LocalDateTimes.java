@@ -17,16 +17,16 @@ import org.hibernate.type.descriptor.jdbc.BasicExtractor;
 import org.hibernate.type.descriptor.jdbc.TimestampJdbcType;
 
 /**
- * Gives a {@link LocalDateTime} to the driver as it is, so that it is stored as by JDBC and Spring.
- * Hibernate makes an instant of it, by the JVM's zone, and loses hours that this zone has not. It
- * still does so with {@code hibernate.jdbc.time_zone}.
+ * Passes a {@link LocalDateTime} to the driver unchanged, so that it is stored as with plain JDBC
+ * or Spring. Hibernate would convert it through the JVM's zone, which shifts times in a daylight
+ * saving gap. That conversion still applies if {@code hibernate.jdbc.time_zone} is set.
  */
 final class LocalDateTimes extends TimestampJdbcType {
   private static final long serialVersionUID = 1;
 
   private LocalDateTimes() {}
 
-  /** Has attributes and parameters use it. */
+  /** Registers this type for entity attributes and query parameters. */
   static void contribute(TypeContributions contributions) {
     LocalDateTimes timestamps = new LocalDateTimes();
     contributions.contributeJdbcType(timestamps);

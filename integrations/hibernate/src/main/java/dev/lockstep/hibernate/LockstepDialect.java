@@ -34,14 +34,15 @@ import org.hibernate.tool.schema.spi.SchemaManagementTool;
 import org.hibernate.type.SqlTypes;
 
 /**
- * Hibernate's dialect of SQLite, with ids that the database gives whatever the entity's other
- * columns are, date functions that read what the driver stores, and tables that {@code update} can
- * add any column to. For Hibernate 6.6 and 7.
+ * The dialect for Hibernate 6.6 and 7. Extends the SQLite dialect with identity columns that work
+ * in every entity, date functions for the driver's storage format, and schema updates that can add
+ * any column.
  */
 public class LockstepDialect extends SQLiteDialect {
   /**
-   * How a {@link java.time.LocalDateTime} is stored: as it is, or with the value {@code instant} as
-   * Hibernate alone does, in the time zone of the connection. Version 0.1.0 knew only the latter.
+   * The setting for how a {@link java.time.LocalDateTime} is stored. By default it is stored
+   * unchanged. The value {@code instant} selects the behavior of plain Hibernate and of Lockstep
+   * 0.1.0, which converts it to the connection's time zone.
    */
   public static final String LOCAL_DATE_TIME = "hibernate.dialect.lockstep.local_date_time";
 
@@ -55,9 +56,7 @@ public class LockstepDialect extends SQLiteDialect {
     standardMode = false;
   }
 
-  /**
-   * @param info what the driver says of the database
-   */
+  /** Creates the dialect from the driver's database metadata. */
   public LockstepDialect(DialectResolutionInfo info) {
     super(info);
     standardMode = isStandardMode(info.getDatabaseMetadata());
@@ -122,7 +121,7 @@ public class LockstepDialect extends SQLiteDialect {
   public void initializeFunctionRegistry(FunctionContributions contributions) {
     super.initializeFunctionRegistry(contributions);
     ExtractedTime.register(contributions.getFunctionRegistry());
-    // Accepts a unit of time, too; LockstepSqlAstTranslator writes both kinds.
+    // Let trunc() accept a time unit too. LockstepSqlAstTranslator renders both forms.
     new CommonFunctionFactory(contributions).trunc_dateTrunc();
     contributions
         .getFunctionRegistry()
@@ -157,7 +156,7 @@ public class LockstepDialect extends SQLiteDialect {
     appendQuoted(appender, sql -> super.appendDateTimeLiteral(sql, value, precision, zone));
   }
 
-  /** SQLite's dialect writes {@code datetime(2026-07-31 …)}, without apostrophes. */
+  /** Appends a quoted literal. The SQLite dialect would write {@code datetime(2026-07-31 …)}. */
   private static void appendQuoted(SqlAppender appender, Consumer<SqlAppender> literal) {
     StringBuilderSqlAppender sql = new StringBuilderSqlAppender();
     literal.accept(sql);

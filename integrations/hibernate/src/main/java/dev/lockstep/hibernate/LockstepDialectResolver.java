@@ -4,7 +4,7 @@ import org.hibernate.dialect.Dialect;
 import org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo;
 import org.hibernate.engine.jdbc.dialect.spi.DialectResolver;
 
-/** Has Hibernate take {@link LockstepDialect} for connections of Lockstep's driver by itself. */
+/** Makes Hibernate select {@link LockstepDialect} automatically for Lockstep's driver. */
 public final class LockstepDialectResolver implements DialectResolver {
   private static final long serialVersionUID = 1;
 

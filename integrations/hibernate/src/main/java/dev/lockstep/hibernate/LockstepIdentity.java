@@ -3,9 +3,9 @@ package dev.lockstep.hibernate;
 import org.hibernate.community.dialect.identity.SQLiteIdentityColumnSupport;
 
 /**
- * Writes the type of an id in capitals. Hibernate 7 leaves it out if the word {@code integer}
- * stands anywhere in what it has written of the table before, as for an {@code int} attribute whose
- * column comes first; the id would then have no type, and rows would have no id.
+ * Writes an identity column's type in upper case. Hibernate 7 omits the type if the DDL so far
+ * already contains {@code integer}, for example from an earlier {@code int} column. The id column
+ * would then have no type and get no generated values.
  */
 final class LockstepIdentity extends SQLiteIdentityColumnSupport {
   static final LockstepIdentity INSTANCE = new LockstepIdentity();

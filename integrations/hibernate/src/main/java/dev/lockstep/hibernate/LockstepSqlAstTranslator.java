@@ -21,8 +21,8 @@ import org.hibernate.sql.exec.spi.JdbcOperation;
 import org.hibernate.type.spi.TypeConfiguration;
 
 /**
- * Writes the date functions itself. A dialect has methods for them, whose parameters are of other
- * classes in Hibernate 7 than in Hibernate 6, so that one class cannot override both.
+ * Renders date functions and row locks. The date functions are not in the dialect because its
+ * method signatures differ between Hibernate 6 and 7, so that one class cannot override both.
  */
 final class LockstepSqlAstTranslator<T extends JdbcOperation> extends SQLiteSqlAstTranslator<T> {
   private static final Method EXTRACTED = unitOf(ExtractUnit.class);
@@ -41,8 +41,8 @@ final class LockstepSqlAstTranslator<T extends JdbcOperation> extends SQLiteSqlA
   }
 
   /**
-   * Asks for the rows as other databases are asked. SQLite's dialect leaves that out, so that a
-   * pessimistic lock would keep nobody waiting. Rows that are made of several have no lock.
+   * Renders FOR UPDATE for pessimistic locks, which the SQLite dialect omits. Queries with DISTINCT
+   * or grouping take no locks.
    */
   @Override
   protected void visitForUpdateClause(QuerySpec query) {
@@ -86,7 +86,7 @@ final class LockstepSqlAstTranslator<T extends JdbcOperation> extends SQLiteSqlA
     }
   }
 
-  /** The SQL of a function, with its arguments as {@code ?1} and so on; null for all others. */
+  /** Returns the SQL pattern for a function that this class translates, otherwise null. */
   private static String pattern(String function, List<? extends SqlAstNode> arguments) {
     SqlAstNode first = arguments.isEmpty() ? null : arguments.get(0);
     SqlAstNode second = arguments.size() < 2 ? null : arguments.get(1);
@@ -105,7 +105,7 @@ final class LockstepSqlAstTranslator<T extends JdbcOperation> extends SQLiteSqlA
           ? DateSql.add(name, type(arguments.get(2)), isWhole(second))
           : DateSql.difference(name, type(second), type(arguments.get(2)));
     }
-    // SQLite's own has no second argument.
+    // SQLite's trunc() has no second argument.
     return function.equals("trunc") && second != null
         ? "(trunc(round((?1)*power(10,?2),9))/power(10,?2))"
         : null;

@@ -10,7 +10,7 @@ import org.hibernate.service.spi.ServiceRegistryImplementor;
 import org.hibernate.tool.schema.internal.HibernateSchemaManagementTool;
 import org.hibernate.tool.schema.spi.SchemaMigrator;
 
-/** Hibernate's own, which {@code update} has add columns in a way that SQLite accepts. */
+/** Extends Hibernate's schema tool so that {@code update} adds columns in a way SQLite accepts. */
 final class SchemaTool extends HibernateSchemaManagementTool {
   private final transient ServiceRegistryImplementor services;
 

@@ -16,8 +16,8 @@ import org.hibernate.mapping.SimpleValue;
 import org.hibernate.mapping.Value;
 
 /**
- * Has {@link SequenceTableGenerator} give the ids that Hibernate takes from tables that stand for
- * sequences, if the dialect is Lockstep's. Hibernate finds it by itself.
+ * Replaces Hibernate's table-backed sequence generators with {@link SequenceTableGenerator} when
+ * the dialect is Lockstep's. Hibernate discovers this class automatically.
  */
 public final class SequenceTableContributor implements AdditionalMappingContributor {
   @Override
@@ -28,7 +28,7 @@ public final class SequenceTableContributor implements AdditionalMappingContribu
       MetadataBuildingContext context) {
     Dialect dialect = mappings.getDatabase().getDialect();
     if (dialect instanceof LockstepDialect) {
-      // When other contributors have added their entities, too.
+      // Use a second pass, which also sees the entities of other contributors.
       mappings.addSecondPass(
           entities -> {
             entities.values().forEach(entity -> serve(entity, dialect));

@@ -23,10 +23,10 @@ import org.hibernate.mapping.Column;
 import org.hibernate.mapping.Table;
 
 /**
- * Hibernate's generator of ids from a table that stands for a sequence, but a block of ids is taken
- * by one statement of autocommit mode: it waits for no transaction, cannot be lost to another one,
- * stays when the transaction that needs the ids is rolled back, and is applied once, whatever
- * leader is lost. Hibernate's own takes it by a transaction of two statements.
+ * Generates ids from a table that emulates a sequence. Reserves each block of ids with one
+ * autocommit statement, where Hibernate uses a two-statement transaction. The statement neither
+ * waits for nor conflicts with other transactions, survives a rollback of the caller, and is
+ * applied exactly once across a failover.
  */
 final class SequenceTableGenerator
     implements PersistentIdentifierGenerator, BulkInsertionCapableIdentifierGenerator {
@@ -34,17 +34,17 @@ final class SequenceTableGenerator
 
   private final transient SequenceStyleGenerator hibernates;
 
-  /** Of the value; null until it was found, and if the table is one with other columns as well. */
+  /** The name of the counter column; null until found, or if the table has other columns too. */
   private transient String column;
 
-  /** What takes a block; made when it is needed first. */
+  /** The SQL that reserves a block of ids, built on first use. */
   private transient volatile String takeBlock;
 
   private SequenceTableGenerator(SequenceStyleGenerator hibernates) {
     this.hibernates = hibernates;
   }
 
-  /** Gives back what is something else than Hibernate's generator of sequences. */
+  /** Wraps Hibernate's table-backed sequence generator. Returns other generators unchanged. */
   static Generator inPlaceOf(Generator generator) {
     return generator.getClass() == SequenceStyleGenerator.class
             && !structure(generator).isPhysicalSequence()
@@ -62,7 +62,7 @@ final class SequenceTableGenerator
     findColumn(database);
   }
 
-  /** Of the table, which must be known to the database. */
+  /** Looks up the counter column. The table must already be registered in {@code database}. */
   void findColumn(Database database) {
     String name = structure(hibernates).getPhysicalName().render();
     for (Namespace namespace : database.getNamespaces()) {
@@ -85,7 +85,7 @@ final class SequenceTableGenerator
     return hibernates.getOptimizer();
   }
 
-  /** Asked for by Hibernate 7. */
+  /** Returns the Java type of the ids. Called by Hibernate 7. */
   public Class<?> getGeneratedType() {
     return hibernates.getIdentifierType().getReturnedClass();
   }
@@ -108,7 +108,10 @@ final class SequenceTableGenerator
         : getOptimizer().generate(new Blocks(session));
   }
 
-  /** The first row, as Hibernate's own has it: several applications may have made one. */
+  /**
+   * Returns the SQL that reserves a block. Like Hibernate, it uses the first row, since several
+   * applications may each have inserted one.
+   */
   private String takeBlock(SharedSessionContractImplementor session) {
     if (takeBlock == null) {
       String table =
@@ -140,7 +143,7 @@ final class SequenceTableGenerator
     }
   }
 
-  /** Takes blocks for one session, on another connection than the session's. */
+  /** Reserves id blocks for a session on a separate connection. */
   private final class Blocks extends AbstractReturningWork<IntegralDataTypeHolder>
       implements AccessCallback {
     private final SharedSessionContractImplementor session;
@@ -157,7 +160,9 @@ final class SequenceTableGenerator
           .delegateWork(this, false);
     }
 
-    /** A pool may give connections without autocommit; the block would be given back with them. */
+    /**
+     * Reserves a block in autocommit mode, since a pool would otherwise roll the reservation back.
+     */
     @Override
     public IntegralDataTypeHolder execute(Connection connection) throws SQLException {
       String sql = takeBlock(session);
@@ -169,7 +174,7 @@ final class SequenceTableGenerator
       try {
         return firstOfBlock(connection, sql);
       } finally {
-        // A closed one would throw, and hide why it was closed.
+        // A closed connection would throw here and mask the original error.
         if (!connection.isClosed()) {
           connection.setAutoCommit(false);
         }

@@ -8,8 +8,8 @@ import org.hibernate.mapping.Column;
 import org.hibernate.mapping.UniqueKey;
 
 /**
- * A unique column says so where its table is created. SQLite adds no constraint to a table that is
- * there, so a unique key of several columns is an index.
+ * Declares a unique column inline in CREATE TABLE. Other unique keys become unique indexes, because
+ * SQLite cannot add a constraint to an existing table.
  */
 final class UniqueIndexes extends AlterTableUniqueDelegate {
   UniqueIndexes(Dialect dialect) {

@@ -26,16 +26,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The metrics of one node, by Micrometer. Outlives the parts of the node, which are closed and
- * opened again when its state is replaced. Safe for use by several threads.
+ * Collects a node's metrics with Micrometer. Outlives the node's components, which are reopened
+ * when its state is replaced. Thread-safe.
  */
 public final class PrometheusMetrics implements MetricsCollector {
-  /** SQLSTATEs that are counted apart; there are fewer, but drivers of others may come. */
+  /** The maximum number of distinct SQLSTATE labels, more than Lockstep itself uses. */
   private static final int SQL_STATES_MAX = 200;
 
   /**
-   * Samples of what the node cannot say now. One of them among the others would make the rate and
-   * the increase of a counter unknown for as long as Prometheus looks back, and with them alerts.
+   * Matches NaN samples, which are dropped. A single NaN would make a counter's rate and increase,
+   * and the alerts based on them, undefined for Prometheus' whole query range.
    */
   private static final Pattern UNKNOWN = Pattern.compile("^[^#\\n]* NaN\\n", Pattern.MULTILINE);
 
@@ -132,7 +132,7 @@ public final class PrometheusMetrics implements MetricsCollector {
     status.of(node);
   }
 
-  /** For those who add their own. */
+  /** Returns the registry, for adding custom meters. */
   public MeterRegistry registry() {
     return registry;
   }

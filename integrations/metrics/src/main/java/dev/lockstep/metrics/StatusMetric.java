@@ -1,9 +1,8 @@
 package dev.lockstep.metrics;
 
 /**
- * A metric that is a value of the node's status, read when somebody asks for the metrics. The names
- * are Micrometer's; Prometheus shows underscores for dots, the unit, and {@code _total} behind what
- * only grows.
+ * A metric that is read from the node's status on each scrape. The names follow Micrometer; for
+ * Prometheus, dots become underscores, the unit is appended, and counters end in {@code _total}.
  */
 enum StatusMetric {
   UP("lockstep.up", Kind.ANSWERS, "", "node", "1 if the node runs"),
@@ -270,17 +269,17 @@ enum StatusMetric {
       "disk.full",
       "1 if writes are refused for lack of room");
 
-  /** How the text of the status becomes a number. */
+  /** How a status value is converted to a number. */
   enum Kind {
     GAUGE,
     COUNTER,
-    /** A counter of seconds, of a value in microseconds. */
+    /** A counter in seconds, converted from a status value in microseconds. */
     COUNTER_MICROS,
-    /** A gauge in seconds of a value in milliseconds. */
+    /** A gauge in seconds, converted from a status value in milliseconds. */
     MILLIS,
     /** 1 if the value is not empty, 0 if it is. */
     PRESENT,
-    /** 1 if the value is the one behind the equals sign, else 0. */
+    /** For a key of the form {@code name=value}: 1 if the status has that value, else 0. */
     IS,
     /** 1 if there is a status at all, else 0. */
     ANSWERS
@@ -288,13 +287,13 @@ enum StatusMetric {
 
   final String metric;
 
-  /** A label with its value, or the empty text. */
+  /** A label in the form {@code name=value}, or empty. */
   final String tag;
 
   final Kind kind;
   final String unit;
 
-  /** What Prometheus says of it beside its name. */
+  /** The metric's HELP text in Prometheus. */
   final String help;
 
   /** The name of the value in the status. */
@@ -317,7 +316,7 @@ enum StatusMetric {
     return kind == Kind.COUNTER || kind == Kind.COUNTER_MICROS;
   }
 
-  /** NaN if the status does not say; it is not shown then. */
+  /** Returns the metric's value, or NaN if the status lacks it. NaN samples are not exported. */
   double of(StatusValues values) {
     String name = kind == Kind.IS ? key.substring(0, key.indexOf('=')) : key;
     String text = values.get(name);

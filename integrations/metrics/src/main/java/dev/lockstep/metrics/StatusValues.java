@@ -6,13 +6,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the node's status said when it was last asked: all metrics of one answer are of one moment.
- * Safe for use by several threads.
+ * A snapshot of the node's status, so that all metrics of one scrape are consistent. Thread-safe.
  */
 final class StatusValues {
   private static final Logger LOG = LoggerFactory.getLogger(StatusValues.class);
 
-  /** Null while there is no node. */
+  /** Supplies the node's status; null until a node is attached. */
   private volatile Supplier<Map<String, String>> status;
 
   private volatile Map<String, String> values = Map.of();
@@ -21,7 +20,7 @@ final class StatusValues {
     status = node;
   }
 
-  /** Asks the node; has nothing if it cannot say, as while its parts are replaced. */
+  /** Takes a new snapshot, which is empty if the status is unavailable, as during a rebuild. */
   void refresh() {
     Supplier<Map<String, String>> node = status;
     try {
@@ -32,7 +31,7 @@ final class StatusValues {
     }
   }
 
-  /** Null if the status did not say. */
+  /** Returns a status value, or null if the snapshot lacks it. */
   String get(String name) {
     return values.get(name);
   }

@@ -1,2 +1,2 @@
-/** A node's metrics by Micrometer, in Prometheus' format; a node finds them on its class path. */
+/** Prometheus metrics through Micrometer. A node discovers this module on its class path. */
 package dev.lockstep.metrics;

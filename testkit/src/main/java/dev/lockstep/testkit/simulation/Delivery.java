@@ -15,11 +15,11 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * What a member still has to tell its state machine, in order: committed entries, and between them
- * news of the leadership and snapshots. Tells it later, one thing at a time.
+ * The queue of a member's callbacks to its state machine: committed entries, interleaved with
+ * leadership changes and snapshots. Delivers them in order, each after a random delay.
  */
 final class Delivery {
-  /** Something to do once the entry with the index is applied. */
+  /** A callback to run once the entry at {@code index} has been applied. */
   private record Marker(long index, String what, Step step) {}
 
   private static final String LEADS_NO_MORE = "leads no more";
@@ -34,7 +34,7 @@ final class Delivery {
   private long delivered;
   private boolean scheduled;
 
-  /** Whether the state machine is being told something. */
+  /** Whether a call to the state machine is in progress. */
   private boolean telling;
 
   private PendingSnapshot pendingSnapshot;
@@ -50,7 +50,7 @@ final class Delivery {
     return delivered;
   }
 
-  /** As an engine does on start: the newest snapshot first, entries after it come again. */
+  /** Loads the newest snapshot, as a real Raft engine does. Later entries are delivered again. */
   void start() throws Exception {
     DurableLog.Snapshot snapshot = log.disk().snapshot;
     if (snapshot != null) {
@@ -118,7 +118,7 @@ final class Delivery {
     }
   }
 
-  /** Somebody else works on the state machine: the end of a leadership does not wait for him. */
+  /** Sometimes delivers a loss of leadership while another caller is using the state machine. */
   void meanwhile() {
     Marker marker = markers.peek();
     if (!telling
@@ -186,7 +186,7 @@ final class Delivery {
     }
   }
 
-  /** A proposal becomes the state machine's when its entry is taken. */
+  /** A batch of entries. Taking an entry transfers its proposal to the state machine. */
   private record Batch(SimulatedLog log, Iterator<DurableLog.Entry> entries)
       implements Iterator<CommittedEntry> {
     @Override
@@ -260,7 +260,7 @@ final class Delivery {
     poke();
   }
 
-  /** Orderly end: what is being done is finished, or given back. */
+  /** Shuts down gracefully, either finishing or discarding a pending snapshot. */
   void close() {
     if (pendingSnapshot != null && log.chance().with(0.5)) {
       writeSnapshot();
@@ -272,7 +272,7 @@ final class Delivery {
     }
   }
 
-  /** No word more to the state machine; only this JVM gets its things back. */
+  /** Simulates a crash: releases resources without notifying the state machine. */
   void abandon() {
     giveBackSnapshot();
     markers.clear();
@@ -292,7 +292,7 @@ final class Delivery {
     }
   }
 
-  /** Copies the files of a snapshot, which has no directories in it, or one level of them. */
+  /** Copies a snapshot directory recursively. */
   static void copy(Path from, Path to) throws IOException {
     Files.createDirectories(to);
     try (var files = Files.walk(from)) {

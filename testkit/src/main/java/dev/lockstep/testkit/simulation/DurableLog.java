@@ -4,17 +4,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a member has on its disk for the log: it survives crashes, besides what was not forced. */
+/** A member's simulated on-disk log. A crash may lose the entries that were not fsynced. */
 final class DurableLog {
   /**
-   * @param command null for the entry without content with which a leader begins its term
-   * @param ticket number of the proposal, unique in the group; 0 without one
+   * A log entry.
+   *
+   * @param command null for the no-op entry with which a leader begins its term
+   * @param ticket the proposal's number, unique in the group; 0 if there is no proposal
    */
   record Entry(long index, long term, byte[] command, long ticket) {}
 
-  /**
-   * @param index last index whose effects it holds
-   */
+  /** A snapshot that includes all entries up to {@code index}. */
   record Snapshot(long index, long term, Path directory) {}
 
   private final List<Entry> entries = new ArrayList<>();
@@ -22,7 +22,9 @@ final class DurableLog {
   private long baseTerm;
   private long forced;
 
-  /** The newest term this member has seen; forced at once, with the vote that was given in it. */
+  /**
+   * The latest term that this member has seen. Durable at once, along with its vote in that term.
+   */
   long term;
 
   /** The newest complete snapshot, or null. */
@@ -79,7 +81,9 @@ final class DurableLog {
     }
   }
 
-  /** Makes the log begin after a snapshot; keeps what follows it, if that fits. */
+  /**
+   * Compacts the log up to a snapshot. Keeps later entries only if the log matches the snapshot.
+   */
   void beginAfter(Snapshot newest) {
     if (newest.index <= lastIndex()
         && newest.index >= baseIndex
@@ -94,13 +98,13 @@ final class DurableLog {
     forced = Math.max(forced, baseIndex);
   }
 
-  /** What a crash does: of the entries that were not forced, only some are there afterwards. */
+  /** Simulates a crash by dropping a random suffix of the entries that were not fsynced. */
   void crash(Chance chance) {
     truncateAfter(chance.between(forced, lastIndex()));
     force();
   }
 
-  /** The largest index up to which both logs are surely the same, or -1 if none is known here. */
+  /** Returns the highest index at which both logs match, or -1 if their retained parts never do. */
   long agreement(DurableLog follower) {
     long first = Math.max(baseIndex, follower.baseIndex);
     for (long i = Math.min(lastIndex(), follower.lastIndex()); i >= first; i--) {

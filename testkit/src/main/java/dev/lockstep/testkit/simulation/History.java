@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What the group did as a whole, seen from outside; fails as soon as it is not what Raft allows.
- */
+/** Records the global history of the group, and fails as soon as a Raft invariant is violated. */
 final class History {
   private final List<DurableLog.Entry> committed = new ArrayList<>();
   private final Set<Long> committedTickets = new HashSet<>();
@@ -37,7 +35,7 @@ final class History {
     return committed.get((int) index - 1);
   }
 
-  /** Election Safety and Leader Completeness. */
+  /** Records an election, checking Raft's Election Safety and Leader Completeness. */
   void elected(String member, DurableLog log) {
     String other = leaders.put(log.term, member);
     if (other != null) {
@@ -52,7 +50,7 @@ final class History {
     }
   }
 
-  /** State Machine Safety: at an index there is one entry, for ever, on all members. */
+  /** Records a commit, checking that all members commit the same entry at each index. */
   void committed(String member, DurableLog.Entry entry) {
     if (entry.index() <= committedIndex()) {
       checkSame(member, entry.index(), entry);
@@ -118,7 +116,7 @@ final class History {
     }
   }
 
-  /** Linearizability of reads: what was committed when the read was asked for is covered. */
+  /** Checks linearizability: a read index must cover everything committed before its request. */
   void readIndex(String member, long committedWhenAsked, long index) {
     if (index < committedWhenAsked) {
       throw new SimulationFailure(
@@ -140,7 +138,7 @@ final class History {
     return unknownThenCommitted;
   }
 
-  /** Copies of proposals that were cut off again from a member's log. */
+  /** Returns how many copies of proposals were truncated from members' logs. */
   int truncated() {
     return truncated;
   }

@@ -3,20 +3,20 @@ package dev.lockstep.testkit.simulation;
 import dev.lockstep.server.log.ReplicatedLog;
 import dev.lockstep.server.log.StateMachine;
 
-/** What runs on the members of a simulated group; single-threaded, like all of the simulation. */
+/** The application under test on each member of a simulated group. Called from a single thread. */
 public interface Host {
   /** Opens the member's state machine from its files. */
   StateMachine open(String member) throws Exception;
 
-  /** The member takes part; called after {@link #open} and after a snapshot was loaded, if any. */
+  /** Called when the member has started: after {@link #open}, and after loading any snapshot. */
   void started(String member, ReplicatedLog log);
 
-  /** Closes the state machine, in good order; its log is closed already. */
+  /** Closes the member's state machine gracefully. Its log is already closed. */
   void close(String member) throws Exception;
 
   /**
-   * The member's process was killed: what is on the disk now is what it finds when it is opened
-   * again. Proposals and questions that it had open are never answered.
+   * Simulates killing the member's process. The next {@link #open} must find the files as they are
+   * now. Pending proposals and requests are never answered.
    */
   void crash(String member) throws Exception;
 }

@@ -4,7 +4,7 @@ import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.ReplicatedLog.Completion;
 import dev.lockstep.server.log.ReplicatedLog.ReadIndexCompletion;
 
-/** A question to the log that is answered once; answers after the first one are dropped. */
+/** A pending request to the log. Only its first completion counts. */
 final class OpenRequest implements Completion, ReadIndexCompletion {
   private final Completion completion;
   private final ReadIndexCompletion readIndexCompletion;

@@ -2,7 +2,7 @@ package dev.lockstep.testkit.simulation;
 
 import dev.lockstep.server.log.LogFailure;
 
-/** One read index (Raft thesis, section 6.4), asked of any member. */
+/** One ReadIndex request (Raft thesis, section 6.4), which may start at any member. */
 final class ReadIndexRound {
   private final SimulatedCluster cluster;
   private final SimulatedLog asked;
@@ -56,7 +56,7 @@ final class ReadIndexRound {
         });
   }
 
-  /** The leader makes sure that it still led when it took the index. */
+  /** Confirms with a majority that the leader was still in office when it chose the index. */
   private void confirm(SimulatedLog leader, long term, long index) {
     leader.later(
         networkDelay(),
@@ -83,7 +83,9 @@ final class ReadIndexRound {
         });
   }
 
-  /** The state machine must have what the index stands for, which it may not after a restart. */
+  /**
+   * Completes the request once the state machine has reached the index; it lags after a restart.
+   */
   private void whenDelivered(long index) {
     if (request.done()) {
       return;

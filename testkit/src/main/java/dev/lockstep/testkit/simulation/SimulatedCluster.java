@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A replicated log with all its members, in one thread and on virtual time. Members are started,
- * closed, killed, stood still and cut off by whoever holds it, a test or {@link Turbulence}.
+ * A replicated log with all its members, on one thread and in virtual time. A test or {@link
+ * Turbulence} starts, stops, kills, pauses and partitions the members.
  */
 public final class SimulatedCluster {
   private final Simulation simulation;
@@ -32,9 +32,7 @@ public final class SimulatedCluster {
   private int snapshotDirectories;
   private int installations;
 
-  /**
-   * @param directory where snapshots are kept
-   */
+  /** Creates a cluster of stopped members that keep their snapshots in {@code directory}. */
   public SimulatedCluster(
       Simulation simulation,
       Conditions conditions,
@@ -72,7 +70,7 @@ public final class SimulatedCluster {
     members.forEach(this::start);
   }
 
-  /** Closes a member in good order. */
+  /** Shuts a member down gracefully. */
   public void close(String member) {
     SimulatedLog log = logs.remove(member);
     if (log == null) {
@@ -91,7 +89,7 @@ public final class SimulatedCluster {
     members.forEach(this::close);
   }
 
-  /** Kills a member: it ends between two steps, without another word. */
+  /** Kills a member between two events, without any further callbacks. */
   public void crash(String member) {
     SimulatedLog log = logs.remove(member);
     if (log == null) {
@@ -106,13 +104,13 @@ public final class SimulatedCluster {
     }
   }
 
-  /** Lets a member do nothing for a while, as if its process was stopped. */
+  /** Pauses a member for a while, as SIGSTOP would. */
   public void pause(String member, long micros) {
     simulation.note(member + " stands still for " + micros);
     pausedUntil.put(member, simulation.nowMicros() + micros);
   }
 
-  /** Cuts one direction between two members. */
+  /** Drops all messages from one member to another, in that direction only. */
   public void cut(String from, String to) {
     simulation.note("cut " + from + ">" + to);
     cutLinks.add(from + ">" + to);
@@ -126,19 +124,19 @@ public final class SimulatedCluster {
     }
   }
 
-  /** Mends all that was cut. */
+  /** Ends all network partitions. */
   public void heal() {
     simulation.note("healed");
     cutLinks.clear();
   }
 
-  /** Has a member ask for votes now, as if its leader was silent. */
+  /** Makes a member start an election now, and returns whether it won. */
   public boolean campaign(String member) {
     SimulatedLog log = running(member);
     return log != null && pausedMicros(member) <= 0 && exchange.campaign(log);
   }
 
-  /** From now on everything works: links, members and messages. */
+  /** Ends all faults: heals partitions, resumes and restarts members, and stops losing messages. */
   public void calm() {
     Conditions rough = conditions;
     conditions =
@@ -159,7 +157,7 @@ public final class SimulatedCluster {
     startAll();
   }
 
-  /** The member that leads the newest term, if there is one that knows it. */
+  /** Returns the running member that claims leadership in the latest term, if any. */
   public Optional<String> leader() {
     return logs.values().stream()
         .filter(log -> log.running() && log.status().leads())
@@ -167,7 +165,7 @@ public final class SimulatedCluster {
         .map(SimulatedLog::id);
   }
 
-  /** The port of a member, if it runs. */
+  /** Returns a member's log, or empty if the member is not running. */
   public Optional<ReplicatedLog> log(String member) {
     return Optional.ofNullable(running(member));
   }
@@ -195,7 +193,7 @@ public final class SimulatedCluster {
     return faults;
   }
 
-  /** Terms that had a leader. */
+  /** Returns the number of terms that had a leader. */
   public int terms() {
     return history.terms();
   }
@@ -205,24 +203,24 @@ public final class SimulatedCluster {
     return history.unknownThenCommitted();
   }
 
-  /** Copies of proposals that were cut off again from a member's log. */
+  /** Returns how many copies of proposals were truncated from members' logs. */
   public int truncated() {
     return history.truncated();
   }
 
-  /** Snapshots that a leader sent to a member. */
+  /** Returns the number of snapshots that leaders have sent to followers. */
   public int installations() {
     return installations;
   }
 
-  /** Entries that are committed, those without content included. */
+  /** Returns the number of committed entries, including no-op entries. */
   public long committed() {
     return history.committedIndex();
   }
 
-  // For the parts of the group.
+  // ---- used by the other classes of the simulation
 
-  /** Whether a message sent now arrives: link, receiver and luck. */
+  /** Decides whether a message sent now arrives, given partitions, pauses and random loss. */
   boolean delivers(String from, String to) {
     return running(to) != null
         && !cutLinks.contains(from + ">" + to)
@@ -241,7 +239,7 @@ public final class SimulatedCluster {
     return others;
   }
 
-  /** How long the member still stands still; not positive if it does not. */
+  /** Returns the remaining time of a member's pause; zero or negative if it is not paused. */
   long pausedMicros(String member) {
     return pausedUntil.getOrDefault(member, 0L) - simulation.nowMicros();
   }

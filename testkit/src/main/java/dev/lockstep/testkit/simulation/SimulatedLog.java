@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** One life of a member, from its start to its end: the port, and what a process forgets. */
+/** A member's {@link ReplicatedLog} from one start to the next stop, with its volatile state. */
 final class SimulatedLog implements ReplicatedLog {
   private enum Life {
     RUNNING,
@@ -27,7 +27,7 @@ final class SimulatedLog implements ReplicatedLog {
     BROKEN
   }
 
-  /** How often a member that stands still looks whether it may go on. */
+  /** How often a paused member checks whether its pause has ended. */
   private static final long STANDING_MICROS = 20_000;
 
   private final SimulatedCluster cluster;
@@ -45,12 +45,12 @@ final class SimulatedLog implements ReplicatedLog {
   /** Proposals that are appended, by their index. */
   private final TreeMap<Long, Ticket> open = new TreeMap<>();
 
-  /** Proposals that have failed but were not told so yet. */
+  /** Failed proposals whose proposers have not been notified yet. */
   private final Map<Ticket, LogFailure> failing = new LinkedHashMap<>();
 
   private final Set<OpenRequest> requests = new LinkedHashSet<>();
 
-  /** Of a leader: the last index each other member has on disk, and when it answered last. */
+  /** On a leader: each follower's last durable index, and the time of its last response. */
   private final Map<String, Long> matches = new HashMap<>();
 
   private final Map<String, Long> answeredMicros = new HashMap<>();
@@ -79,7 +79,7 @@ final class SimulatedLog implements ReplicatedLog {
     }
   }
 
-  // The port.
+  // ---- ReplicatedLog
 
   @Override
   public void propose(long term, Proposal proposal) {
@@ -114,7 +114,7 @@ final class SimulatedLog implements ReplicatedLog {
       if (role != Role.LEADER || ticket.term != disk.term) {
         refuse(ticket, LogFailure.Kind.NOT_LEADER);
       } else if (chance().with(conditions().busy())) {
-        // It fails alone, while those behind it go on.
+        // Only this proposal fails; later ones are still appended.
         refuse(ticket, LogFailure.Kind.BUSY);
       } else {
         long index = disk.lastIndex() + 1;
@@ -132,7 +132,7 @@ final class SimulatedLog implements ReplicatedLog {
     advanceCommit();
   }
 
-  /** The ticket is in no queue any more; its proposer learns it now or later. */
+  /** Rejects a dequeued proposal, notifying its proposer either at once or after a delay. */
   private void refuse(Ticket ticket, LogFailure.Kind kind) {
     LogFailure failure = new LogFailure(kind, id + " refuses " + ticket);
     ticket.failing();
@@ -168,8 +168,8 @@ final class SimulatedLog implements ReplicatedLog {
   }
 
   /**
-   * What other threads of the member may do while its state machine works: tell one of the
-   * proposers that have failed, or that the member does not lead any more.
+   * Simulates the member's other threads while its state machine is busy. They may report a failed
+   * proposal or the loss of leadership.
    */
   void meanwhile() {
     if (!running()) {
@@ -245,9 +245,9 @@ final class SimulatedLog implements ReplicatedLog {
     end(Life.CLOSED, "closed");
   }
 
-  // What the group does with it.
+  // ---- called by the simulated group
 
-  /** The process is gone: nobody is told anything. */
+  /** Simulates killing the process, without any callbacks. */
   void crash() {
     if (life == Life.RUNNING) {
       life = Life.CRASHED;
@@ -283,7 +283,7 @@ final class SimulatedLog implements ReplicatedLog {
     return life == Life.RUNNING;
   }
 
-  /** Has this member do something later, unless it has ended by then; later still if it stands. */
+  /** Schedules an action, which is dropped if this member stops and delayed while it is paused. */
   void later(long delayMicros, String what, Runnable action) {
     cluster.simulation().after(delayMicros, id + " " + what, () -> act(what, action));
   }
@@ -300,7 +300,7 @@ final class SimulatedLog implements ReplicatedLog {
     }
   }
 
-  /** A higher term was seen, or this member gives up its leadership. */
+  /** Becomes a follower, after seeing a higher term or giving up leadership. */
   void stepDown(String newLeader) {
     if (role == Role.LEADER) {
       note("steps down");
@@ -357,7 +357,7 @@ final class SimulatedLog implements ReplicatedLog {
     advanceCommit();
   }
 
-  /** Members that have answered lately, this one included. */
+  /** Counts this member and the followers that responded within the election timeout. */
   int heardFrom() {
     long since = now() - conditions().electionTimeoutMicros();
     return 1 + (int) answeredMicros.values().stream().filter(micros -> micros >= since).count();
@@ -379,7 +379,7 @@ final class SimulatedLog implements ReplicatedLog {
     }
   }
 
-  /** Everything up to there is committed, and the same here as everywhere. */
+  /** Advances the commit index, checking each entry against the global history. */
   void commitUntil(long index) {
     if (index <= commit) {
       return;
@@ -427,7 +427,7 @@ final class SimulatedLog implements ReplicatedLog {
     return ticket;
   }
 
-  // Small things.
+  // ---- accessors
 
   String id() {
     return id;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What members do with each other: elect, replicate, confirm, hand over. */
+/** The Raft interactions of members: elections, replication, quorum checks, leadership transfer. */
 final class SimulatedRaft {
   private final SimulatedCluster cluster;
 
@@ -15,7 +15,7 @@ final class SimulatedRaft {
     this.cluster = cluster;
   }
 
-  /** A new member of the group begins to wait for its leader's silence. */
+  /** Starts the election timer of a member. */
   void joined(SimulatedLog log) {
     long timeout = cluster.conditions().electionTimeoutMicros();
     log.later(
@@ -29,7 +29,7 @@ final class SimulatedRaft {
         });
   }
 
-  /** Asks all for their votes; they answer at once or not at all. */
+  /** Runs an election and returns whether the candidate won. Votes arrive at once or are lost. */
   boolean campaign(SimulatedLog candidate) {
     if (candidate.status().leads()) {
       return false;
@@ -126,7 +126,7 @@ final class SimulatedRaft {
     append(leader.disk(), follower, agreed, last);
     boolean answered = cluster.delivers(id, leader.id());
     if (!answered && chance().with(0.5)) {
-      return; // It crashed, or was cut off, before the entries were on its disk.
+      return; // The follower crashed or was partitioned before its fsync.
     }
     follower.disk().force();
     follower.commitUntil(Math.min(leader.commit(), last));
@@ -163,7 +163,7 @@ final class SimulatedRaft {
     follower.install(new DurableLog.Snapshot(snapshot.index(), snapshot.term(), directory));
   }
 
-  /** Whether a majority still takes this member for its leader, or at least knows no newer one. */
+  /** Returns whether a majority answers the leader's heartbeat without knowing a later term. */
   boolean confirms(SimulatedLog leader) {
     int members = 1;
     for (String other : cluster.others(leader.id())) {
@@ -179,7 +179,7 @@ final class SimulatedRaft {
     return members > cluster.size() / 2;
   }
 
-  /** Lets a member that has everything campaign at once. */
+  /** Transfers leadership by making a fully caught-up member campaign at once. */
   void transfer(SimulatedLog leader, String target, OpenRequest request) {
     leader.done(request);
     if (!leader.status().leads()) {

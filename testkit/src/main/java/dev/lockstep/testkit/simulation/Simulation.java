@@ -9,8 +9,8 @@ import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
 
 /**
- * Virtual time and the order of events. Everything in a simulation happens inside one of its
- * events, on the one thread that calls {@link #step}; the same seed gives the same events.
+ * A discrete event loop with virtual time. Everything in a simulation runs as an event, on the one
+ * thread that calls {@link #step}. The same seed gives the same events.
  */
 public final class Simulation {
   private static final int RECENT_MAX = 300;
@@ -50,13 +50,13 @@ public final class Simulation {
     return micros / 1_000;
   }
 
-  /** Has something happen after a delay; what is due at the same time happens in order of calls. */
+  /** Schedules an event. Events due at the same time run in the order in which they were added. */
   public void after(long delayMicros, String what, Runnable action) {
     checkThread();
     events.add(new Event(micros + Math.max(0, delayMicros), order++, what, action));
   }
 
-  /** Lets the next event happen; false if there is none. */
+  /** Runs the next event, or returns false if there is none. */
   public boolean step() {
     checkThread();
     Event event = events.poll();
@@ -70,7 +70,9 @@ public final class Simulation {
     return true;
   }
 
-  /** Lets events happen until the condition holds; false if it does not after so many events. */
+  /**
+   * Runs at most {@code eventsMax} events until the condition holds, and returns whether it does.
+   */
   public boolean runUntil(BooleanSupplier condition, long eventsMax) {
     for (long i = 0; i < eventsMax; i++) {
       if (condition.getAsBoolean()) {
@@ -91,7 +93,7 @@ public final class Simulation {
     micros = end;
   }
 
-  /** Writes something into the trace. */
+  /** Appends a line to the trace. */
   public void note(String text) {
     long hash = (traceHash ^ micros) * 0x100000001b3L;
     for (int i = 0; i < text.length(); i++) {
@@ -107,7 +109,7 @@ public final class Simulation {
     }
   }
 
-  /** A hash of all that has happened, in order and with its times. */
+  /** Returns a hash of the whole trace, including order and timestamps. */
   public long traceHash() {
     return traceHash;
   }
@@ -116,7 +118,7 @@ public final class Simulation {
     return eventCount;
   }
 
-  /** The last things that happened, for the report of a failure. */
+  /** Returns the most recent trace lines, for failure reports. */
   public List<String> recent() {
     return new ArrayList<>(recent);
   }

@@ -1,6 +1,6 @@
 package dev.lockstep.testkit.simulation;
 
-/** An invariant does not hold: of the simulated log itself, or of its users. */
+/** Thrown when the simulated log or the code under test violates an invariant. */
 public final class SimulationFailure extends AssertionError {
   SimulationFailure(String message) {
     super(message);

@@ -3,7 +3,7 @@ package dev.lockstep.testkit.simulation;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.Proposal;
 
-/** A proposal's way through the log; sees to it that it ends once. */
+/** Tracks a proposal's state in the simulated log, and checks that it completes only once. */
 final class Ticket {
   private enum State {
     QUEUED,
@@ -36,13 +36,13 @@ final class Ticket {
     move(State.QUEUED, State.APPENDED);
   }
 
-  /** The proposal goes to the state machine, which ends it. */
+  /** Records that the proposal was passed to the state machine, which completes it. */
   void delivered() {
     move(State.APPENDED, State.DELIVERED);
     checkUnchanged();
   }
 
-  /** It is decided that it fails; from here on it is not delivered any more. */
+  /** Marks the proposal as about to fail, so that it can no longer be delivered. */
   void failing() {
     if (state != State.QUEUED && state != State.APPENDED) {
       throw new SimulationFailure(this + " fails but is " + state);

@@ -3,7 +3,7 @@ package dev.lockstep.testkit.simulation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Faults at random times: what happens to a real group in years, in a few virtual minutes. */
+/** Injects faults at random times, compressing years of real failures into virtual minutes. */
 public final class Turbulence {
   private enum Fault {
     CRASH,
@@ -26,15 +26,13 @@ public final class Turbulence {
   private final List<Fault> kinds = new ArrayList<>();
   private boolean stopped;
 
-  /**
-   * @param everyMicros mean time between two faults
-   */
+  /** Creates an injector with a mean time of {@code everyMicros} between faults. */
   public Turbulence(SimulatedCluster cluster, long everyMicros) {
     this.cluster = cluster;
     this.chance = cluster.simulation().chance().split();
     this.everyMicros = everyMicros;
     for (Fault fault : Fault.values()) {
-      // Each seed has its own mix, so that faults which heal others do not hide them everywhere.
+      // Vary the mix by seed, so that one kind of fault does not mask another in every run.
       for (int i = chance.below(4); i > 0; i--) {
         kinds.add(fault);
       }

@@ -1,25 +1,28 @@
 /**
- * A replicated log whose whole group lives in one thread on virtual time, driven by a seed: the
- * second implementation of the port {@code dev.lockstep.server.log}, for finding what real clusters
- * show once a year.
+ * A deterministic simulation of a replicated log: a whole Raft group on one thread, in virtual
+ * time, driven by a seed. This second implementation of {@code dev.lockstep.server.log} finds bugs
+ * that real clusters show only rarely.
  *
- * <p><b>Modelled</b>, each with a chance drawn from the seed: elections won and lost, terms,
- * leaders cut off that still believe they lead, members that follow a leader of the past; entries
- * that are lost with their leader, and entries that are committed later although their proposer was
- * told {@code UNKNOWN}; refusals by term, by a full queue, by a stopped member; failures that are
- * reported long after they happened; batches cut anywhere; members that lag, stand still, are
- * closed or killed (losing what they had not forced to disk) and come back with their files;
- * snapshots taken while entries are applied, installed on members behind the log's start, and found
- * on start; entries handed over again after a restart; read indexes that come late or fail;
- * messages that are lost on the way there or back, in one direction only, too.
+ * <p><b>Modelled</b>, with probabilities drawn from the seed:
  *
- * <p><b>Not modelled</b>: single messages (an exchange of request and answer is one event, so that
- * its parts are never overtaken; that gives no other histories at the port), changes of the
- * members, disks that lie or rot, calls from several threads at once.
+ * <ul>
+ *   <li>won and lost elections, partitioned leaders that still believe they lead, and followers of
+ *       a former leader
+ *   <li>entries lost with their leader, or committed after their proposer was told {@code UNKNOWN}
+ *   <li>proposals rejected for a wrong term, a full queue or a stopped member; late failure reports
+ *   <li>arbitrary batch boundaries, and entries redelivered after a restart
+ *   <li>members that lag, pause, stop or crash (losing data that was not fsynced) and restart
+ *   <li>snapshots taken while entries are applied, installed on lagging members, or loaded on start
+ *   <li>late or failed read indexes, lost requests and responses, and one-way partitions
+ * </ul>
  *
- * <p>While it runs, the group checks itself: Election Safety, Leader Completeness, Log Matching
- * where it matters and State Machine Safety (Raft thesis, figure 3.2), linearizable read indexes,
- * and that each proposal ends at most once and enters the log at most once, never after it was
- * refused.
+ * <p><b>Not modelled</b>: membership changes, disk corruption or ignored fsyncs, concurrent calls,
+ * and message reordering. A request and its response are one event; separating them would add no
+ * histories that users of the log can observe.
+ *
+ * <p>Each run checks Election Safety, Leader Completeness, Log Matching for committed entries and
+ * State Machine Safety (Raft thesis, figure 3.2), and that read indexes are linearizable. It also
+ * checks that each proposal completes at most once and enters the log at most once, never after
+ * being rejected.
  */
 package dev.lockstep.testkit.simulation;

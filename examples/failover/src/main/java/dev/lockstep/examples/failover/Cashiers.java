@@ -17,11 +17,11 @@ import java.util.concurrent.TimeoutException;
 import javax.sql.DataSource;
 
 /**
- * Threads that write one sale after the other, as long as they are open. They know nothing of nodes
- * and leaders, and do nothing again.
+ * Threads that insert sales until stopped. They know nothing about nodes or leaders, and never
+ * retry.
  */
 final class Cashiers implements AutoCloseable {
-  /** A write waits 30 s for a leader, and then fails. */
+  /** Well above the 30 s for which a write waits for a leader before it fails. */
   private static final int PATIENCE_SECONDS = 300;
 
   private final DataSource dataSource;
@@ -57,14 +57,14 @@ final class Cashiers implements AutoCloseable {
     return null;
   }
 
-  /** Waits until so many more sales were acknowledged. */
+  /** Waits until {@code count} more sales have been acknowledged. */
   void awaitSales(int count) throws InterruptedException, TimeoutException {
     if (!sold.tryAcquire(count, PATIENCE_SECONDS, TimeUnit.SECONDS)) {
       throw new TimeoutException(count + " sales took more than " + PATIENCE_SECONDS + " s");
     }
   }
 
-  /** Waits for the sales in hand; the first exception that a cashier got is thrown. */
+  /** Stops after the sales in progress, and rethrows the first failure of a cashier. */
   void stop() throws ExecutionException, InterruptedException, TimeoutException {
     open = false;
     for (Future<Void> cashier : cashiers) {
@@ -72,12 +72,12 @@ final class Cashiers implements AutoCloseable {
     }
   }
 
-  /** What was acknowledged. */
+  /** Returns the receipts of all acknowledged sales. */
   List<String> receipts() {
     return List.copyOf(receipts);
   }
 
-  /** The longest time in which nobody's sale was acknowledged. */
+  /** Returns the longest interval between two acknowledged sales. */
   Duration longestPause() {
     long[] times = timesNanos.stream().mapToLong(Long::longValue).sorted().toArray();
     long longest = 0;

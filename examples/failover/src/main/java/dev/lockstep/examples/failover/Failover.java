@@ -58,7 +58,9 @@ public final class Failover {
     return new HikariDataSource(config);
   }
 
-  /** The table lets a receipt be there twice, so that it would be seen. */
+  /**
+   * Creates the table and starts the cashiers. Receipts are not UNIQUE, so duplicates would show.
+   */
   private static Cashiers open(DataSource dataSource) throws SQLException {
     try (Connection connection = dataSource.getConnection();
         Statement statement = connection.createStatement()) {

@@ -1,2 +1,2 @@
-/** HikariCP, while the leader is killed. */
+/** An example that keeps writing through HikariCP while the leader is killed. */
 package dev.lockstep.examples.failover;

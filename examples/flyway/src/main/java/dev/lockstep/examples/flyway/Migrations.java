@@ -24,9 +24,7 @@ public final class Migrations {
 
   private Migrations() {}
 
-  /**
-   * @param args the URL
-   */
+  /** Runs the example against the JDBC URL in {@code args[0]}. */
   public static void main(String[] args) throws Exception {
     FLYWAY_LOG.setLevel(Level.WARNING);
     run(args[0], System.out);
@@ -44,14 +42,12 @@ public final class Migrations {
     print(url, "SELECT artist, albums, from_price FROM price_list ORDER BY artist", out);
   }
 
-  /** What an application does when it starts, by whatever number of instances. */
+  /** Migrates the database, as every instance of an application does at startup. */
   private static int migrate(String url) {
     return Flyway.configure().dataSource(url, null, null).load().migrate().migrationsExecuted;
   }
 
-  /**
-   * @return how many migrations both have applied together
-   */
+  /** Runs Flyway twice concurrently and returns the total number of migrations applied. */
   private static int migrateTwiceAtOnce(String url)
       throws ExecutionException, InterruptedException {
     Callable<Integer> instance = () -> migrate(url);

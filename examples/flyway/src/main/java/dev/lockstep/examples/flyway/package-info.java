@@ -1,2 +1,2 @@
-/** Flyway, by two instances at once. */
+/** An example of two application instances that run Flyway at the same time. */
 package dev.lockstep.examples.flyway;

@@ -18,7 +18,7 @@ import org.springframework.session.Session;
  * the reports that no other instance writes, and counts the visits of one user.
  */
 public final class Instance {
-  /** Reports that each instance tries to write, and visits that it counts. */
+  /** The number of reports that each instance tries to write, and of visits that it counts. */
   static final int ROUNDS = 40;
 
   private static final Duration PAUSE = Duration.ofMillis(100);
@@ -55,7 +55,7 @@ public final class Instance {
         instance.visit(sessions, session);
         Thread.sleep(PAUSE.toMillis());
       }
-      // The other libraries go on until the process is ended.
+      // Keep the schedulers running until the process is killed.
       Thread.currentThread().join();
     }
   }
@@ -64,7 +64,7 @@ public final class Instance {
     jdbc.update("INSERT INTO effect VALUES (?, ?, ?)", library, job, name);
   }
 
-  /** Each instance tries it; the lock is kept for longer than they differ. */
+  /** Writes a report once across all instances. The lock is held longer than any instance lags. */
   private void writeReport(String report, LockingTaskExecutor shedLock) {
     Duration kept = Duration.ofMinutes(10);
     shedLock.executeWithLock(
@@ -87,7 +87,7 @@ public final class Instance {
     sessions.save(session);
   }
 
-  /** Quartz makes it for each trigger that fires. */
+  /** The job that Quartz instantiates whenever a trigger fires. */
   public static final class Invoice implements Job {
     @Override
     public void execute(JobExecutionContext context) {

@@ -30,8 +30,8 @@ import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.Session;
 
 /**
- * Two processes of an application share jobs, locks and sessions in a database whose leader is
- * killed. This one gives them work and looks at what they have done.
+ * Two application processes share jobs, locks and sessions in a database whose leader is killed.
+ * This class schedules their work and checks the results.
  */
 public final class Jobs {
   private static final int JOBS = 60;
@@ -43,7 +43,7 @@ public final class Jobs {
   private final SchedulerClient dbScheduler;
   private final OneTimeTask<Void> mail = Tasks.oneTime("mail").execute((task, context) -> {});
 
-  /** Only for notes of what is to be done: this process runs no jobs. */
+  /** Creates clients that only schedule jobs. This process runs none itself. */
   private Jobs(String url, DataSource pool) throws IOException, SchedulerException {
     this.jdbc = new JdbcTemplate(pool);
     this.quartz = Libraries.quartz(url, "planner");
@@ -98,7 +98,7 @@ public final class Jobs {
     }
   }
 
-  /** Quartz and Spring Session have scripts in their jars. */
+  /** Creates the tables, using the scripts in the jars of Quartz and Spring Session. */
   static void createTables(DataSource pool) {
     new ResourceDatabasePopulator(
             new ClassPathResource("org/quartz/impl/jdbcjobstore/tables_hsqldb.sql"),
@@ -142,7 +142,7 @@ public final class Jobs {
     await(count + " effects", () -> jdbc.queryForObject(query, Integer.class) >= count);
   }
 
-  /** Both instances have a session, which any process can read. */
+  /** Waits until the stored session of each instance has counted all its visits. */
   private static void awaitVisits(FindByIndexNameSessionRepository<? extends Session> sessions)
       throws InterruptedException, TimeoutException {
     for (String name : INSTANCES) {

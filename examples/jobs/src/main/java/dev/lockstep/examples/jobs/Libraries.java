@@ -21,7 +21,7 @@ import org.springframework.session.Session;
 import org.springframework.session.jdbc.JdbcIndexedSessionRepository;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The libraries, set up as their manuals say. */
+/** Configures each library as its manual recommends. */
 final class Libraries {
   private Libraries() {}
 
@@ -36,7 +36,7 @@ final class Libraries {
     return new StdSchedulerFactory(quartzSettings(url, instance)).getScheduler();
   }
 
-  /** Quartz goes on after a failed statement, so its transaction must stay failed. */
+  /** Loads Quartz's settings. It needs {@code requireRollback}, since it continues after errors. */
   static Properties quartzSettings(String url, String instance) throws IOException {
     Properties settings = new Properties();
     try (InputStream file = Libraries.class.getResourceAsStream("/quartz.properties")) {

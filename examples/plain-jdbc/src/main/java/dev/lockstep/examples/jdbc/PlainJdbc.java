@@ -10,13 +10,11 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** JDBC as with any other database: only the URL knows that it is a cluster. */
+/** Plain JDBC, as with any other database. Only the URL is specific to Lockstep. */
 public final class PlainJdbc {
   private PlainJdbc() {}
 
-  /**
-   * @param args the URL
-   */
+  /** Runs the example against the JDBC URL in {@code args[0]}. */
   public static void main(String[] args) throws SQLException {
     run(args[0], System.out);
   }

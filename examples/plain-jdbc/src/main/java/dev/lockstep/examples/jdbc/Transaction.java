@@ -4,9 +4,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * Runs work in a transaction, and runs it again when the database had to roll it back because
- * others have changed what it had read (SQLSTATE 40001). Nothing of it was done then, and the
- * connection goes on.
+ * Runs work in a transaction, and retries it after a serialization failure (SQLSTATE 40001). The
+ * failed attempt has no effect, and the connection stays usable.
  */
 final class Transaction {
   private static final String ROLLED_BACK = "40001";

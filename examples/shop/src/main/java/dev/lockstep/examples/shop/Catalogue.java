@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Who may buy what, read from the database once; makes up orders from it. */
+/** The shop's customer and track ids, read once and used to generate random orders. */
 record Catalogue(List<Integer> customers, List<Integer> tracks) {
   private static final int LINES_MAX = 5;
   private static final int QUANTITY_MAX = 3;

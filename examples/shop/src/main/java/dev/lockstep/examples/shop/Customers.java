@@ -10,11 +10,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Threads that place orders one after the other until they are told to stop. What they were told by
- * the cluster is kept: it is what the proof is about.
+ * Threads that place orders until stopped. They record every acknowledgement and failure, which
+ * {@link Proof} later checks against the database.
  */
 final class Customers implements AutoCloseable {
-  /** A customer whose order failed for good waits so long before the next one. */
+  /** How long a customer waits after a failed order before placing the next one. */
   private static final int PAUSE_AFTER_FAILURE_MILLIS = 200;
 
   private final Transactions transactions;
@@ -55,7 +55,7 @@ final class Customers implements AutoCloseable {
     }
   }
 
-  /** Lets everybody finish the order in hand. */
+  /** Stops the threads and waits for their current orders to finish. */
   @Override
   public void close() {
     open = false;
@@ -74,7 +74,7 @@ final class Customers implements AutoCloseable {
     }
   }
 
-  /** What was acknowledged so far, in the order of time. */
+  /** Returns the orders acknowledged so far, oldest first. */
   List<Receipt> receipts() {
     return receipts.stream().sorted(Comparator.comparingLong(Receipt::acknowledgedNanos)).toList();
   }

@@ -1,6 +1,6 @@
 package dev.lockstep.examples.shop;
 
-/** The demonstration cannot go on; the message is all its user needs. */
+/** A fatal error of the demo, reported by its message without a stack trace. */
 final class DemoFailure extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -14,15 +14,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Asks a node who leads: the first message of the client protocol is answered with that. Drivers do
- * this by themselves; the demonstration wants to know whom to kill.
+ * Asks a node for the current leader, using the protocol's handshake. Applications never need this;
+ * the demo uses it to choose which node to kill.
  */
 final class Leadership {
   private static final int TIMEOUT_MILLIS = 1_000;
 
   private Leadership() {}
 
-  /** What the node knows, or nothing if it does not answer. */
+  /** Returns the node's view of the topology, or empty if the node does not respond. */
   static Optional<Topology> ask(NodeAddress node) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(node.host(), node.clientPort()), TIMEOUT_MILLIS);

@@ -7,12 +7,12 @@ package dev.lockstep.examples.shop;
  * @param clientPort where clients reach it
  */
 record NodeAddress(String id, String host, int raftPort, int clientPort) {
-  /** As the option {@code --members} takes it. */
+  /** Formats this address for the option {@code --members}. */
   String member() {
     return id + "=" + host + ":" + raftPort + ":" + clientPort;
   }
 
-  /** As a JDBC URL names it. */
+  /** Formats this address for a JDBC URL. */
   String forClients() {
     return host + ":" + clientPort;
   }

@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 import org.sqlite.SQLiteConfig;
 
 /**
- * A node's SQLite file, opened beside the node with the plain SQLite driver, read-only, in one read
- * transaction: what it shows does not change while it is open.
+ * A running node's SQLite file, opened read-only with the plain SQLite driver. All reads share one
+ * transaction, so they see a stable snapshot.
  */
 final class NodeFile implements AutoCloseable {
-  /** Tables of the user: SQLite reserves this prefix, and Lockstep's own tables carry it too. */
+  /** Selects user tables by excluding the prefix of SQLite's and Lockstep's internal tables. */
   private static final String OF_THE_USER = "name NOT LIKE 'sqlite\\_%' ESCAPE '\\'";
 
   private final String nodeId;
@@ -35,7 +35,7 @@ final class NodeFile implements AutoCloseable {
     this.connection = connection;
   }
 
-  /** Opens the state of a node. */
+  /** Opens a node's current SQLite file. */
   static NodeFile open(ShopNode node) throws SQLException, IOException {
     Path states = node.directory().resolve(ShopCluster.DATABASE).resolve("state");
     return open(node.address().id(), newestState(states));
@@ -56,7 +56,9 @@ final class NodeFile implements AutoCloseable {
     }
   }
 
-  /** Each installed snapshot makes a new generation, and the highest number is the state. */
+  /**
+   * Returns the file of the highest generation. Each installed snapshot starts a new generation.
+   */
   private static Path newestState(Path states) throws IOException {
     try (Stream<Path> generations = Files.list(states)) {
       return generations
@@ -79,7 +81,7 @@ final class NodeFile implements AutoCloseable {
     return connection;
   }
 
-  /** The log index up to which this file has everything. */
+  /** Returns the index of the last log entry applied to this file. */
   long appliedIndex() throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row = statement.executeQuery("SELECT applied_index FROM sqlite_lockstep_state")) {
@@ -158,7 +160,7 @@ final class NodeFile implements AutoCloseable {
     return new TableDigest(rows, HexFormat.of().formatHex(digest.digest()));
   }
 
-  /** Each value with its class and its length, so that no two rows look alike by accident. */
+  /** Hashes a value with its type and length, so that different rows give different input. */
   private static void add(MessageDigest digest, Object value) {
     byte[] content =
         value instanceof byte[] blob

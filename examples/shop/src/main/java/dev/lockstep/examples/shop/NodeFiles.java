@@ -17,10 +17,10 @@ final class NodeFiles implements AutoCloseable {
   }
 
   /**
-   * Waits until the files of all nodes have applied the same log index. Nobody may be writing.
+   * Waits until the files of all nodes have applied the same log index. Writes must have stopped.
    *
-   * @param teller is told from time to time what this waits for
-   * @throws DemoFailure if nothing goes on any more
+   * @param teller receives periodic progress messages
+   * @throws DemoFailure if the nodes stop making progress
    */
   static NodeFiles awaitEqualIndex(List<ShopNode> nodes, Consumer<String> teller)
       throws SQLException, IOException, InterruptedException {

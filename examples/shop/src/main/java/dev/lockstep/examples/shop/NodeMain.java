@@ -3,8 +3,8 @@ package dev.lockstep.examples.shop;
 import java.io.IOException;
 
 /**
- * What the demonstration starts as a node: the node's own main class, and a thread that ends the
- * process when the demonstration has gone, so that nothing is left running if that is killed.
+ * The main class of the demo's nodes. Runs the real node, and exits when the parent process does,
+ * so that killing the demo leaves no nodes running.
  */
 final class NodeMain {
   private NodeMain() {}
@@ -18,7 +18,7 @@ final class NodeMain {
         .invoke(null, (Object) args);
   }
 
-  /** Standard input is a pipe whose other end only the parent has open. */
+  /** Exits at the end of standard input, a pipe that only the parent process holds open. */
   private static void exitWithParent() {
     try {
       while (System.in.read() >= 0) {

@@ -3,10 +3,9 @@ package dev.lockstep.examples.shop;
 import java.util.List;
 
 /**
- * What a customer wants to buy.
+ * A customer's order.
  *
- * @param reference the customer's own number of the order: different for each, so that an order can
- *     be found again
+ * @param reference a unique id chosen by the customer, by which the order can be looked up
  */
 record Order(String reference, int customerId, List<Line> lines) {
   Order {

@@ -8,7 +8,7 @@ import java.util.List;
  * @param killedNanos {@link System#nanoTime()} when it was killed
  */
 record Outage(String nodeId, long killedNanos) {
-  /** A pause that begins so long after the kill is not its doing. */
+  /** A pause that begins later than this after the kill is not attributed to the kill. */
   private static final long WINDOW_NANOS = 10_000_000_000L;
 
   /**

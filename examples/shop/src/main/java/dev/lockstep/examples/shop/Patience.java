@@ -5,12 +5,11 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * How long to wait for something that others bring about: as long as they get nearer to it. On a
- * busy machine a node may need minutes to start, and that is no failure; that nothing has changed
- * for a while is one.
+ * A timeout that restarts whenever there is progress. On a busy machine a node may need minutes to
+ * start, so only a long stall counts as a failure.
  */
 final class Patience {
-  /** How long nothing may change. */
+  /** How long to wait without progress. */
   static final Duration LIMIT = Duration.ofSeconds(60);
 
   private static final long TELL_NANOS = Duration.ofSeconds(10).toNanos();
@@ -24,9 +23,11 @@ final class Patience {
   private long toldNanos;
 
   /**
-   * @param goal what is waited for, such as "a leader"
-   * @param limit how long nothing may change
-   * @param teller is told every few seconds what is waited for, and how far it is
+   * Starts the timeout.
+   *
+   * @param goal what the caller waits for, such as "a leader"
+   * @param limit how long to wait without progress
+   * @param teller receives a progress message every few seconds
    */
   Patience(String goal, Duration limit, LongSupplier nanoTime, Consumer<String> teller) {
     this.goal = goal;
@@ -38,10 +39,10 @@ final class Patience {
   }
 
   /**
-   * To be called while the goal has not been reached.
+   * Checks for progress. Call repeatedly until the goal is reached.
    *
-   * @param newState how far it is, for people; another text than before is a sign of progress
-   * @throws DemoFailure if there has been none for too long
+   * @param newState describes the current state; any change of this text counts as progress
+   * @throws DemoFailure if there was no progress for too long
    */
   void look(String newState) {
     long now = nanoTime.getAsLong();

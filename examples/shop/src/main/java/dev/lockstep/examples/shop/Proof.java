@@ -14,15 +14,15 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Compares what the clients were told with what is in the files, and the files with each other.
- * Collects everything that is wrong instead of stopping at the first.
+ * Checks the acknowledged orders against the nodes' files, and the files against each other.
+ * Collects all discrepancies instead of stopping at the first.
  */
 final class Proof {
   private static final int LISTED_MAX = 10;
 
   private final List<String> faults = new ArrayList<>();
 
-  /** What is wrong: nothing, if all went well. */
+  /** Returns the first few discrepancies, or an empty list if all checks passed. */
   List<String> faults() {
     return faults.size() <= LISTED_MAX
         ? List.copyOf(faults)
@@ -36,8 +36,8 @@ final class Proof {
   private record FoundOrder(long invoiceId, BigDecimal total, int lines, BigDecimal sumOfLines) {}
 
   /**
-   * Every acknowledged order is in the file once and as it was acknowledged; no order is there
-   * twice; none is there that nobody placed; each total is the sum of its lines.
+   * Checks that every acknowledged order is in the file unchanged, that there are no duplicate or
+   * unexpected orders, and that each total is the sum of its lines.
    *
    * @param outcomeUnknown references of orders that failed: they may be there or not
    * @return how many orders the file holds
@@ -101,11 +101,7 @@ final class Proof {
     return BigDecimal.valueOf(row.getDouble(column)).setScale(2, RoundingMode.HALF_UP);
   }
 
-  /**
-   * All files hold the same definitions and the same rows.
-   *
-   * @return rows by table
-   */
+  /** Checks that all files have the same schema and rows, and returns each table's row count. */
   Map<String, Long> checkEqual(List<NodeFile> files) throws SQLException {
     Map<String, TableDigest> expected = digests(files.get(0));
     for (NodeFile file : files.subList(1, files.size())) {

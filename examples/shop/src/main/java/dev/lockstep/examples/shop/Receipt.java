@@ -3,8 +3,7 @@ package dev.lockstep.examples.shop;
 import java.math.BigDecimal;
 
 /**
- * What the shop's client knows of an order that the cluster has acknowledged: it must be in the
- * files like this.
+ * The client's record of an acknowledged order, which the nodes' files must match.
  *
  * @param total of the invoice in currency units, two decimals
  * @param acknowledgedNanos {@link System#nanoTime()} when COMMIT had returned

@@ -71,10 +71,10 @@ final class ShopCluster implements AutoCloseable {
   }
 
   /**
-   * Waits until a node leads that runs, and all running nodes know it.
+   * Waits until all running nodes agree on a running leader.
    *
-   * @param teller is told from time to time what this waits for
-   * @throws DemoFailure if a node ended, or nothing goes on any more
+   * @param teller receives periodic progress messages
+   * @throws DemoFailure if a node exits, or the nodes stop making progress
    */
   ShopNode awaitLeader(Consumer<String> teller) throws InterruptedException {
     List<ShopNode> running = nodes.stream().filter(ShopNode::isRunning).toList();
@@ -146,7 +146,7 @@ final class ShopCluster implements AutoCloseable {
     }
   }
 
-  /** Called by the main thread and by the shutdown hook. */
+  /** Stops all nodes. Called by both the main thread and the shutdown hook. */
   @Override
   public synchronized void close() {
     nodes.forEach(ShopNode::requestStop);

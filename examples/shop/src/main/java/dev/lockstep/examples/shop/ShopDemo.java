@@ -76,7 +76,7 @@ public final class ShopDemo implements Callable<Integer> {
               + " themselves those 10 higher. Default: ${DEFAULT-VALUE}.")
   private int port;
 
-  @SuppressWarnings("unused") // picocli looks at it.
+  @SuppressWarnings("unused") // Read by picocli.
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
@@ -92,7 +92,9 @@ public final class ShopDemo implements Callable<Integer> {
             .execute(args));
   }
 
-  /** A failure with a message for people is told as such; anything else is a defect. */
+  /**
+   * Prints only the message of a {@link DemoFailure}, but the stack trace of any other exception.
+   */
   private static int explain(
       Exception failure, CommandLine commandLine, CommandLine.ParseResult parsed) {
     System.err.println();
@@ -199,7 +201,7 @@ public final class ShopDemo implements Callable<Integer> {
     return prove(cluster, customers, transactions, outages, duration);
   }
 
-  /** Kills the leader and starts it again, in even shares of the time. */
+  /** Kills and restarts the leader at evenly spaced times during the run. */
   private List<Outage> killLeaders(ShopCluster cluster, Customers customers, long begin)
       throws Exception {
     int kills = seconds >= TWO_KILLS_SECONDS_MIN ? 2 : 1;

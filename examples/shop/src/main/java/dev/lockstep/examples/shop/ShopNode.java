@@ -31,7 +31,7 @@ final class ShopNode {
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx512m",
-            // Three nodes share the machine: they start sooner with the quick compiler alone.
+            // Three nodes share the machine, and start faster with only the C1 compiler.
             "-XX:TieredStopAtLevel=1",
             "-cp",
             System.getProperty("java.class.path"),
@@ -53,12 +53,12 @@ final class ShopNode {
     return address;
   }
 
-  /** Where the node keeps everything. */
+  /** Returns the node's data directory. */
   Path directory() {
     return directory;
   }
 
-  /** What the node writes to its standard output and error. */
+  /** Returns the file that receives the node's standard output and error. */
   Path log() {
     return log;
   }
@@ -82,17 +82,17 @@ final class ShopNode {
             .start();
   }
 
-  /** Whole seconds: what a starting JVM uses soon, and one that waits for something does not. */
+  /** Returns the CPU time used, in whole seconds, which grow during startup but not while idle. */
   long cpuSeconds() {
     return process.info().totalCpuDuration().map(Duration::toSeconds).orElse(0L);
   }
 
-  /** SIGKILL: the node gets no chance to say goodbye. Returns when the process has gone. */
+  /** Sends SIGKILL and waits for the process to exit. */
   void kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
   }
 
-  /** Asks the node to stop, to be called for all nodes before {@link #awaitStopped} for any. */
+  /** Sends SIGTERM without waiting. Call on all nodes before {@link #awaitStopped}. */
   void requestStop() {
     if (process != null) {
       process.destroy();
@@ -105,7 +105,7 @@ final class ShopNode {
     }
   }
 
-  /** The end of what the node has written, for an error message. */
+  /** Returns the last lines of the node's output, for an error message. */
   String lastLogLines(int count) {
     try {
       List<String> lines = Files.readAllLines(log, StandardCharsets.UTF_8);

@@ -1,7 +1,7 @@
 package dev.lockstep.examples.shop;
 
 /**
- * A table's content in short: equal for equal content only.
+ * The row count and hash of a table, for comparing its content across nodes.
  *
  * @param sha256 of all values of all rows, in hexadecimal digits
  */

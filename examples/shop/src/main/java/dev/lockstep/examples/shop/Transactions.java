@@ -13,7 +13,7 @@ import javax.sql.DataSource;
 final class Transactions {
   private static final String ROLLED_BACK = "40001";
 
-  /** More than any failover needs; a transaction that fails so often has another reason. */
+  /** More attempts than any failover needs, so reaching this limit points to another problem. */
   private static final int ATTEMPTS_MAX = 100;
 
   private final DataSource dataSource;

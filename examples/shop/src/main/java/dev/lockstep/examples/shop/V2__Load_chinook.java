@@ -21,9 +21,9 @@ import org.flywaydb.core.api.migration.Context;
  * Loads the Chinook sample data from CSV files on the class path. A migration in Java, because SQL
  * cannot read them; Flyway gives it a transaction, so the data is there as a whole or not at all.
  */
-@SuppressWarnings("checkstyle:TypeName") // The name tells Flyway version and description.
+@SuppressWarnings("checkstyle:TypeName") // Flyway reads version and description from the name.
 public final class V2__Load_chinook extends BaseJavaMigration {
-  /** Every table after those it refers to. */
+  /** The tables in foreign key order, parents first. */
   static final List<String> TABLES =
       List.of(
           "Artist",
@@ -89,7 +89,7 @@ public final class V2__Load_chinook extends BaseJavaMigration {
     }
   }
 
-  /** All values are bound as text: the types of the columns make numbers of what looks like one. */
+  /** Binds all values as text. SQLite converts them to numbers where the column type is numeric. */
   private static void bind(PreparedStatement insert, CSVRecord row) throws SQLException {
     for (int i = 0; i < row.size(); i++) {
       String value = row.get(i);

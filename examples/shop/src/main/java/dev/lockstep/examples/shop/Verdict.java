@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What came out of it all.
+ * The results of the demo.
  *
  * @param receipts the acknowledged orders in the order of time
  * @param found how many orders the files hold

@@ -6,7 +6,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What only reads is done by the followers, as fresh as this instance has written and seen it. */
+/** Read-only queries. Followers serve them, and they see all that this instance wrote or read. */
 @Service
 @Transactional(readOnly = true)
 class Catalogue {

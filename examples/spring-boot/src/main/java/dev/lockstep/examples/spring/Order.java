@@ -3,7 +3,9 @@ package dev.lockstep.examples.spring;
 import java.util.List;
 
 /**
- * @param reference chosen by the customer; if no answer comes, the order can be looked up by it
+ * A customer's order.
+ *
+ * @param reference an id chosen by the customer, for looking up the order if no response arrives
  */
 record Order(String reference, List<Line> lines) {
   record Line(long trackId, int quantity) {}

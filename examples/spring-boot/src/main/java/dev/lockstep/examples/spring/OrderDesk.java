@@ -8,9 +8,8 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Sells what is in stock. Nothing is locked: if another instance changes the stock between our read
- * and our commit, the commit fails (SQLSTATE 40001), nothing of it was done, and the method is
- * called again.
+ * Sells tracks that are in stock, without explicit locks. If another instance changes the stock
+ * between the read and the commit, the transaction is rolled back (SQLSTATE 40001) and retried.
  */
 @Service
 class OrderDesk {

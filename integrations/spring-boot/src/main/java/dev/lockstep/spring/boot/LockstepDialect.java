@@ -12,16 +12,14 @@ import org.springframework.data.relational.core.sql.IdentifierProcessing.LetterC
 import org.springframework.data.relational.core.sql.IdentifierProcessing.Quoting;
 import org.springframework.data.relational.core.sql.LockOptions;
 
-/** SQLite's SQL, as far as Spring Data has to know it. */
+/** The Spring Data JDBC dialect for Lockstep's SQLite syntax. */
 final class LockstepDialect extends AbstractDialect implements JdbcDialect {
   private static final IdentifierProcessing IDENTIFIERS =
       IdentifierProcessing.create(Quoting.ANSI, LetterCasing.AS_IS);
 
   private final ZoneId zone;
 
-  /**
-   * @param zone in which the connection stores instants
-   */
+  /** Creates the dialect for a connection that stores instants in the given zone. */
   LockstepDialect(ZoneId zone) {
     this.zone = zone;
   }
@@ -81,8 +79,8 @@ final class LockstepDialect extends AbstractDialect implements JdbcDialect {
   }
 
   /**
-   * SQLite locks no rows, and need not: what a transaction that writes has read is the same when it
-   * commits, or it is lost with 40001.
+   * Renders no lock clause. Transactions are serializable without one: a writing transaction fails
+   * with 40001 if data that it read has changed.
    */
   private enum NoLock implements LockClause {
     INSTANCE;

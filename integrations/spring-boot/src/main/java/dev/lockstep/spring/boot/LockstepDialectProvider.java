@@ -10,7 +10,7 @@ import org.springframework.data.relational.core.dialect.Dialect;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcOperations;
 
-/** Has Spring Data JDBC use {@link LockstepDialect} for connections of Lockstep's driver. */
+/** Makes Spring Data JDBC use {@link LockstepDialect} for connections of Lockstep's driver. */
 public final class LockstepDialectProvider implements JdbcDialectProvider {
   @Override
   public Optional<Dialect> getDialect(JdbcOperations operations) {

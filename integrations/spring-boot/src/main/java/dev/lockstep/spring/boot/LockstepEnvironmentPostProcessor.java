@@ -10,11 +10,17 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.util.ClassUtils;
 
 /**
- * Gives defaults to an application whose data source is Lockstep: the driver's class, which Spring
- * Boot knows by itself of some databases only; Hibernate's dialect, if that is there; schemas of
- * libraries that have none for SQLite; and, for Hikari's pool, that read-only transactions read at
- * followers what this process has written and seen. Whatever the application sets, in its settings
- * or in the URL, stands before them.
+ * Adds defaults for an application whose data source is Lockstep:
+ *
+ * <ul>
+ *   <li>the driver class, which Spring Boot cannot derive from the URL
+ *   <li>the Hibernate dialect, if it is on the class path
+ *   <li>schema scripts for libraries that have none for SQLite
+ *   <li>with HikariCP, read-only transactions on followers, with read-your-writes consistency for
+ *       this process
+ * </ul>
+ *
+ * <p>The application's own settings and URL take precedence.
  */
 public final class LockstepEnvironmentPostProcessor implements EnvironmentPostProcessor, Ordered {
   static final String DEFAULTS = "lockstepDefaults";
@@ -25,18 +31,20 @@ public final class LockstepEnvironmentPostProcessor implements EnvironmentPostPr
   private static final Map<String, String> DRIVER_PROPERTIES =
       Map.of("targetServerType", "preferFollower", "readConsistency", "process");
 
-  /** Which of their scripts these libraries load: they have none for SQLite. */
+  /** Selects H2's schema scripts for libraries that have none for SQLite. */
   private static final Map<String, String> SCRIPTS =
       Map.of("spring.integration.jdbc.platform", "h2", "spring.quartz.jdbc.platform", "h2");
 
-  /** It knows what to do by the name of the database alone. */
+  /** Detects Spring Modulith, which chooses its SQL by the database product name alone. */
   private static final String MODULITH =
       "org.springframework.modulith.events.jdbc.JdbcEventPublicationAutoConfiguration";
 
-  /** Quartz catches a 40001, and would go on to mark its trigger as broken. */
+  /**
+   * Detects Quartz's JDBC store, which would continue after a 40001 and mark a trigger as broken.
+   */
   private static final String QUARTZ_STORE = "spring.quartz.job-store-type";
 
-  /** After the application's own settings were read. */
+  /** Runs last, after the application's own settings have been loaded. */
   @Override
   public int getOrder() {
     return Ordered.LOWEST_PRECEDENCE;
@@ -52,7 +60,7 @@ public final class LockstepEnvironmentPostProcessor implements EnvironmentPostPr
     Map<String, Object> defaults = new LinkedHashMap<>();
     defaults.put(DRIVER_CLASS, "dev.lockstep.jdbc.Driver");
     if (ClassUtils.isPresent(HIBERNATES_DIALECT, application.getClassLoader())) {
-      // Which of two dialects Hibernate takes by itself depends on the order of the class path.
+      // Without this setting, Hibernate's choice between two dialects depends on class path order.
       defaults.put("spring.jpa.database-platform", "dev.lockstep.hibernate.LockstepDialect");
     }
     defaults.putAll(SCRIPTS);
@@ -69,7 +77,8 @@ public final class LockstepEnvironmentPostProcessor implements EnvironmentPostPr
             defaults.put(OF_POOL + name, value);
           }
         });
-    // Spring Boot puts what SpringApplication.setDefaultProperties was given behind all others.
+    // Skip keys that are already set. Spring Boot ranks SpringApplication.setDefaultProperties
+    // last, so these defaults would otherwise override it.
     defaults.keySet().removeIf(environment::containsProperty);
     environment.getPropertySources().addLast(new MapPropertySource(DEFAULTS, defaults));
   }

@@ -15,7 +15,7 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** The health of the cluster, as {@code lockstep} beside that of the data source. */
+/** Registers the cluster's health indicator {@code lockstep}, next to that of the data source. */
 @AutoConfiguration(after = DataSourceAutoConfiguration.class)
 @ConditionalOnClass(HealthIndicator.class)
 @Conditional(LockstepHealthAutoConfiguration.OnLockstep.class)

@@ -11,11 +11,11 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * Up while the cluster answers, with what each node does: the application is served as long as a
- * majority of the nodes is there, and whoever watches it should know of those that are not.
+ * Reports UP while the cluster answers queries, and lists each node's role. A majority is enough to
+ * serve the application, so the details reveal the nodes that are down.
  */
 final class LockstepHealthIndicator extends AbstractHealthIndicator {
-  /** Less than most who ask for an application's health wait; an election takes about one. */
+  /** Shorter than the timeout of most health probes, but longer than an election (about 1 s). */
   private static final int TIMEOUT_SECONDS = 5;
 
   private static final String NODES =

@@ -14,15 +14,13 @@ import org.springframework.data.convert.WritingConverter;
 import org.springframework.data.jdbc.core.mapping.JdbcValue;
 
 /**
- * Dates and times without a zone, which Spring Data would make instants of, by the JVM's zone: a
- * date became the day before, where the driver stores instants in UTC.
+ * Converters for local dates and times. Spring Data would convert them to instants in the JVM's
+ * zone, which can shift a date to the previous day when the driver stores instants in UTC.
  */
 final class MomentConverters {
   private MomentConverters() {}
 
-  /**
-   * @param zone in which the connection stores instants
-   */
+  /** Returns the converters for a connection that stores instants in the given zone. */
   static List<Object> of(ZoneId zone) {
     return List.of(
         WrittenDate.INSTANCE,
@@ -33,7 +31,7 @@ final class MomentConverters {
         new ReadTimeOfTimestamp(zone));
   }
 
-  /** With the midnight that Spring Data has always given a date, so that former rows are found. */
+  /** Writes a date as a midnight timestamp, as Spring Data does, so that existing rows match. */
   @WritingConverter
   private enum WrittenDate implements Converter<LocalDate, JdbcValue> {
     INSTANCE;
@@ -54,7 +52,7 @@ final class MomentConverters {
     }
   }
 
-  /** With its milliseconds, which {@link Time#toLocalTime} leaves out. */
+  /** Reads a time with its milliseconds, which {@link Time#toLocalTime} would drop. */
   @ReadingConverter
   private enum ReadTime implements Converter<Time, LocalTime> {
     INSTANCE;
@@ -66,7 +64,7 @@ final class MomentConverters {
     }
   }
 
-  /** The date and time that the column shows. */
+  /** Reads a timestamp as the local date and time that the column stores. */
   @ReadingConverter
   private record ReadTimestamp(ZoneId zone) implements Converter<Timestamp, LocalDateTime> {
     @Override
@@ -76,8 +74,8 @@ final class MomentConverters {
   }
 
   /**
-   * A date in a column that is declared as TIMESTAMP. Spring Data alone stores the instant at which
-   * the day begins where the JVM stands, which former rows have.
+   * Reads a date from a TIMESTAMP column. Also handles older rows, in which Spring Data stored the
+   * start of the day in the JVM's zone.
    */
   @ReadingConverter
   private record ReadDateOfTimestamp(ZoneId zone) implements Converter<Timestamp, LocalDate> {
@@ -89,10 +87,10 @@ final class MomentConverters {
     }
   }
 
-  /** A time of day in such a column; former rows have the instant of that time on some day. */
+  /** Reads a time from a TIMESTAMP column. Older rows hold an instant on an arbitrary day. */
   @ReadingConverter
   private record ReadTimeOfTimestamp(ZoneId zone) implements Converter<Timestamp, LocalTime> {
-    /** The driver gives it to a time without a date. */
+    /** The date that the driver assigns to a time without a date. */
     private static final LocalDate NO_DATE = LocalDate.of(2000, 1, 1);
 
     @Override
