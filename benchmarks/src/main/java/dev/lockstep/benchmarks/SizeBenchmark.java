@@ -51,7 +51,7 @@ public final class SizeBenchmark implements Callable<Integer> {
       names = "--port",
       paramLabel = "PORT",
       defaultValue = "17400",
-      description = "Of the nodes; they take the next ones. Default: ${DEFAULT-VALUE}.")
+      description = "Base port; the nodes use ports above it. Default: ${DEFAULT-VALUE}.")
   private int port;
 
   @Option(
@@ -59,7 +59,7 @@ public final class SizeBenchmark implements Callable<Integer> {
       split = " ",
       paramLabel = "OPTIONS",
       defaultValue = "-Xmx512m",
-      description = "Of the nodes. Default: ${DEFAULT-VALUE}.")
+      description = "JVM options of the nodes. Default: ${DEFAULT-VALUE}.")
   private List<String> jvmOptions;
 
   public static void main(String[] arguments) {

@@ -180,7 +180,8 @@ public final class SnapshotBenchmark implements Callable<Integer> {
   }
 
   /** Updates random rows from several clients and returns the latencies. */
-  private Histogram load(BenchmarkCluster cluster, int limit, BooleanSupplier done) throws Exception {
+  private Histogram load(BenchmarkCluster cluster, int limit, BooleanSupplier done)
+      throws Exception {
     Histogram micros = new ConcurrentHistogram(TimeUnit.MINUTES.toMicros(PATIENCE_MINUTES), 3);
     AtomicReference<Exception> failure = new AtomicReference<>();
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(limit);

@@ -97,7 +97,7 @@ public record StatementCall(String sql, List<Object[]> parameterRows) {
       throw new ProtocolException(
           "statement of more than "
               + Limits.SQL_BYTES_MAX
-              + " bytes with what is added to it: "
+              + " bytes after rewriting: "
               + abbreviated());
     }
     out.writeVarInt(parameterCount());

@@ -71,7 +71,7 @@ public final class PrometheusMetrics implements MetricsCollector {
   private final Timer consensus =
       timer("lockstep.write.consensus", "Time until a majority had a write", Tags.empty());
   private final Timer apply =
-      timer("lockstep.write.apply", "Time from then until the write was applied", Tags.empty());
+      timer("lockstep.write.apply", "Time from consensus until a write was applied", Tags.empty());
   private final Timer batches =
       timer("lockstep.apply.batch", "SQLite transactions that apply the log", Tags.empty());
   private final Counter entries =

@@ -74,7 +74,7 @@ enum StatusMetric {
       Kind.MILLIS,
       "seconds",
       "clock.aheadMillis",
-      "The clock of the last command before this node's"),
+      "How far the last command's clock is ahead of this node's"),
 
   CONNECTIONS("lockstep.connections", Kind.GAUGE, "", "connections", "Clients"),
   CONNECTIONS_MAX(
@@ -217,7 +217,7 @@ enum StatusMetric {
       Kind.PRESENT,
       "",
       "checkpoint.undecided",
-      "1 if nodes differ and it is open who is right"),
+      "1 if nodes differ and it is undecided which one is correct"),
 
   SNAPSHOTS("lockstep.snapshots", Kind.COUNTER, "", "snapshot.taken", "Snapshots taken"),
   SNAPSHOTS_FAILED(

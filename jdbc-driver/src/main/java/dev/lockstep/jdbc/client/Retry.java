@@ -117,7 +117,7 @@ final class Retry {
   SQLException over() {
     String seconds =
         String.format("%.1f s", (System.nanoTime() - begun) / (double) TimeUnit.SECONDS.toNanos(1));
-    String last = lastFailure == null ? "" : "; at last: " + lastFailure.getMessage();
+    String last = lastFailure == null ? "" : "; last error: " + lastFailure.getMessage();
     if (operation.mayBeApplied()) {
       return SqlState.OUTCOME_UNKNOWN.exception(
           "it is not known whether the write was applied: no answer for " + seconds + last,
@@ -135,7 +135,7 @@ final class Retry {
 
   /** Returns the exception for an expired statement timeout. */
   SQLException timeout() {
-    String last = lastFailure == null ? "" : "; at last: " + lastFailure.getMessage();
+    String last = lastFailure == null ? "" : "; last error: " + lastFailure.getMessage();
     return SqlState.timeout(
         "the statement's time limit of " + timeoutMillis + " ms is over" + last, lastFailure);
   }
