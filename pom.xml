@@ -96,6 +96,7 @@
     <picocli.version>4.7.7</picocli.version>
     <prometheus-metrics.version>1.7.0</prometheus-metrics.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <re2j.version>1.8</re2j.version>
     <rocksdb.version>10.10.1.1</rocksdb.version>
     <exposed.version>1.4.0</exposed.version>
     <kotlin.version>2.4.21</kotlin.version>

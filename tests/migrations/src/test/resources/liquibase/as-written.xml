@@ -47,4 +47,20 @@
       <column name="note" value="default"/>
     </insert>
   </changeSet>
+  <changeSet id="second thoughts" author="ann">
+    <createTable tableName="shift">
+      <column name="id" type="bigint"><constraints primaryKey="true"/></column>
+      <column name="hours" type="varchar(9)">
+        <constraints unique="true" uniqueConstraintName="ux_hours"/>
+      </column>
+      <column name="job_id" type="bigint">
+        <constraints foreignKeyName="fk_shift_job" references="job(id)"/>
+      </column>
+    </createTable>
+    <sql>INSERT INTO shift VALUES (1, '08', NULL)</sql>
+    <modifyDataType tableName="shift" columnName="hours" newDataType="int"/>
+    <dropUniqueConstraint tableName="shift" constraintName="ux_hours"/>
+    <dropForeignKeyConstraint baseTableName="shift" constraintName="fk_shift_job"/>
+    <dropPrimaryKey tableName="shift"/>
+  </changeSet>
 </databaseChangeLog>

@@ -46,6 +46,9 @@ final class SqlText {
           addNumbered(names, sql.substring(i, end));
         }
         i = end;
+      } else if (sql.startsWith("::", i)) {
+        // A cast, whose type is no named parameter.
+        i += 2;
       } else if ((c == ':' || c == '@' || c == '$') && endOfName(sql, i + 1) > i + 1) {
         end = endOfName(sql, i + 1);
         String name = sql.substring(i, end);

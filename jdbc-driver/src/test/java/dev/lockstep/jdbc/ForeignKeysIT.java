@@ -116,7 +116,7 @@ final class ForeignKeysIT {
       assertThat(read(connection)).as("as it is for this transaction").isZero();
       connection.commit();
       run(connection, "INSERT 3");
-      assertState(() -> run(connection, OFF), "25001");
+
       connection.commit();
     }
     assertThat(story())

@@ -3,10 +3,12 @@ package dev.lockstep.calcite.standard;
 import dev.lockstep.sql.standard.InvalidStatementException;
 import dev.lockstep.sql.standard.UntranslatableException;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.value.InvalidValueException;
+import dev.lockstep.sql.value.Timestamps;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.calcite.avatica.util.TimeUnit;
 import org.apache.calcite.sql.SqlCall;
@@ -24,10 +26,9 @@ import org.apache.calcite.sql.SqlUnknownLiteral;
 final class DateTimes {
   static final String INVALID_FORMAT = "22007";
 
-  private static final Pattern TIMESTAMP =
-      Pattern.compile(
-          "(\\d{4}-\\d\\d-\\d\\d)(?:[ T](\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d+)?)?))?"
-              + "( ?[+-]\\d\\d:\\d\\d|Z)?");
+  private static final Pattern ZONE = Pattern.compile(":[\\d.]++ ?([+-]\\d|[Zz]|UTC)");
+
+  private static final SqlNode LOCAL_TIME = Nodes.text("localtime");
 
   private DateTimes() {}
 
@@ -40,12 +41,8 @@ final class DateTimes {
     try {
       return switch (typed.tag) {
         case "DATE" -> Nodes.text(LocalDate.parse(value).toString());
-        case "TIME" -> {
-          LocalTime.parse(value);
-          yield Nodes.text(value);
-        }
-        case "DATETIME", "TIMESTAMP", "TIMESTAMP WITH TIME ZONE" ->
-            Nodes.text(timestamp(typed.tag, value));
+        case "TIME" -> Nodes.text(Timestamps.text(LocalTime.parse(value)));
+        case "DATETIME", "TIMESTAMP", "TIMESTAMP WITH TIME ZONE" -> timestamp(typed.tag, value);
         default -> throw new UntranslatableException("literals of type " + typed.tag);
       };
     } catch (DateTimeException e) {
@@ -53,17 +50,71 @@ final class DateTimes {
     }
   }
 
-  private static String timestamp(String type, String value) throws InvalidStatementException {
-    Matcher matcher = TIMESTAMP.matcher(value);
-    if (!matcher.matches()) {
+  static boolean hasZone(String timestamp) {
+    return ZONE.matcher(timestamp).find();
+  }
+
+  /**
+   * A timestamp as the driver stores it. One with a zone is moved to the connection's time zone.
+   */
+  static SqlNode timestamp(String type, String value) throws InvalidStatementException {
+    try {
+      LocalDateTime moment = Timestamps.parse(value);
+      String text = Timestamps.text(moment);
+      if (!hasZone(value)) {
+        return Nodes.text(text);
+      }
+      String seconds = Timestamps.text(moment.withNano(0));
+      String format = "%Y-%m-%d %H:%M:%S" + text.substring(seconds.length());
+      return Nodes.call("strftime", Nodes.text(format), Nodes.text(seconds + "Z"), LOCAL_TIME);
+    } catch (InvalidValueException e) {
       throw invalid(type, value);
     }
-    LocalDate.parse(matcher.group(1));
-    String time = matcher.group(2) == null ? "00:00:00" : matcher.group(2);
-    LocalTime.parse(time);
-    String seconds = time.length() == 5 ? ":00" : "";
-    String zone = matcher.group(3) == null ? "" : matcher.group(3);
-    return matcher.group(1) + " " + time + seconds + zone;
+  }
+
+  /** The moment in UTC if {@link #timestamp} has moved the node to a time zone; else the node. */
+  private static SqlNode inUtc(SqlNode node) {
+    return node instanceof SqlCall call && call.operandCount() == 3 && call.operand(2) == LOCAL_TIME
+        ? call.operand(1)
+        : node;
+  }
+
+  /** {@code EXTRACT(EPOCH FROM a - b)} as the difference of two epochs; null for other calls. */
+  static SqlNode asTwoEpochs(SqlCall call) throws UntranslatableException {
+    if (call.getKind() != SqlKind.EXTRACT
+        || !(call.operand(1) instanceof SqlCall minus)
+        || minus.getKind() != SqlKind.MINUS
+        || Intervals.in(minus.operand(1)) != null) {
+      return null;
+    }
+    if (((SqlIntervalQualifier) call.operand(0)).getStartUnit() != TimeUnit.EPOCH) {
+      throw new UntranslatableException(
+          "a field of a difference; use EXTRACT(EPOCH FROM a - b) or TIMESTAMPDIFF");
+    }
+    return Template.fill(
+        "round(unixepoch(?1, 'subsec') - unixepoch(?2, 'subsec'), 3)",
+        moment(minus.operand(0)),
+        moment(minus.operand(1)));
+  }
+
+  /** Refuses {@code x::date + 7} and the like, for which SQLite would compute with the year. */
+  static void checkArithmetic(SqlCall call) throws UntranslatableException {
+    if ((call.getKind() == SqlKind.PLUS || call.getKind() == SqlKind.MINUS)
+        && call.operandCount() == 2
+        && (isMoment(call.operand(0)) || isMoment(call.operand(1)))
+        && Intervals.in(call.operand(0)) == null
+        && Intervals.in(call.operand(1)) == null) {
+      throw new InvalidStatementException(
+          "0AL01",
+          "this date arithmetic needs the standard mode; or add an INTERVAL, or use TIMESTAMPDIFF");
+    }
+  }
+
+  private static boolean isMoment(SqlNode node) {
+    String type = node instanceof SqlUnknownLiteral literal ? literal.tag : Casts.typeOf(node);
+    return type != null
+        ? type.startsWith("DATE") || type.startsWith("TIME")
+        : node instanceof SqlCall call && SqlNames.same("now", call.getOperator().getName());
   }
 
   private static InvalidStatementException invalid(String type, String value) {
@@ -199,7 +250,7 @@ final class DateTimes {
           case "MILLENNIUM" -> "(strftime('%Y', ?1) + 999) / 1000";
           default -> throw new UntranslatableException("EXTRACT of " + field);
         };
-    return Template.fill(expression, moment(from));
+    return Template.fill(expression, field.equals("EPOCH") ? inUtc(moment(from)) : moment(from));
   }
 
   private static String integer(String format) {

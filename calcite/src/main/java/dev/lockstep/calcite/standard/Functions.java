@@ -43,7 +43,8 @@ final class Functions {
           Map.entry("chr/1", "char(?1)"),
           Map.entry("ascii/1", "unicode(?1)"),
           Map.entry("truncate/1", "trunc(?1)"),
-          Map.entry("truncate/2", "(trunc((?1) * pow(10, ?2)) / pow(10, ?2))"),
+          Map.entry("truncate/2", truncate()),
+          Map.entry("trunc/2", truncate()),
           Map.entry("cot/1", "(1.0 / tan(?1))"),
           Map.entry("cbrt/1", "(sign(?1) * pow(abs(?1), 1.0 / 3))"),
           Map.entry(
@@ -89,6 +90,18 @@ final class Functions {
   private static String now(String format, int point) {
     return "substr(strftime('%s', 'now'), 1, CASE WHEN ?1 > 0 THEN %d + ?1 ELSE %d END)"
         .formatted(format, point, point - 1);
+  }
+
+  /**
+   * 19.99 * 100 is a little below 1999, so the product is rounded to 15 digits before it is cut.
+   */
+  private static String truncate() {
+    String units = "trunc(CAST(printf('%.15g', (?1) * pow(10, ?2)) AS REAL))";
+    return "CASE WHEN (?1) + (?2) IS NULL THEN NULL WHEN typeof(?1) = 'integer' AND ?2 < 0 THEN"
+        + " (?1) - (?1) % CAST(pow(10, -(?2)) AS INTEGER) WHEN abs((?1) * pow(10, ?2)) >="
+        + " 1e15 THEN ?1"
+        + (" WHEN ?2 < 0 THEN " + units + " * pow(10, -(?2))")
+        + (" ELSE " + units + " / pow(10, ?2) END");
   }
 
   private static String pad(String with, boolean left) {
@@ -143,7 +156,7 @@ final class Functions {
       case "is unknown" -> Nodes.isNull(call.operand(0));
       case "is not unknown" ->
           SqlStdOperatorTable.IS_NOT_NULL.createCall(Nodes.POS, (SqlNode) call.operand(0));
-      case "::" -> SqlStdOperatorTable.CAST.createCall(Nodes.POS, call.getOperandList());
+
       default -> call;
     };
   }

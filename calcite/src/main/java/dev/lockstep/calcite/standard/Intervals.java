@@ -44,6 +44,13 @@ record Intervals(List<Amount> amounts) {
     if (node instanceof SqlIntervalLiteral literal) {
       return of(literal);
     }
+    if ("INTERVAL".equals(Casts.typeOf(node))) {
+      String text = Casts.textOf(((SqlCall) node).operand(0));
+      if (text == null) {
+        throw new UntranslatableException("a computed interval; write n * INTERVAL '1 day'");
+      }
+      return IntervalText.parse(text);
+    }
     if (node.getKind() == SqlKind.INTERVAL) {
       SqlCall call = (SqlCall) node;
       return of(call.operand(0), call.operand(1));
@@ -58,6 +65,17 @@ record Intervals(List<Amount> amounts) {
       return left == null ? null : left.times(times.operand(1));
     }
     return null;
+  }
+
+  /** An interval whose parts are added in this order, as in PostgreSQL. */
+  static Intervals of(long months, long days, long millis) {
+    List<Amount> amounts = new ArrayList<>();
+    add(amounts, "months", months);
+    add(amounts, "days", days);
+    if (millis != 0) {
+      amounts.add(partsOfSecond(Nodes.number(millis), 1));
+    }
+    return new Intervals(amounts);
   }
 
   private static Intervals of(SqlIntervalLiteral literal) throws UntranslatableException {
@@ -202,9 +220,17 @@ record Intervals(List<Amount> amounts) {
       return Nodes.text(
           (signed.signum() < 0 ? "" : "+") + signed.toPlainString() + " " + amount.unit);
     }
-    String conversion = amount.unit.equals("seconds") ? "%+.3f " : "%+d ";
+    String conversion =
+        amount.unit.equals("seconds") ? "%+.3f " : isOfTheCalendar(amount.unit) ? "%+d " : "%+.9f ";
+    // printf takes NULL for 0.
     return Template.fill(
-        "printf('" + conversion + amount.unit + "', " + (negative ? "-" : "") + "(?1))", count);
+        "CASE WHEN (?1) IS NOT NULL THEN printf('"
+            + conversion
+            + amount.unit
+            + "', "
+            + (negative ? "-" : "")
+            + "(?1)) END",
+        count);
   }
 
   private SqlNode format(SqlNode moment) {

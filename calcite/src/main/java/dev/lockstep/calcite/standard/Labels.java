@@ -77,7 +77,7 @@ final class Labels {
   }
 
   private static List<String> texts(String sql) {
-    List<SqlToken> tokens = SqlTokens.of(sql);
+    List<SqlToken> tokens = SqlTokens.withCasts(sql);
     List<String> texts = new ArrayList<>();
     int depth = 0;
     int begin = -1;

@@ -1,11 +1,13 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlNode;
 
@@ -20,6 +22,12 @@ public record ParserText(String text, List<Slot> slots) {
 
   /** {@code COLLATE name}, to which Calcite is strange, reads to it like the access to an item. */
   private static final String COLLATE = "lockstep collate ";
+
+  /** The same for {@code ::type}, which then binds as tightly as in PostgreSQL. */
+  private static final String CAST = "lockstep cast ";
+
+  private static final Pattern INTERVAL_UNIT =
+      Pattern.compile("(?i)(YEAR|QUARTER|MONTH|WEEK|DAY|HOUR|MINUTE|SECOND)S?");
 
   /** What a question mark stands for. */
   public sealed interface Slot permits Parameter, Ties {}
@@ -57,6 +65,12 @@ public record ParserText(String text, List<Slot> slots) {
     throw new IllegalArgumentException("SQLite has no arrays and maps");
   }
 
+  /** The type of the cast that an item stands for, or null. */
+  static String castType(SqlNode item) {
+    String text = Casts.textOf(item);
+    return text != null && text.startsWith(CAST) ? text.substring(CAST.length()) : null;
+  }
+
   /** Reads a statement of one piece. */
   public static ParserText of(String sql) {
     return new Writer(sql).write();
@@ -73,7 +87,7 @@ public record ParserText(String text, List<Slot> slots) {
 
     Writer(String sql) {
       this.sql = sql;
-      this.tokens = SqlTokens.of(sql);
+      this.tokens = SqlTokens.withCasts(sql);
     }
 
     ParserText write() {
@@ -111,6 +125,16 @@ public record ParserText(String text, List<Slot> slots) {
                 .append(tokens.get(index + 1).unquoted(sql))
                 .append("']");
             return index + 1;
+          } else if (token.isWord(sql, "INTERVAL") && isIntervalText(index + 1)) {
+            out.append(source(index + 1, index + 1)).append("['" + CAST + "INTERVAL']");
+            return index + 1;
+          } else if (token.isWord(sql, "TIMESTAMPTZ") && isText(index + 1)) {
+            out.append("TIMESTAMP WITH TIME ZONE");
+          } else if (token.isWord(sql, "REGEXP") && !isSymbol(index + 1, '(')) {
+            out.append("SIMILAR TO");
+          } else if (token.isWord(sql, "SIMILAR") && isWord(index + 1, "TO")) {
+            throw new IllegalArgumentException(
+                "SQLite has no SIMILAR TO, which stands for REGEXP here");
           } else if (token.isWord(sql, "GLOB")) {
             out.append("RLIKE");
           } else if (token.isWord(sql, "SUBSTRING") && !hasFrom(index + 1)) {
@@ -121,13 +145,11 @@ public record ParserText(String text, List<Slot> slots) {
           }
         }
         case SYMBOL -> {
+          if (token.isSymbol(sql, ':') && isSymbol(index + 1, ':') && isName(index + 2)) {
+            return writeCast(index + 2);
+          }
           out.append(sql, token.start(), token.end());
           if (token.isSymbol(sql, '=') && isSymbol(index + 1, '=')) {
-            return index + 1;
-          }
-          if (token.isSymbol(sql, ':') && isCast(index + 1)) {
-            SqlToken type = tokens.get(index + 1);
-            out.append(sql, type.start(), type.end());
             return index + 1;
           }
         }
@@ -154,12 +176,39 @@ public record ParserText(String text, List<Slot> slots) {
       return number;
     }
 
-    /** PostgreSQL's {@code x::type}, of which SQLite would take the end for a parameter. */
-    private boolean isCast(int index) {
-      return index < tokens.size()
-          && tokens.get(index).type() == SqlToken.Type.VARIABLE
-          && sql.charAt(tokens.get(index).start()) == ':'
-          && tokens.get(index).start() == tokens.get(index - 1).end();
+    /** Writes the type that begins at an index, and returns the index of its last token. */
+    private int writeCast(int first) {
+      int last = isWord(first + 1, "PRECISION") || isWord(first + 1, "VARYING") ? first + 1 : first;
+      if (last + 1 < tokens.size() && tokens.get(last + 1).isSymbol(sql, '(')) {
+        while (last + 1 < tokens.size() && !tokens.get(last).isSymbol(sql, ')')) {
+          last++;
+        }
+      }
+      if ((isWord(last + 1, "WITH") || isWord(last + 1, "WITHOUT")) && isWord(last + 3, "ZONE")) {
+        last += 3;
+      }
+      if (last + 1 < tokens.size() && source(last + 1, last + 1).equals("[]")) {
+        last++;
+      }
+      out.append("['" + CAST)
+          .append(SqlNames.upper(source(first, last)).replace("'", "''"))
+          .append("']");
+      return last;
+    }
+
+    /** Whether a text stands at the index, and no unit follows it. */
+    private boolean isIntervalText(int index) {
+      return isText(index)
+          && (index + 1 == tokens.size()
+              || !INTERVAL_UNIT.matcher(source(index + 1, index + 1)).matches());
+    }
+
+    private boolean isText(int index) {
+      return index < tokens.size() && tokens.get(index).type() == SqlToken.Type.STRING;
+    }
+
+    private String source(int first, int last) {
+      return sql.substring(tokens.get(first).start(), tokens.get(last).end());
     }
 
     private boolean isName(int index) {

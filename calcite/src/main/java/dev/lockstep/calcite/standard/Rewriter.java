@@ -83,6 +83,11 @@ final class Rewriter {
       // Only what it is added to says what becomes of it.
       return call;
     }
+    SqlNode duration = DateTimes.asTwoEpochs(call);
+    if (duration != null) {
+      return rewrite(duration);
+    }
+    DateTimes.checkArithmetic(call);
     for (int i = 0; i < call.operandCount(); i++) {
       SqlNode operand = call.operand(i);
       if (operand != null && !isName(call, i)) {
@@ -98,6 +103,7 @@ final class Rewriter {
     return switch (call.getKind()) {
       case AS -> DerivedColumns.rewrite(call);
       case UNION, EXCEPT, INTERSECT -> new SetOperations(this).rewrite(call);
+      case ITEM -> Casts.typeOf(call) == null ? call : Casts.translate(call);
       case SOME, ALL -> new Quantified(call).rewrite();
       case PLUS, MINUS, TIMESTAMP_ADD, TIMESTAMP_DIFF, EXTRACT, FLOOR, CEIL, MINUS_PREFIX ->
           DateTimes.call(call);

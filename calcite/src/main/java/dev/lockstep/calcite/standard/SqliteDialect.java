@@ -97,19 +97,20 @@ final class SqliteDialect extends SqliteSqlDialect {
         writer.keyword("COLLATE");
         writer.identifier(ParserText.collation(call.operand(1)), true);
       }
-      case RLIKE -> writeGlob(writer, call);
+      case RLIKE -> writeMatch(writer, call, "GLOB");
+      case SIMILAR -> writeMatch(writer, call, "REGEXP");
       default -> super.unparseCall(writer, call, leftPrecedence, rightPrecedence);
     }
   }
 
-  private static void writeGlob(SqlWriter writer, SqlCall call) {
+  private static void writeMatch(SqlWriter writer, SqlCall call, String operator) {
     SqlOperator like =
         call.getOperator().getName().startsWith("NOT")
             ? SqlStdOperatorTable.NOT_LIKE
             : SqlStdOperatorTable.LIKE;
     SqlWriter.Frame frame = writer.startList("(", ")");
     call.operand(0).unparse(writer, like.getLeftPrec(), like.getLeftPrec());
-    writer.keyword(like.getName().replace("LIKE", "GLOB"));
+    writer.keyword(like.getName().replace("LIKE", operator));
     call.operand(1).unparse(writer, like.getRightPrec(), like.getRightPrec());
     writer.endList(frame);
   }

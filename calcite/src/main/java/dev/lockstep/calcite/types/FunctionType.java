@@ -114,6 +114,7 @@ record FunctionType(
     fixed(TEXT, List.of(BIGINT), "char");
     fixed(TEXT, List.of(), "current_date", "current_time", "current_timestamp");
     fixed(TEXT, List.of(), "sqlite_version", "sqlite_source_id", "fts5_source_id");
+    fixed(TEXT, List.of(), "gen_random_uuid");
     fixed(TEXT, List.of(ANY, BIGINT, TEXT, TEXT, TEXT, BIGINT), "snippet");
     fixed(TEXT, List.of(ANY, BIGINT, TEXT, TEXT), "highlight");
     fixed(TEXT, List.of(ANY), "offsets", "rtreecheck", "rtreenode", "fts5_get_locale");

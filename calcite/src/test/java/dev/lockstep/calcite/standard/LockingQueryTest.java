@@ -111,7 +111,7 @@ final class LockingQueryTest {
         "SELECT count(*) FROM job FOR UPDATE",
         "SELECT max(coalesce(id, 0)) + 1 FROM job FOR UPDATE",
         "SELECT id FROM job FOR UPDATE OF nope",
-        "DELETE FROM job WHERE id = (SELECT id FROM job LIMIT 1 FOR UPDATE SKIP LOCKED)",
+        "SELECT * FROM job WHERE id = (SELECT id FROM job LIMIT 1 FOR UPDATE SKIP LOCKED)",
         "SELECT DISTINCT state FROM job FOR UPDATE",
         "SELECT state FROM job GROUP BY state FOR UPDATE",
         "SELECT rank() OVER w FROM job WINDOW w AS (ORDER BY id) FOR UPDATE",

@@ -299,11 +299,10 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Turns foreign key enforcement on or off for later transactions and autocommit statements.
-   * Turning it off also affects an open transaction that has only read.
+   * Switches foreign keys off at once, or on for what begins next.
    *
-   * @throws SQLException 25001 if turned off after the transaction has written; 0AL01 if the nodes
-   *     do not support turning it off
+   * @throws SQLException 25001 if they are to be off in a transaction that has relied on them;
+   *     0AL01 if the nodes do not offer it
    */
   public void setForeignKeys(boolean enforced) throws SQLException {
     lock.lock();
@@ -315,10 +314,8 @@ public final class ClusterClient implements AutoCloseable {
       }
       Transaction transaction = state.transaction;
       boolean leaves = transaction != null && transaction.foreignKeys();
-      if (leaves && !transaction.canLeaveForeignKeys()) {
-        throw SqlState.WRONG_TRANSACTION_STATE.exception(
-            "PRAGMA foreign_keys = OFF must come before a transaction writes: commit or roll back"
-                + " first");
+      if (leaves) {
+        ForeignKeysTrial.run(this, state);
       }
       exchange(new SwitchForeignKeysOff(), 0, false);
       // Change the transaction only now, so that it is unaffected if the nodes refuse.

@@ -7,6 +7,7 @@ import dev.lockstep.protocol.ServerMessage.Stepped;
 import dev.lockstep.protocol.StatementResult;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The client's state of an open transaction. The transaction runs on one node at a time, and fails
@@ -76,9 +77,24 @@ final class Transaction {
     return foreignKeys;
   }
 
-  /** Returns whether the steps so far can be replayed with the same effect without foreign keys. */
-  boolean canLeaveForeignKeys() {
-    return onlyRead && script.isKept();
+  boolean hasOnlyRead() {
+    return onlyRead;
+  }
+
+  /** Whether the text of one of its steps contains a match. */
+  boolean hasExecuted(Pattern pattern) {
+    return script.steps().stream()
+        .flatMap(step -> step.calls().stream())
+        .anyMatch(call -> pattern.matcher(call.sql()).find());
+  }
+
+  /** A transaction with the same steps that runs without foreign keys. It lives nowhere yet. */
+  Transaction copyWithoutForeignKeys() {
+    Transaction copy = new Transaction(state, options, script.copy());
+    copy.foreignKeys = false;
+    copy.clockMillis = clockMillis;
+    copy.seed = seed;
+    return copy;
   }
 
   /**

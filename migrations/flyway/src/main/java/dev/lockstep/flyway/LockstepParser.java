@@ -1,25 +1,45 @@
 package dev.lockstep.flyway;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.database.sqlite.SQLiteParser;
 import org.flywaydb.core.internal.parser.ParsingContext;
 import org.flywaydb.core.internal.parser.Token;
 
 /**
- * SQLite's syntax. {@code PRAGMA foreign_keys} may stand at the beginning and the end of a
- * migration that is one transaction: SQLite ignores it there, Lockstep's driver does not.
+ * SQLite's syntax. A migration with {@code PRAGMA foreign_keys} is still one transaction: SQLite
+ * ignores the PRAGMA there, Lockstep's driver does not.
+ *
+ * <p>The driver refuses the PRAGMA after a cascading delete. So with {@code mixed=true}, a
+ * migration that may cascade before its first such PRAGMA runs without a transaction, as it does on
+ * SQLite.
  */
 final class LockstepParser extends SQLiteParser {
+  private static final Pattern MAY_CASCADE =
+      Pattern.compile("DELETE|UPDATE|REPLACE|WITH|INSERT OR REPLACE|DROP TABLE");
+
+  private final boolean mixed;
+
+  // Offsets in the script. Flyway makes a parser for each script, and may parse the script twice.
+  private int firstCascade = Integer.MAX_VALUE;
+  private int firstPragma = Integer.MAX_VALUE;
+
   LockstepParser(Configuration configuration, ParsingContext context) {
     super(configuration, context);
+    this.mixed = configuration.isMixed();
   }
 
   @Override
   protected Boolean detectCanExecuteInTransaction(
       String simplifiedStatement, List<Token> keywords) {
-    return simplifiedStatement.startsWith("PRAGMA FOREIGN_KEYS")
-        ? Boolean.TRUE
-        : super.detectCanExecuteInTransaction(simplifiedStatement, keywords);
+    if (simplifiedStatement.startsWith("PRAGMA FOREIGN_KEYS")) {
+      firstPragma = Math.min(firstPragma, keywords.get(0).getPos());
+      return !mixed || firstPragma < firstCascade;
+    }
+    if (MAY_CASCADE.matcher(simplifiedStatement).matches()) {
+      firstCascade = Math.min(firstCascade, keywords.get(0).getPos());
+    }
+    return super.detectCanExecuteInTransaction(simplifiedStatement, keywords);
   }
 }

@@ -25,7 +25,7 @@ public final class DefaultDropGenerator extends DropDefaultValueGenerator {
   public ValidationErrors validate(
       DropDefaultValueStatement statement, Database database, SqlGeneratorChain chain) {
     return LockstepDatabase.requireConnected(
-        database, super.validate(statement, database, chain), "a change of a default");
+        database, super.validate(statement, database, chain), "drop a default");
   }
 
   @Override

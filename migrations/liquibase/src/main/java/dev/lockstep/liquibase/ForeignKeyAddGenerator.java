@@ -23,6 +23,6 @@ public final class ForeignKeyAddGenerator extends AddForeignKeyConstraintGenerat
   public ValidationErrors validate(
       AddForeignKeyConstraintStatement statement, Database database, SqlGeneratorChain chain) {
     return LockstepDatabase.requireConnected(
-        database, super.validate(statement, database, chain), "a foreign key");
+        database, super.validate(statement, database, chain), "add a foreign key");
   }
 }

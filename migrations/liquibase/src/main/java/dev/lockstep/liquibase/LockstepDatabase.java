@@ -118,11 +118,11 @@ public final class LockstepDatabase extends SQLiteDatabase {
         && isLockstep(database.getConnection().getURL());
   }
 
-  /** Adds an error if the database is SQLite itself, which does not add this to a table. */
+  /** Adds an error if the database is SQLite itself, which cannot make this change. */
   static ValidationErrors requireConnected(
-      Database database, ValidationErrors errors, String added) {
+      Database database, ValidationErrors errors, String change) {
     if (!isConnected(database)) {
-      errors.addError("SQLite does not add " + added + " to a table that is there");
+      errors.addError("SQLite does not " + change + " once the table exists");
     }
     return errors;
   }

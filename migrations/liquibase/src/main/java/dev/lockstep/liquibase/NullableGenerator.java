@@ -25,7 +25,7 @@ public final class NullableGenerator extends SetNullableGenerator {
   public ValidationErrors validate(
       SetNullableStatement statement, Database database, SqlGeneratorChain chain) {
     return LockstepDatabase.requireConnected(
-        database, super.validate(statement, database, chain), "NOT NULL");
+        database, super.validate(statement, database, chain), "add NOT NULL");
   }
 
   @Override

@@ -6,7 +6,7 @@ import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.sqlgenerator.core.AddPrimaryKeyGenerator;
 import liquibase.statement.core.AddPrimaryKeyStatement;
 
-/** Adds a primary key to an empty table, which Lockstep can and SQLite itself cannot. */
+/** Adds a primary key to a table, which Lockstep can and SQLite itself cannot. */
 public final class PrimaryKeyAddGenerator extends AddPrimaryKeyGenerator {
   /** Before Liquibase's own. */
   @Override
@@ -23,6 +23,6 @@ public final class PrimaryKeyAddGenerator extends AddPrimaryKeyGenerator {
   public ValidationErrors validate(
       AddPrimaryKeyStatement statement, Database database, SqlGeneratorChain chain) {
     return LockstepDatabase.requireConnected(
-        database, super.validate(statement, database, chain), "a primary key");
+        database, super.validate(statement, database, chain), "add a primary key");
   }
 }

@@ -25,6 +25,6 @@ public final class UniqueAddGenerator extends AddUniqueConstraintGenerator {
       Database database,
       SqlGeneratorChain<AddUniqueConstraintStatement> chain) {
     return LockstepDatabase.requireConnected(
-        database, super.validate(statement, database, chain), "a unique constraint");
+        database, super.validate(statement, database, chain), "add a unique constraint");
   }
 }

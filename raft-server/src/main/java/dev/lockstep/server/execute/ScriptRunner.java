@@ -20,7 +20,9 @@ import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.function.ReservedNumbers;
+import dev.lockstep.sql.function.ValueFunctions;
 import dev.lockstep.sql.standard.SequenceUpdate;
+import dev.lockstep.sql.value.InvalidValueException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -363,7 +365,7 @@ public final class ScriptRunner {
   private Failed failed(SQLException e, StatementRunner.Run run) throws Interrupted, SQLException {
     SqlFailure failure = SqlErrors.classify(e);
     return switch (failure.kind()) {
-      case STATEMENT -> failed(withStateOfSequences(failure.error()), run);
+      case STATEMENT -> failed(withStateOfSequences(inAgreedFormat(failure.error(), e)), run);
       case INTERRUPTED -> throw new Interrupted();
       case DISK_FULL -> {
         // SQLite says the same when an AUTOINCREMENT table has used up its last rowid, which is
@@ -383,6 +385,17 @@ public final class ScriptRunner {
     return error.message().equals(SequenceUpdate.AT_ITS_END)
             && connection.hasAgreedOn(NextValueFunction.FORMAT)
         ? new SqlError("2200H", error.vendorCode(), error.message())
+        : error;
+  }
+
+  /** Replicas of older formats do not decode the SQLSTATE in the message of a function. */
+  private SqlError inAgreedFormat(SqlError error, SQLException cause) {
+    if (connection.hasAgreedOn(ValueFunctions.FORMAT)) {
+      return error;
+    }
+    String encoded = new InvalidValueException(error.sqlState(), error.message()).encoded();
+    return cause.getMessage().contains(encoded)
+        ? new SqlError("42000", error.vendorCode(), encoded)
         : error;
   }
 

@@ -13,12 +13,10 @@ import dev.lockstep.sql.connection.Cancellation;
 import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.statement.Analysis;
-import dev.lockstep.sql.statement.AnalyzedStatement;
 import dev.lockstep.sql.statement.Explanation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +44,7 @@ public final class Statements {
       }
       analyses.add(analysis);
     }
-    if (!permissions.allowAtOnce(analyses)) {
+    if (!permissions.allowAtOnce(analyses) || BatchText.isNeededFor(analyses)) {
       return null;
     }
     try {
@@ -160,7 +158,9 @@ public final class Statements {
       }
     }
     permissions.check(analyses);
-    return Plan.of(execute, analyses, purpose);
+    Plan together =
+        BatchText.isNeededFor(analyses) ? analyzeTogether(execute, purpose, patience) : null;
+    return together != null ? together : Plan.of(execute, analyses, purpose);
   }
 
   /**
@@ -171,20 +171,13 @@ public final class Statements {
   private Plan analyzeTogether(Execute execute, Plan.Purpose purpose, Cancellation patience)
       throws RefusedException, SQLException {
     List<StatementCall> calls = execute.calls();
-    if (calls.size() < 2 || calls.stream().anyMatch(call -> call.parameterCount() > 0)) {
+    String text = BatchText.of(calls);
+    if (text == null) {
       return null;
     }
-    String text = calls.stream().map(StatementCall::sql).collect(Collectors.joining("\n;\n"));
     try {
-      Analysis analysis = database.analyzer().analyze(text, patience);
-      if (analysis.statements().size() != calls.size()) {
-        return null;
-      }
-      List<Analysis> analyses = new ArrayList<>(calls.size());
-      for (AnalyzedStatement statement : analysis.statements()) {
-        analyses.add(
-            new Analysis(List.of(statement), Analysis.NO_VERSION, analysis.schemaDigest()));
-      }
+      List<Analysis> analyses =
+          BatchText.divide(database.analyzer().analyze(text, patience), calls.size());
       permissions.check(analyses);
       return Plan.of(execute, analyses, purpose);
     } catch (StatementException e) {

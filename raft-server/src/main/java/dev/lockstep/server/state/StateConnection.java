@@ -7,6 +7,7 @@ import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.function.RandomKey;
+import dev.lockstep.sql.function.ValueFunctions;
 import dev.lockstep.sql.mode.SqlMode;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -92,6 +93,9 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     committedFormat = format;
     if (hasAgreedOn(NextValueFunction.FORMAT)) {
       writer.offerSequences();
+    }
+    if (hasAgreedOn(ValueFunctions.FORMAT)) {
+      writer.offerValueFunctions();
     }
     if (hasAgreedOn(SqliteVersion.REFUSED_FORMAT)) {
       writer.refuseVersionFunctions();

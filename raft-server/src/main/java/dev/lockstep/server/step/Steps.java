@@ -17,6 +17,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.command.StatementCommand.Kind;
 import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.query.BatchText;
 import dev.lockstep.server.query.ClientZone;
 import dev.lockstep.server.query.Descriptions;
 import dev.lockstep.server.query.Freshness;
@@ -463,7 +464,9 @@ public final class Steps {
       return keyed == null ? provisional.step(commands) : provisional.step(keyed);
     }
     try {
-      return provisional.stepLocking(commands.get(0), lock, choice);
+      return lock.write() == null
+          ? provisional.stepLocking(commands.get(0), lock, choice)
+          : LockingWriteSteps.take(commands.get(0), lock, choice, provisional);
     } catch (RowLockedException e) {
       throw OpenTransaction.refusal(e);
     }
@@ -526,6 +529,16 @@ public final class Steps {
         analyses.add(provisional.schema().analyze(database.analyzer(), call.sql()));
       } catch (StatementException e) {
         throw new RefusedException(Failures.ofAnalysis(e, analyses.size()), e.probe());
+      }
+    }
+    String together = BatchText.isNeededFor(analyses) ? BatchText.of(execute.calls()) : null;
+    if (together != null) {
+      try {
+        analyses =
+            BatchText.divide(
+                provisional.schema().analyze(database.analyzer(), together), analyses.size());
+      } catch (StatementException e) {
+        throw new RefusedException(Failures.ofAnalysis(e, 0));
       }
     }
     permissions.check(analyses);

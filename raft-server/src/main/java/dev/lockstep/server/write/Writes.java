@@ -25,6 +25,7 @@ import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.transaction.RowidAllocator;
+import dev.lockstep.sql.function.ValueFunctions;
 import dev.lockstep.sql.rows.KeyedInsert;
 import dev.lockstep.sql.rows.RowAccess;
 import dev.lockstep.sql.standard.SequenceUpdate;
@@ -227,6 +228,14 @@ public final class Writes implements AutoCloseable {
   public void check(Plan plan, ClientZone zone) throws RefusedException {
     Failure full = size.refusal();
     RefusedException.throwIfAny(full != null && plan.mayGrow() ? full : zone.refusal(plan));
+    if (database.replica().format() < ValueFunctions.FORMAT
+        && plan.statements().stream()
+            .anyMatch(each -> ValueFunctions.areCalledBy(each.call().sql()))) {
+      throw new RefusedException(
+          Failures.formatNotAgreed(
+              "conversions, REGEXP and gen_random_uuid() are available when all members run a"
+                  + " version that has them"));
+    }
   }
 
   /**

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** From format 3 on, no count of SQLite's operations decides what becomes of an entry. */
@@ -86,6 +87,32 @@ final class UncountedFormatTest {
     assertThat(cluster.execute(alice, "ALTER TABLE t ADD COLUMN w")).isInstanceOf(Executed.class);
     assertThat(cluster.execute(alice, "INSERT INTO copied VALUES (1)"))
         .isInstanceOf(Executed.class);
+    cluster.assertEqual();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "gen_random_uuid() | 42883 |",
+        "lockstep_cast(1, 'REAL') | 42883 |",
+        "regexp(NULL, NULL) | 42883 |",
+        "lockstep_error('lockstep:23503:no') | 42000 | 23503"
+      })
+  void valueFunctionsBeginWithTheEntryThatRaisesTheFormat(
+      String call, String stateBefore, String stateAfter) throws Exception {
+    String insert = "INSERT INTO t VALUES (" + call + ")";
+    Waiter before =
+        cluster.propose(TestReplica.execute(alice, cluster.nextSequence(alice), insert));
+    cluster.propose(new RaiseFormat(TestReplica.DATABASE, 3));
+    Waiter after = cluster.propose(TestReplica.execute(alice, cluster.nextSequence(alice), insert));
+
+    cluster.deliverAll();
+
+    assertThat(((Failed) before.result()).sqlState()).isEqualTo(stateBefore);
+    assertThat(after.result() instanceof Failed failed ? failed.sqlState() : null)
+        .isEqualTo(stateAfter);
     cluster.assertEqual();
   }
 

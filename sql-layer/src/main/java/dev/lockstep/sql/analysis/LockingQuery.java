@@ -107,11 +107,15 @@ record LockingQuery(
     for (int i = 0; i < shape.tokens().size(); i++) {
       depth += shape.isSymbol(i, '(') ? 1 : shape.isSymbol(i, ')') ? -1 : 0;
       if (depth > 0 && shape.word(i).equals("FOR") && shape.word(i + 1).equals("UPDATE")) {
-        throw Refusal.unsupported(
-            "FOR UPDATE in a subquery; lock the rows with a SELECT of its own in the same"
-                + " transaction, or leave the clause out in autocommit mode");
+        throw inSubquery();
       }
     }
+  }
+
+  static StatementException inSubquery() {
+    return Refusal.unsupported(
+        "FOR UPDATE in this subquery; lock the rows with a SELECT of its own in the same"
+            + " transaction, or leave the clause out in autocommit mode");
   }
 
   /**
@@ -151,7 +155,8 @@ record LockingQuery(
             text(shape, 0, from),
             text(shape, from, sourceEnd),
             where ? text(shape, sourceEnd + 1, conditionEnd) : "",
-            text(shape, conditionEnd, size));
+            text(shape, conditionEnd, size),
+            null);
     if (keys.isEmpty() || !compiles(lock.withKeys(Map.of()), connection)) {
       throw Refusal.unsupported("FOR UPDATE of something else than rows of tables");
     }

@@ -133,14 +133,16 @@ public final class StatementCompiler {
     TextRules.check(shape);
     TextRules.checkShadow(shape, shadowNames);
     try {
-      String dropped =
-          shape.word(0).equals("ALTER") ? StandardSql.droppedConstraint(sql, connection) : null;
-      return List.of(compile(dropped == null ? shape : StatementShape.of(dropped)));
+      return withAlteration(compile(shape));
     } catch (SQLException failure) {
       SqlFailure classified = SqlErrors.classify(failure);
       if (classified.isStatementError()) {
         if (SystemStatements.isMeantBy(classified.error())) {
           return List.of(SystemStatements.analyze(connection, shape));
+        }
+        List<AnalyzedStatement> recovered = recover(shape, classified.error());
+        if (recovered != null) {
+          return recovered;
         }
         LockingQuery locking = LockingQuery.of(shape);
         if (locking != null) {
@@ -148,13 +150,56 @@ public final class StatementCompiler {
         }
         List<AnalyzedStatement> translated = translate(shape, classified.error(), this::analyze);
         if (translated != null) {
-          return translated;
+          return shape.word(0).equals("TRUNCATE") ? List.of(guard(translated.get(0))) : translated;
         }
         throw new StatementException(
-            classified.error(), probe(shape, classified.error()), place(shape, classified.error()));
+            StandardSql.withAdvice(sql, classified.error()),
+            probe(shape, classified.error()),
+            place(shape, classified.error()));
       }
       throw failure;
     }
+  }
+
+  /** The statement, or what replaces it if it is an ALTER TABLE that SQLite may fail to execute. */
+  private List<AnalyzedStatement> withAlteration(AnalyzedStatement compiled)
+      throws StatementException, SQLException {
+    boolean alters =
+        compiled.kind() == StatementKind.DDL
+            && StatementShape.of(compiled.sql()).word(0).equals("ALTER");
+    List<String> replacement = alters ? StandardSql.alteration(compiled.sql(), connection) : null;
+    return replacement == null
+        ? List.of(compiled)
+        : replacement.stream().map(AnalyzedStatement::ofDefinition).toList();
+  }
+
+  /** Analyses a write that SQLite compiles only in parts or without foreign keys; else null. */
+  private List<AnalyzedStatement> recover(StatementShape shape, SqlError error)
+      throws StatementException, SQLException {
+    List<String> parts =
+        shape.kind() == StatementKind.DDL ? StandardSql.parts(shape.sql(), connection) : null;
+    if (parts != null) {
+      return TextAnalysis.ofParts(parts, connection, this);
+    }
+    LockingSubquery subquery = LockingSubquery.of(shape);
+    if (subquery != null) {
+      AnalyzedStatement write = analyze(subquery.statement()).get(0);
+      return List.of(write.withLock(subquery.lock(write.sql(), connection)));
+    }
+    return MissingParent.analyze(shape, error, connection);
+  }
+
+  /** The guard of TRUNCATE reads {@code foreign_keys}, which the log entry decides for a write. */
+  private AnalyzedStatement guard(AnalyzedStatement delete) throws SQLException {
+    String guarded = StandardSql.guardedTruncation(delete.sql(), connection);
+    return guarded == null
+        ? delete
+        : facts(
+            StatementShape.of(guarded),
+            true,
+            NodeValues.NONE,
+            Program.explain(connection, guarded),
+            null);
   }
 
   private AnalyzedStatement lock(LockingQuery locking) throws StatementException, SQLException {

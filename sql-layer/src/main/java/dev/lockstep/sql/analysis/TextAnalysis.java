@@ -58,6 +58,20 @@ public final class TextAnalysis {
     return new Analysis(byPiece.stream().flatMap(List::stream).toList());
   }
 
+  /** Analyses the definitions into which one statement was split. */
+  static List<AnalyzedStatement> ofParts(
+      List<String> parts, Connection connection, StatementCompiler present)
+      throws StatementException, SQLException {
+    List<List<AnalyzedStatement>> byPart = new ArrayList<>();
+    try {
+      byPart.add(present.analyze(parts.get(0)));
+      analyzeOnCopy(parts, connection, byPart, Cancellation.ENDLESS);
+    } catch (StatementException e) {
+      throw e.withoutPlace();
+    }
+    return byPart.stream().flatMap(List::stream).toList();
+  }
+
   private static void check(Cancellation patience) throws StatementException {
     if (patience.isOver()) {
       throw Refusal.cancelled();
@@ -108,7 +122,10 @@ public final class TextAnalysis {
     boolean ordinary =
         switch (shape.kind()) {
           case QUERY, DML -> true;
-          case DDL -> TextRules.onlyAdds(shape) && !AccessStatements.isMeantBy(shape);
+          case DDL ->
+              TextRules.onlyAdds(shape)
+                  && !shape.word(1).equals("OR")
+                  && !AccessStatements.isMeantBy(shape);
           default -> false;
         };
     if (!ordinary) {
@@ -131,7 +148,10 @@ public final class TextAnalysis {
         copy.create(definition.sql());
       } else {
         copy.list();
+        // The client may have switched foreign keys off; see MissingParent.
+        copy.execute("PRAGMA foreign_keys = " + !definition.word(0).equals("DROP"));
         copy.execute(definition.sql());
+        copy.execute("PRAGMA foreign_keys = ON");
       }
     } catch (SQLException failure) {
       SqlFailure classified = SqlErrors.classify(failure);

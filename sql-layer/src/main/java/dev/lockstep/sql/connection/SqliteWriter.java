@@ -7,6 +7,7 @@ import dev.lockstep.sql.function.RandomKey;
 import dev.lockstep.sql.function.ReplacedFunctions;
 import dev.lockstep.sql.function.ReservedNumbers;
 import dev.lockstep.sql.function.StatementContext;
+import dev.lockstep.sql.function.ValueFunctions;
 import dev.lockstep.sql.program.Program;
 import dev.lockstep.sql.rows.ChangeCapture;
 import dev.lockstep.sql.rules.StoredZoneRules;
@@ -31,6 +32,7 @@ import org.sqlite.SQLiteLimits;
  * statements (BEGIN, SAVEPOINT, ROLLBACK TO …), not with JDBC's methods.
  */
 public final class SqliteWriter implements ScriptConnection, AutoCloseable {
+
   /** Statements kept open. One costs some KiB of native memory. */
   static final int STATEMENTS_MAX = 512;
 
@@ -53,6 +55,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   private boolean offersSequences;
 
   private boolean refusesVersions;
+  private boolean offersValueFunctions;
 
   /** Whether foreign keys are enforced, as the connection begins. */
   private boolean foreignKeys = true;
@@ -302,6 +305,14 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     if (!offersSequences) {
       NextValueFunction.register(connection, context, true);
       offersSequences = true;
+    }
+  }
+
+  /** Adds the {@link ValueFunctions}, from their format of the log on. Idempotent. */
+  public void offerValueFunctions() throws SQLException {
+    if (!offersValueFunctions) {
+      ValueFunctions.register(connection, context);
+      offersValueFunctions = true;
     }
   }
 

@@ -57,13 +57,13 @@ public final class ReplacedFunctions implements AutoCloseable {
       functions.registerMathematics(connection);
       functions.registerSession(connection, session);
       registerRefused(connection, session);
-      CoercionFunction.register(connection);
-      ScalarFunction.register(connection);
+
       LockFunction.register(connection, context);
       StatisticFunction.register(connection);
       ErrorFunction.register(connection);
       if (session == Session.OF_THE_CLIENT) {
         NextValueFunction.register(connection, context, false);
+        ValueFunctions.register(connection, context);
       }
       return functions;
     } catch (SQLException | RuntimeException | Error failure) {

@@ -27,6 +27,7 @@ final class ValueFlow {
           "rtrim",
           "like",
           "glob",
+          "regexp",
           "json_patch",
           "jsonb_patch",
           "unhex",

@@ -8,10 +8,10 @@ import java.util.stream.Collectors;
 /**
  * {@code ALTER TABLE … ADD CONSTRAINT} of keys, which SQLite lacks.
  *
- * <p>A unique one is a unique index. A foreign key is a part of the table's definition alone, and
- * nothing in the file but the definition changes with it. A table that is dropped again takes the
- * same key first, with the values that are there: so SQLite itself says whether the key is right,
- * and whether the rows are.
+ * <p>A primary key rebuilds the table. A unique key is a unique index. A foreign key is a part of
+ * the table's definition alone, and nothing in the file but the definition changes with it. A table
+ * that is dropped again takes the same key first, with the values that are there: so SQLite itself
+ * says whether the key is right, and whether the rows are.
  */
 final class AddedConstraint {
   private final Words words;
@@ -33,9 +33,8 @@ final class AddedConstraint {
   /** SQLite's statements, or null if it is another one. */
   static List<String> translate(Words words, SchemaReader schema)
       throws UntranslatableException, SQLException {
-    int name = words.are(2, "ONLY") && !words.are(3, "ADD") ? 3 : 2;
-    int add = words.afterName(name);
-    if (!words.are(1, "TABLE") || add == name || !words.are(add, "ADD")) {
+    int add = words.afterName(2);
+    if (!words.are(1, "TABLE") || add == 2 || !words.are(add, "ADD")) {
       return null;
     }
     int kind = words.are(add + 1, "CONSTRAINT") ? add + 3 : add + 1;
@@ -48,8 +47,7 @@ final class AddedConstraint {
     }
     if (words.are(kind, "PRIMARY", "KEY")) {
       return words.isSymbol(kind + 2, '(') && words.close(kind + 2) == words.size() - 1
-          ? AddedPrimaryKey.translate(
-              added.definition(), words.text(added.begin(), words.size()), schema)
+          ? added.primaryKey()
           : null;
     }
     return null;
@@ -65,11 +63,13 @@ final class AddedConstraint {
   }
 
   private TableDefinition definition() throws InvalidStatementException, SQLException {
-    TableDefinition present = schema.definition(words.unquoted(table));
-    if (present == null) {
-      throw new InvalidStatementException("42P01", "no such table: " + words.unquoted(table));
-    }
-    return present;
+    return schema.requireDefinition(words.unquoted(table));
+  }
+
+  private List<String> primaryKey() throws InvalidStatementException, SQLException {
+    TableDefinition present = definition();
+    String changed = present.beginning() + present.with(words.text(begin(), words.size()));
+    return new TableRebuild(present, changed, schema).requireKeyValues().statements();
   }
 
   private List<String> unique() throws SQLException {

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.standard;
 
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -30,19 +29,10 @@ final class ChangedDefault {
     if (!words.are(1, "TABLE") || !words.are(alter, "ALTER") || !sets && !drops) {
       return null;
     }
-    TableDefinition present = schema.definition(words.unquoted(alter - 1));
-    if (present == null) {
-      throw new InvalidStatementException("42P01", "no such table: " + words.unquoted(alter - 1));
-    }
-    Words table = Words.of(present.sql());
-    int open = TableDefinition.open(table);
-    for (Words.Range item : table.items(open + 1, table.close(open))) {
-      if (SqlNames.same(table.unquoted(item.begin()), words.unquoted(name))) {
-        String value = sets ? value(words, name + 3) : "";
-        return new ChangedDefault(table, item).statements(value, present, schema);
-      }
-    }
-    throw new InvalidStatementException("42703", "no such column: " + words.unquoted(name));
+    TableDefinition present = schema.requireDefinition(words.unquoted(alter - 1));
+    TableElements table = new TableElements(present.sql());
+    return new ChangedDefault(table.words(), table.column(words.unquoted(name)).tokens())
+        .statements(sets ? value(words, name + 3) : "", present, schema);
   }
 
   /** SQLite has expressions in parentheses there. */
@@ -68,17 +58,13 @@ final class ChangedDefault {
   private List<String> statements(String value, TableDefinition present, SchemaReader schema)
       throws InvalidStatementException, SQLException {
     String changed = changed(value);
-    String check = Words.name(schema.unusedName(present.name() + "_default"));
-    schema.check("CREATE TABLE " + check + " " + changed.substring(present.beginning().length()));
-    List<String> statements = new ArrayList<>();
-    statements.add("CREATE TABLE " + check + " (found)");
-    statements.add(present.requireUnchanged(check, schema.indexesAndTriggers(present.name())));
-    statements.add("DROP TABLE " + check);
+    present.checkSyntax(changed, schema);
+    List<String> statements = new ArrayList<>(present.requireUnchanged(schema));
     if (changed.equals(present.sql())) {
       return statements;
     }
-    List<SchemaReader.Trigger> triggers = schema.triggers(present.name());
-    triggers.forEach(trigger -> statements.add("DROP TRIGGER " + Words.name(trigger.name())));
+    List<SchemaReader.SchemaObject> triggers = schema.triggers(present.name());
+    triggers.forEach(trigger -> statements.add(trigger.drop()));
     String name = Words.name(table.unquoted(column.begin()));
     statements.add("UPDATE " + Words.name(present.name()) + " SET " + name + " = " + name);
     triggers.forEach(trigger -> statements.add(trigger.sql()));

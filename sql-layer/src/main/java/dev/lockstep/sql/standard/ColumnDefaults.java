@@ -4,17 +4,14 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import java.util.Set;
 
-/** Defaults as schemas for other databases write them: the present, and literals with a cast. */
+/** Defaults as schemas for other databases write them: functions, and literals with a cast. */
 final class ColumnDefaults {
   private static final int SECONDS_CHARS = "2026-01-31 10:00:00".length();
   private static final int FRACTION_DIGITS_MAX = 3;
 
-  /**
-   * With the second colon, since SQLite takes both for a parameter. A cast to another type may
-   * change the value, as {@code 'f'::boolean} does.
-   */
+  /** A cast to another type may change the value, as {@code 'f'::boolean} does. */
   private static final Set<String> TEXT_TYPES =
-      Set.of(":text", ":varchar", ":character", ":bpchar", ":json", ":jsonb");
+      Set.of("text", "varchar", "character", "bpchar", "json", "jsonb");
 
   private ColumnDefaults() {}
 
@@ -44,8 +41,13 @@ final class ColumnDefaults {
     if (words.isOneOf(begin, "NOW", "CURRENT_TIMESTAMP", "LOCALTIMESTAMP")) {
       return present(words, begin);
     }
+    if (words.are(begin, "GEN_RANDOM_UUID")
+        && words.isSymbol(begin + 1, '(')
+        && words.isSymbol(begin + 2, ')')) {
+      return new Value("(gen_random_uuid())", begin + 3);
+    }
     boolean isLiteral = words.is(begin, SqlToken.Type.STRING) || words.are(begin, "NULL");
-    int type = begin + 2;
+    int type = begin + 3;
     if (!isLiteral || !words.isSymbol(begin + 1, ':') || type >= words.size()) {
       return null;
     }

@@ -27,8 +27,10 @@ final class Definitions {
       if (words.are(1, "SEQUENCE")) {
         return Sequences.alter(words, schema);
       }
-      List<String> added = AddedConstraint.translate(words, schema);
-      return added != null ? added : ChangedDefault.translate(words, schema);
+      return alterTable(words, schema);
+    }
+    if (words.are(0, "COMMENT", "ON")) {
+      return CommentOn.translate(words, schema);
     }
     if (!words.are(0, "CREATE")) {
       return null;
@@ -39,8 +41,23 @@ final class Definitions {
     return words.are(1, "TABLE") ? IdentityColumn.translate(words, schema) : index(words, schema);
   }
 
+  private static List<String> alterTable(Words words, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    List<String> statements = AddedConstraint.translate(words, schema);
+    if (statements == null) {
+      statements = DroppedConstraint.translate(words, schema);
+    }
+    if (statements == null) {
+      statements = ChangedType.translate(words, schema);
+    }
+    return statements != null ? statements : ChangedDefault.translate(words, schema);
+  }
+
   /** The statement with fewer of the words that SQLite lacks; null if it has none of them. */
   private static String plain(Words words, SchemaReader schema) throws SQLException {
+    if (words.are(0, "ALTER", "TABLE", "ONLY") && !CompoundDefinition.isAction(words, 3)) {
+      return "ALTER TABLE " + words.text(3, words.size());
+    }
     String plain = words.are(0, "ALTER") ? AlterConditions.decided(words, schema) : null;
     if (plain != null || !words.isOneOf(0, "CREATE", "ALTER") || !words.are(1, "TABLE")) {
       return plain;

@@ -1,46 +1,133 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.standard.TableElements.Clause;
+import dev.lockstep.sql.standard.TableElements.Kind;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * {@code ALTER TABLE … DROP CONSTRAINT} of a unique key that is an index, as {@link
- * AddedConstraint} makes it. SQLite looks in the table's definition alone.
+ * {@code ALTER TABLE … DROP CONSTRAINT}, {@code DROP FOREIGN KEY} and {@code DROP PRIMARY KEY}.
+ * SQLite itself drops only CHECK and NOT NULL.
  */
 final class DroppedConstraint {
-  private DroppedConstraint() {}
+  private final TableDefinition present;
+  private final TableElements table;
+  private final SchemaReader schema;
 
-  /** SQLite's statement; null if it is another one, or SQLite says the right thing to it. */
-  static String translate(Words words, SchemaReader schema) throws SQLException {
-    int table = words.are(2, "ONLY") && !words.are(3, "DROP") ? 3 : 2;
-    int drop = words.afterName(table);
-    if (!words.are(1, "TABLE") || drop == table || !words.are(drop, "DROP", "CONSTRAINT")) {
-      return null;
-    }
-    boolean ifExists = words.are(drop + 2, "IF", "EXISTS");
-    int name = ifExists ? drop + 4 : drop + 2;
-    TableDefinition present =
-        name == words.size() - 1 ? schema.definition(words.unquoted(drop - 1)) : null;
-    if (present == null) {
-      return null;
-    }
-    String constraint = words.unquoted(name);
-    if (declares(present, constraint)) {
-      return ifExists ? words.text(0, drop + 2) + " " + words.text(name, name + 1) : null;
-    }
-    if (schema.hasUniqueIndex(present.name(), constraint)) {
-      return "DROP INDEX " + Words.name(constraint);
-    }
-    return ifExists ? AlterConditions.nothing(present.name()) : null;
+  private DroppedConstraint(TableDefinition present, SchemaReader schema) {
+    this.present = present;
+    this.table = new TableElements(present.sql());
+    this.schema = schema;
   }
 
-  private static boolean declares(TableDefinition table, String constraint) {
-    Words words = Words.of(table.sql());
-    for (int i = 1; i < words.size(); i++) {
-      if (words.are(i - 1, "CONSTRAINT") && SqlNames.same(words.unquoted(i), constraint)) {
-        return true;
+  /** SQLite's statements, or null for another statement. */
+  static List<String> translate(Words words, SchemaReader schema)
+      throws InvalidStatementException, SQLException {
+    int drop = words.afterName(2);
+    int condition = words.are(drop + 1, "FOREIGN", "KEY") ? drop + 3 : drop + 2;
+    int name = words.are(condition, "IF", "EXISTS") ? condition + 2 : condition;
+    int end = words.isOneOf(name + 1, "RESTRICT", "CASCADE") ? name + 2 : name + 1;
+    boolean primary = words.are(drop, "DROP", "PRIMARY", "KEY");
+    boolean named =
+        words.are(drop, "DROP", "CONSTRAINT") || words.are(drop, "DROP", "FOREIGN", "KEY");
+    if (!words.are(1, "TABLE") || !(primary || named) || end != words.size()) {
+      return null;
+    }
+    DroppedConstraint dropped =
+        new DroppedConstraint(schema.requireDefinition(words.unquoted(drop - 1)), schema);
+    return primary ? dropped.primaryKey() : dropped.named(words.unquoted(name), name > condition);
+  }
+
+  private List<String> primaryKey() throws InvalidStatementException, SQLException {
+    List<Clause> keys = table.clauses(Kind.PRIMARY_KEY);
+    if (keys.isEmpty()) {
+      throw new InvalidStatementException(
+          "42704", "table " + present.name() + " has no primary key");
+    }
+    return drop(keys.get(0));
+  }
+
+  private List<String> named(String name, boolean ifExists)
+      throws InvalidStatementException, SQLException {
+    for (Clause clause : table.clauses()) {
+      if (SqlNames.same(name, clause.name())) {
+        return drop(clause);
       }
     }
-    return false;
+    List<String> indexed = schema.uniqueIndexes(present.name()).get(name);
+    if (indexed != null) {
+      requireUnreferenced(indexed, false);
+      return List.of("DROP INDEX " + Words.name(name));
+    }
+    for (Clause clause : table.clauses()) {
+      if (clause.name() == null
+          && impliedNames(clause).anyMatch(implied -> SqlNames.same(name, implied))) {
+        return drop(clause);
+      }
+    }
+    return ifExists ? List.of(AlterConditions.nothing(present.name())) : leftToSqlite(name);
+  }
+
+  /** What PostgreSQL and the driver's metadata call a key that was declared without a name. */
+  private Stream<String> impliedNames(Clause key) {
+    String name = present.name();
+    String withColumns = name + "_" + String.join("_", key.columns());
+    List<Clause> foreignKeys = table.clauses(Kind.FOREIGN_KEY);
+    return switch (key.kind()) {
+      case PRIMARY_KEY -> Stream.of(name + "_pkey", "PK_" + name);
+      case UNIQUE -> Stream.of(withColumns + "_key");
+      case FOREIGN_KEY ->
+          Stream.of(
+              withColumns + "_fkey",
+              "FK_" + name + "_" + (foreignKeys.size() - 1 - foreignKeys.indexOf(key)));
+      case DEFAULT, GENERATED, OTHER -> Stream.empty();
+    };
+  }
+
+  private List<String> drop(Clause clause) throws InvalidStatementException, SQLException {
+    return switch (clause.kind()) {
+      case FOREIGN_KEY -> present.checkedAndReplacedBy(table.without(clause), schema);
+      case PRIMARY_KEY, UNIQUE -> {
+        requireUnreferenced(clause.columns(), clause.kind() == Kind.PRIMARY_KEY);
+        yield new TableRebuild(present, table.without(clause), schema).statements();
+      }
+      case DEFAULT, GENERATED, OTHER -> leftToSqlite(clause.name());
+    };
+  }
+
+  private List<String> leftToSqlite(String name) {
+    return List.of(
+        "ALTER TABLE " + Words.name(present.name()) + " DROP CONSTRAINT " + Words.name(name));
+  }
+
+  /** A foreign key whose parent key is gone would make every write to its table fail. */
+  private void requireUnreferenced(List<String> key, boolean primary)
+      throws InvalidStatementException, SQLException {
+    List<List<String>> keys = new ArrayList<>(schema.uniqueIndexes(present.name()).values());
+    table.clauses(Kind.PRIMARY_KEY).forEach(clause -> keys.add(clause.columns()));
+    table.clauses(Kind.UNIQUE).forEach(clause -> keys.add(clause.columns()));
+    boolean isLast = keys.stream().filter(other -> sameColumns(key, other)).count() == 1;
+    for (SchemaReader.Reference reference : schema.referencesTo(present.name())) {
+      if (reference.parentColumns().isEmpty()
+          ? primary
+          : isLast && sameColumns(key, reference.parentColumns())) {
+        throw new InvalidStatementException(
+            "2BP01",
+            "a foreign key of table "
+                + reference.child()
+                + " needs this key; drop the foreign key first");
+      }
+    }
+  }
+
+  private static boolean sameColumns(List<String> some, List<String> others) {
+    return some.stream()
+        .map(SqlNames::lower)
+        .sorted()
+        .toList()
+        .equals(others.stream().map(SqlNames::lower).sorted().toList());
   }
 }

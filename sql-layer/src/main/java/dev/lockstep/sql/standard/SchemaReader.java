@@ -10,6 +10,8 @@ import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Asks SQLite for what a translation must know of the schema. Executes nothing of a statement. */
 public final class SchemaReader {
@@ -23,8 +25,20 @@ public final class SchemaReader {
   public record TableColumn(
       String name, String declaredType, int primaryKey, boolean generated, String defaultText) {}
 
-  /** A trigger, and the statement that makes it. */
-  record Trigger(String name, String sql) {}
+  /** An index or a trigger, and the statement that makes it. */
+  record SchemaObject(String type, String name, String sql) {
+    String drop() {
+      return "DROP " + type + " " + Words.name(name);
+    }
+  }
+
+  /**
+   * A foreign key of the table {@code child}.
+   *
+   * @param parentColumns empty if the key refers to the parent's primary key without naming it
+   */
+  record Reference(
+      String child, List<String> columns, List<String> parentColumns, String onDelete) {}
 
   private static final int GENERATED_VIRTUAL = 2;
 
@@ -119,39 +133,67 @@ public final class SchemaReader {
     }
   }
 
-  /** The statements that make a table's indexes and triggers. */
-  List<String> indexesAndTriggers(String table) throws SQLException {
-    List<String> definitions = new ArrayList<>();
-    try (PreparedStatement statement =
-        connection.prepareStatement(
-            "SELECT sql FROM sqlite_schema WHERE type = 'index' AND sql NOT NULL"
-                + " AND tbl_name = ? COLLATE NOCASE ORDER BY rowid")) {
-      statement.setString(1, table);
-      try (ResultSet row = statement.executeQuery()) {
-        while (row.next()) {
-          definitions.add(row.getString(1));
-        }
-      }
+  /** As {@link #definition}, for a table that must exist. */
+  TableDefinition requireDefinition(String table) throws InvalidStatementException, SQLException {
+    TableDefinition definition = definition(table);
+    if (definition == null) {
+      throw isUsed(table)
+          ? new InvalidStatementException("42809", table + " is not an ordinary table")
+          : new InvalidStatementException("42P01", "no such table: " + table);
     }
-    triggers(table).forEach(trigger -> definitions.add(trigger.sql()));
-    return definitions;
+    return definition;
   }
 
-  /** A table's triggers, in the order in which they were made. */
-  List<Trigger> triggers(String table) throws SQLException {
-    List<Trigger> triggers = new ArrayList<>();
-    try (PreparedStatement statement =
-        connection.prepareStatement(
-            "SELECT name, sql FROM sqlite_schema WHERE type = 'trigger'"
-                + " AND tbl_name = ? COLLATE NOCASE ORDER BY rowid")) {
-      statement.setString(1, table);
-      try (ResultSet row = statement.executeQuery()) {
-        while (row.next()) {
-          triggers.add(new Trigger(row.getString(1), row.getString(2)));
-        }
+  /** A table's own indexes, then its triggers, each in the order in which they were made. */
+  List<SchemaObject> indexesAndTriggers(String table) throws SQLException {
+    return rows(
+            "SELECT upper(type), name, sql FROM sqlite_schema WHERE type IN ('index', 'trigger')"
+                + " AND sql NOT NULL AND tbl_name = ? COLLATE NOCASE ORDER BY type, rowid",
+            table)
+        .stream()
+        .map(row -> new SchemaObject(row.get(0), row.get(1), row.get(2)))
+        .toList();
+  }
+
+  /** The triggers of a table or view, in the order in which they were made. */
+  List<SchemaObject> triggers(String table) throws SQLException {
+    return indexesAndTriggers(table).stream()
+        .filter(object -> object.type().equals("TRIGGER"))
+        .toList();
+  }
+
+  /** The foreign keys that refer to a table, including its own. */
+  List<Reference> referencesTo(String table) throws SQLException {
+    List<Reference> references = new ArrayList<>();
+    for (List<String> row :
+        rows(
+            "SELECT f.seq, t.name, f.on_delete, f.`from`, f.`to` FROM pragma_table_list AS t,"
+                + " pragma_foreign_key_list(t.name, 'main') AS f WHERE t.schema = 'main'"
+                + " AND f.`table` = ? COLLATE NOCASE ORDER BY t.name, f.id, f.seq",
+            table)) {
+      if (row.get(0).equals("0")) {
+        references.add(new Reference(row.get(1), new ArrayList<>(), new ArrayList<>(), row.get(2)));
+      }
+      Reference reference = references.get(references.size() - 1);
+      reference.columns().add(row.get(3));
+      if (row.get(4) != null) {
+        reference.parentColumns().add(row.get(4));
       }
     }
-    return triggers;
+    return references;
+  }
+
+  /** The columns of each index that CREATE UNIQUE INDEX has made for all rows, by its name. */
+  Map<String, List<String>> uniqueIndexes(String table) throws SQLException {
+    Map<String, List<String>> indexes = new TreeMap<>(SqlNames.ORDER);
+    for (List<String> row :
+        rows(
+            "SELECT i.name, coalesce(c.name, '') FROM pragma_index_list(?) AS i,"
+                + " pragma_index_info(i.name) AS c WHERE origin = 'c' AND `unique` AND NOT partial",
+            table)) {
+      indexes.computeIfAbsent(row.get(0), index -> new ArrayList<>()).add(row.get(1));
+    }
+    return indexes;
   }
 
   /**
@@ -217,23 +259,24 @@ public final class SchemaReader {
     return exists("SELECT 1 FROM pragma_index_list(?) WHERE origin = 'pk'", table);
   }
 
-  /** Whether CREATE UNIQUE INDEX has made it, for all rows of this table. */
-  boolean hasUniqueIndex(String table, String index) throws SQLException {
-    return exists(
-        "SELECT 1 FROM pragma_index_list(?) WHERE name = ? COLLATE NOCASE AND origin = 'c'"
-            + " AND \"unique\" AND NOT partial",
-        table,
-        index);
+  private boolean exists(String query, String name) throws SQLException {
+    return !rows(query, name).isEmpty();
   }
 
-  private boolean exists(String query, String... names) throws SQLException {
+  private List<List<String>> rows(String query, String name) throws SQLException {
+    List<List<String>> rows = new ArrayList<>();
     try (PreparedStatement statement = connection.prepareStatement(query)) {
-      for (int i = 0; i < names.length; i++) {
-        statement.setString(i + 1, names[i]);
-      }
+      statement.setString(1, name);
       try (ResultSet row = statement.executeQuery()) {
-        return row.next();
+        while (row.next()) {
+          List<String> values = new ArrayList<>();
+          for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+            values.add(row.getString(i));
+          }
+          rows.add(values);
+        }
       }
     }
+    return rows;
   }
 }

@@ -196,7 +196,7 @@ final class Sequences {
             words.is(index + 2, SqlToken.Type.STRING)
                 && (close == index + 3
                     // As PostgreSQL writes it: 's'::regclass.
-                    || close == index + 5 && words.isSymbol(index + 3, ':'));
+                    || close == index + 6 && words.isSymbol(index + 3, ':'));
         return plain
             ? new Call(NextValueFunction.sequence(words.unquoted(index + 2)), close + 1)
             : null;

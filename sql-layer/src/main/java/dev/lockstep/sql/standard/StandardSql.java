@@ -44,11 +44,14 @@ public final class StandardSql {
   public static List<String> translate(String sql, SqlError error, Connection connection)
       throws StatementException, SQLException {
     try {
-      Words words = Words.of(sql);
+      SchemaReader schema = new SchemaReader(connection);
+      Words words = Words.of(withoutNationalPrefixes(Words.of(sql)));
+      if (!words.sql().equals(sql) && schema.compiles(words.sql())) {
+        return List.of(words.sql());
+      }
       if (words.size() > TOKENS_MAX || isNoToken(error)) {
         return null;
       }
-      SchemaReader schema = new SchemaReader(connection);
       String next = Sequences.next(words, schema);
       if (next != null) {
         return List.of(next);
@@ -82,15 +85,51 @@ public final class StandardSql {
     if (definition != null) {
       return definition;
     }
-    String sql = words.sql();
-    int begin = Prefix.end(sql, words.tokens());
-    int end = Suffix.begin(sql, words.tokens());
-    String query = hasQueries() ? QUERIES.translate(sql.substring(begin, end), schema) : null;
-    if (query == null) {
-      return null;
+    String query =
+        hasQueries()
+            ? query(Suffix.begin(words) < words.size() ? Suffix.numbered(words) : words, schema)
+            : null;
+    return query == null ? null : List.of(query);
+  }
+
+  private static String query(Words words, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    int begin = Prefix.end(words.sql(), words.tokens());
+    int suffix = Suffix.begin(words);
+    String body = words.sql().substring(begin, words.tokens().get(suffix - 1).end());
+    String translated = QUERIES.translate(body, schema);
+    String head = words.sql().substring(0, begin) + (translated == null ? body : translated);
+    if (suffix == words.size()) {
+      return translated == null ? null : head;
     }
-    return List.of(
-        sql.substring(0, begin) + query + (end < sql.length() ? " " + sql.substring(end) : ""));
+    String clauses = words.text(suffix, words.size());
+    String newClauses =
+        schema.compiles(head + " " + clauses) ? clauses : Suffix.translate(words, suffix, schema);
+    return translated == null && newClauses.equals(clauses) ? null : head + " " + newClauses;
+  }
+
+  /**
+   * Translates a part of a statement, or returns the part unchanged if it is no standard SQL.
+   *
+   * @param frame the tokens that make a statement of the part when they precede it
+   */
+  static String fragment(String frame, String part, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    String translated = hasQueries() ? QUERIES.translate(frame + " " + part, schema) : null;
+    if (translated == null) {
+      return part;
+    }
+    Words words = Words.of(translated);
+    return words.text(Words.of(frame).size(), words.size());
+  }
+
+  /** The statement without the N of {@code N'text'}: all texts are Unicode. */
+  private static String withoutNationalPrefixes(Words words) {
+    return words.replaceEach(
+        i ->
+            words.are(i, "N") && words.sql().startsWith("'", words.tokens().get(i).end())
+                ? ""
+                : null);
   }
 
   /**
@@ -111,13 +150,43 @@ public final class StandardSql {
   }
 
   /**
-   * What drops a unique key that {@code ALTER TABLE} has added. SQLite compiles DROP CONSTRAINT
-   * whatever the name is, and fails only when it runs.
+   * The statements that replace an ALTER TABLE which SQLite compiles, but may fail to execute.
    *
    * @return null if the statement is to be left as it is
    */
-  public static String droppedConstraint(String sql, Connection connection) throws SQLException {
-    return DroppedConstraint.translate(Words.of(sql), new SchemaReader(connection));
+  public static List<String> alteration(String sql, Connection connection)
+      throws StatementException, SQLException {
+    Words words = Words.of(sql);
+    SchemaReader schema = new SchemaReader(connection);
+    try {
+      List<String> dropped = DroppedConstraint.translate(words, schema);
+      return dropped != null ? dropped : AddedColumn.translate(words, schema);
+    } catch (InvalidStatementException e) {
+      throw new StatementException(e.sqlState(), SQLITE_ERROR, e.getMessage());
+    }
+  }
+
+  /** The parts of a compound definition, to be analysed in their order; else null. */
+  public static List<String> parts(String sql, Connection connection)
+      throws StatementException, SQLException {
+    try {
+      return CompoundDefinition.split(Words.of(sql), new SchemaReader(connection));
+    } catch (InvalidStatementException e) {
+      throw new StatementException(e.sqlState(), SQLITE_ERROR, e.getMessage());
+    }
+  }
+
+  /** The DELETE of a TRUNCATE with a guard for the rows of other tables; null if it needs none. */
+  public static String guardedTruncation(String delete, Connection connection) throws SQLException {
+    return Truncation.guarded(Words.of(delete), new SchemaReader(connection));
+  }
+
+  /** The error of a refused statement, with advice on what to write instead if there is any. */
+  public static SqlError withAdvice(String sql, SqlError error) {
+    String advice = Alternatives.advice(Words.of(sql), error.message());
+    return advice == null
+        ? error
+        : new SqlError(error.sqlState(), error.vendorCode(), error.message() + "; " + advice);
   }
 
   /** What SQLite cannot cut into tokens is no standard SQL either, but for PostgreSQL's casts. */

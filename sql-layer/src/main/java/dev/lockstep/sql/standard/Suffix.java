@@ -1,46 +1,58 @@
 package dev.lockstep.sql.standard;
 
-import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.types.NumberedText;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
-/** What stands behind an INSERT, UPDATE or DELETE and is SQLite's: ON CONFLICT and RETURNING. */
+/**
+ * ON CONFLICT and RETURNING behind an INSERT, UPDATE or DELETE. Calcite does not know these
+ * clauses, so their contents are translated apart from the statement.
+ */
 final class Suffix {
   private Suffix() {}
 
-  /**
-   * Where it begins; the end of the text if there is none.
-   *
-   * @throws UntranslatableException if it has parameters, which would get other numbers
-   */
-  static int begin(String sql, List<SqlToken> tokens) throws UntranslatableException {
-    int begin = sql.length();
+  /** The index of the first such clause; the number of tokens if there is none. */
+  static int begin(Words words) {
     boolean changes =
-        tokens.stream()
-            .anyMatch(
-                token ->
-                    token.isWord(sql, "INSERT")
-                        || token.isWord(sql, "UPDATE")
-                        || token.isWord(sql, "DELETE"));
-    int depth = 0;
-    for (int i = 1; changes && i < tokens.size(); i++) {
-      SqlToken token = tokens.get(i);
-      if (token.isSymbol(sql, '(')) {
-        depth++;
-      } else if (token.isSymbol(sql, ')')) {
-        depth--;
-      } else if (depth == 0 && begin == sql.length() && isBegin(sql, tokens, i)) {
-        begin = token.start();
-      } else if (begin < sql.length() && token.type() == SqlToken.Type.VARIABLE) {
-        throw new UntranslatableException("parameters in ON CONFLICT or RETURNING");
-      }
-    }
-    return begin;
+        IntStream.range(0, words.size())
+            .anyMatch(i -> words.isOneOf(i, "INSERT", "UPDATE", "DELETE"));
+    return changes ? nextClause(words, 1) : words.size();
   }
 
-  private static boolean isBegin(String sql, List<SqlToken> tokens, int index) {
-    return tokens.get(index).isWord(sql, "RETURNING")
-        || (tokens.get(index).isWord(sql, "ON")
-            && index + 1 < tokens.size()
-            && tokens.get(index + 1).isWord(sql, "CONFLICT"));
+  private static int nextClause(Words words, int from) {
+    int at = from;
+    while (at < words.size() && !words.are(at, "RETURNING") && !words.are(at, "ON", "CONFLICT")) {
+      at = words.isSymbol(at, '(') ? words.close(at) + 1 : at + 1;
+    }
+    return Math.min(at, words.size());
+  }
+
+  /** The statement with numbered parameters, which keep their meaning in its separate parts. */
+  static Words numbered(Words words) {
+    return Words.of(NumberedText.of(words.sql(), words.tokens()).text());
+  }
+
+  /** The clauses from an index on, in SQLite's dialect. */
+  static String translate(Words words, int first, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    List<String> clauses = new ArrayList<>();
+    for (int begin = first; begin < words.size(); ) {
+      int end = nextClause(words, begin + 1);
+      int keyword = begin;
+      while (keyword < end && !words.isOneOf(keyword, "RETURNING", "SET")) {
+        keyword++;
+      }
+      if (keyword == end) {
+        clauses.add(words.text(begin, end));
+      } else {
+        String frame = keyword == begin ? "SELECT" : "UPDATE `x` SET";
+        clauses.add(words.text(begin, keyword + 1));
+        clauses.add(StandardSql.fragment(frame, words.text(keyword + 1, end), schema));
+      }
+      begin = end;
+    }
+    return String.join(" ", clauses);
   }
 }

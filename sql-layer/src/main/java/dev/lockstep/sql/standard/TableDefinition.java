@@ -1,5 +1,8 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.value.InvalidValueException;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,30 +60,58 @@ record TableDefinition(String name, String sql) {
   }
 
   /**
-   * A statement that fails if the table or something that belongs to it was altered meanwhile.
-   *
-   * @param check a table with one column, which gets no row
-   * @param others the definitions of its indexes and triggers
+   * Statements that fail if the table, its indexes or its triggers were altered after the analysis.
+   * They also raise the schema version, so that other connections notice {@link #replacedBy}.
    */
-  String requireUnchanged(String check, List<String> others) {
+  List<String> requireUnchanged(SchemaReader schema) throws SQLException {
     String known =
-        Stream.concat(Stream.of(sql), others.stream())
+        Stream.concat(
+                Stream.of(sql),
+                schema.indexesAndTriggers(name).stream().map(SchemaReader.SchemaObject::sql))
             .map(Words::string)
             .collect(Collectors.joining(", "));
-    return "INSERT INTO "
-        + check
-        + " SELECT "
-        + alteredMeanwhile()
-        + " FROM sqlite_schema WHERE tbl_name = "
-        + Words.string(name)
-        + " COLLATE NOCASE AND sql NOT IN ("
-        + known
-        + ")";
+    String check = Words.name(schema.unusedName(name + "_check"));
+    return List.of(
+        "CREATE TABLE " + check + " (found)",
+        "INSERT INTO %s SELECT %s FROM sqlite_schema WHERE tbl_name = %s COLLATE NOCASE AND sql NOT IN (%s)"
+            .formatted(check, alteredMeanwhile(), Words.string(name), known),
+        "DROP TABLE " + check);
+  }
+
+  /** {@link #replacedBy} with the checks that must precede it. */
+  List<String> checkedAndReplacedBy(String changed, SchemaReader schema)
+      throws InvalidStatementException, SQLException {
+    checkSyntax(changed, schema);
+    return Stream.concat(requireUnchanged(schema).stream(), replacedBy(changed).stream()).toList();
+  }
+
+  /** Compiles a new definition. One that SQLite cannot read would make the database unreadable. */
+  void checkSyntax(String changed, SchemaReader schema)
+      throws InvalidStatementException, SQLException {
+    schema.check(new TableDefinition(name, changed).renamed(schema.unusedName(name + "_new")));
+  }
+
+  /** The definition under another name, which also qualifies the columns in its checks. */
+  String renamed(String newName) {
+    Words body = Words.of(sql.substring(beginning().length()));
+    return "CREATE TABLE "
+        + Words.name(newName)
+        + " "
+        + body.replaceEach(
+            i ->
+                body.isSymbol(i + 1, '.') && SqlNames.same(body.unquoted(i), name)
+                    ? Words.name(newName)
+                    : null);
   }
 
   /** An expression that fails, for statements that find another definition than this. */
   String alteredMeanwhile() {
     return error("table " + name + " was altered meanwhile; try again");
+  }
+
+  /** An expression that fails with a SQLSTATE and a message. */
+  static String error(String sqlState, String message) {
+    return error(new InvalidValueException(sqlState, message).encoded());
   }
 
   /** An expression that fails with a message. */

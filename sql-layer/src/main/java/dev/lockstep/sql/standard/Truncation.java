@@ -1,11 +1,46 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** {@code TRUNCATE [TABLE] name [CONTINUE IDENTITY]}. */
 final class Truncation {
   private Truncation() {}
+
+  /**
+   * The DELETE with a condition that fails if a foreign key would delete or change rows of another
+   * table; null if no foreign key has such an action.
+   */
+  static String guarded(Words delete, SchemaReader schema) throws SQLException {
+    String table = delete.unquoted(delete.size() - 1);
+    StringBuilder cases = new StringBuilder();
+    for (SchemaReader.Reference reference : schema.referencesTo(table)) {
+      String child = reference.child();
+      if (!SqlNames.same(child, table)
+          && !Set.of("NO ACTION", "RESTRICT").contains(reference.onDelete())) {
+        String refers =
+            reference.columns().stream()
+                .map(column -> Words.name(column) + " NOT NULL")
+                .collect(Collectors.joining(" AND "));
+        String message =
+            "TRUNCATE would change rows of %s that refer to %s; truncate %s first, or use DELETE"
+                .formatted(child, table, child);
+        cases.append(
+            " WHEN EXISTS (SELECT 1 FROM %s WHERE %s) THEN %s"
+                .formatted(Words.name(child), refers, TableDefinition.error("23503", message)));
+      }
+    }
+    return cases.isEmpty()
+        ? null
+        : delete.sql()
+            + " WHERE (SELECT CASE WHEN NOT foreign_keys THEN 1"
+            + cases
+            + " ELSE 1 END FROM pragma_foreign_keys)";
+  }
 
   /** The DELETE, or null if it is another statement. */
   static String translate(String sql, List<SqlToken> tokens) throws UntranslatableException {

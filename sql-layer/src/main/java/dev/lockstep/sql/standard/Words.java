@@ -4,6 +4,8 @@ import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /**
  * A statement as its tokens, for translations that go by words and leave the rest as it is written.
@@ -11,7 +13,7 @@ import java.util.List;
  */
 record Words(String sql, List<SqlToken> tokens) {
   static Words of(String sql) {
-    return new Words(sql, SqlTokens.of(sql));
+    return new Words(sql, SqlTokens.withCasts(sql));
   }
 
   int size() {
@@ -113,6 +115,38 @@ record Words(String sql, List<SqlToken> tokens) {
   /** The text as it is written from one token up to another. */
   String text(int begin, int end) {
     return begin >= end ? "" : sql.substring(tokens.get(begin).start(), tokens.get(end - 1).end());
+  }
+
+  /** Whether these words follow each other somewhere in a range. */
+  boolean contains(Range range, String... words) {
+    return IntStream.range(range.begin(), range.end()).anyMatch(index -> are(index, words));
+  }
+
+  /** The whole text with a range replaced. An empty range lies directly behind the token before. */
+  String replace(Range range, String replacement) {
+    int end = tokens.get(range.end() - 1).end();
+    int begin = range.size() == 0 ? end : tokens.get(range.begin()).start();
+    // A word may directly follow a parenthesis, as in "CHAR(3)NOT NULL".
+    String gap = end < sql.length() && Character.isLetter(sql.charAt(end)) ? " " : "";
+    return sql.substring(0, begin) + replacement + gap + sql.substring(end);
+  }
+
+  /**
+   * The whole text with single tokens replaced.
+   *
+   * @param replacement gives the new text for a token's index, or null to keep the token
+   */
+  String replaceEach(IntFunction<String> replacement) {
+    StringBuilder out = new StringBuilder();
+    int written = 0;
+    for (int i = 0; i < size(); i++) {
+      String text = replacement.apply(i);
+      if (text != null) {
+        out.append(sql, written, tokens.get(i).start()).append(text);
+        written = tokens.get(i).end();
+      }
+    }
+    return out.append(sql, written, sql.length()).toString();
   }
 
   /** A name in the quotes that SQLite never takes for those of a string. */

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * @param source FROM with all that belongs to it
  * @param condition what stands behind WHERE; empty if there is none
  * @param rest ORDER BY and LIMIT, or nothing
+ * @param write the UPDATE or DELETE around the query; null if the query stands alone
  */
 public record RowLock(
     WhenTaken whenTaken,
@@ -28,7 +29,8 @@ public record RowLock(
     String items,
     String source,
     String condition,
-    String rest) {
+    String rest,
+    LockingWrite write) {
 
   /** What to do about rows that others have. */
   public enum WhenTaken {
@@ -76,6 +78,11 @@ public record RowLock(
 
   public RowLock {
     keys = List.copyOf(keys);
+  }
+
+  /** The same lock for a subquery of a write. */
+  public RowLock within(LockingWrite enclosing) {
+    return new RowLock(whenTaken, keys, items, source, condition, rest, enclosing);
   }
 
   /**

@@ -21,6 +21,14 @@ public final class SqlTokens {
     return tokens;
   }
 
+  /**
+   * As {@link #of}, but {@code ::type} is two symbols and a word. SQLite sees a parameter there.
+   */
+  public static List<SqlToken> withCasts(String text) {
+    // Tokens are only places, so they also fit the original text.
+    return of(text.replace("::", "~~"));
+  }
+
   /** The next token, or null at the end of the text. */
   public SqlToken next() {
     skipBlanksAndComments();

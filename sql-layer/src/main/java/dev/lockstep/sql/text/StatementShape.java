@@ -23,7 +23,7 @@ public record StatementShape(String sql, List<SqlToken> tokens, StatementKind ki
   private static StatementKind kind(String verb, String sql, List<SqlToken> tokens) {
     return switch (verb) {
       case "INSERT", "REPLACE", "UPDATE", "DELETE" -> StatementKind.DML;
-      case "CREATE", "ALTER", "DROP" -> StatementKind.DDL;
+      case "CREATE", "ALTER", "DROP", "COMMENT" -> StatementKind.DDL;
       case "PRAGMA" -> StatementKind.PRAGMA_READ;
       case "SAVEPOINT", "RELEASE" -> StatementKind.SAVEPOINT_CONTROL;
       case "BEGIN", "COMMIT", "END" -> StatementKind.TRANSACTION_CONTROL;

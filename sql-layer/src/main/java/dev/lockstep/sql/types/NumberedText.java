@@ -17,11 +17,16 @@ import java.util.Map;
 public record NumberedText(String text, List<SqlToken> tokens) {
 
   public static NumberedText of(String sql) {
+    return of(sql, SqlTokens.of(sql));
+  }
+
+  /** Numbers the parameters among the given tokens of a text. */
+  public static NumberedText of(String sql, List<SqlToken> tokens) {
     StringBuilder out = new StringBuilder(sql.length() + 16);
     Map<String, Integer> numbers = new HashMap<>();
     int greatest = 0;
     int written = 0;
-    for (SqlToken token : SqlTokens.of(sql)) {
+    for (SqlToken token : tokens) {
       if (token.type() == SqlToken.Type.VARIABLE) {
         String name = sql.substring(token.start(), token.end());
         int number;

@@ -167,11 +167,11 @@ final class DefinitionsTest {
   }
 
   @Test
-  void tableWithRowsGetsNoPrimaryKey() throws Exception {
-    execute("CREATE TABLE t (id INT); INSERT INTO t VALUES (1)");
-    assertThatThrownBy(() -> execute("ALTER TABLE t ADD PRIMARY KEY (id)"))
-        .hasMessageContaining("table t has rows");
-    assertThat(query("SELECT id FROM t")).containsExactly("1");
+  void tableWithDuplicatesGetsNoPrimaryKey() throws Exception {
+    execute("CREATE TABLE t (id INT); INSERT INTO t VALUES (1), (1)");
+
+    assertThat(state("ALTER TABLE t ADD PRIMARY KEY (id)")).isEqualTo("23505");
+    assertThat(query("SELECT id FROM t")).containsExactly("1", "1");
     assertThatThrownBy(() -> execute("ALTER TABLE type ADD PRIMARY KEY (id)"))
         .hasMessageContaining("more than one primary key");
   }
@@ -334,8 +334,9 @@ final class DefinitionsTest {
     assertThat(query("SELECT name FROM pragma_table_info('type')")).containsExactly("id", "legs");
     assertThat(state("INSERT INTO pet VALUES (13, 3, 'Jewel')")).isEqualTo("23503");
     assertThat(state("ALTER TABLE nope DROP COLUMN IF EXISTS name")).isEqualTo("42P01");
-    assertThat(state("ALTER TABLE type ADD IF NOT EXISTS legs INT, ADD tail INT"))
-        .isEqualTo("42601");
+    execute("ALTER TABLE type ADD IF NOT EXISTS legs INT, ADD tail INT");
+    assertThat(query("SELECT name FROM pragma_table_info('type')"))
+        .containsExactly("id", "legs", "tail");
   }
 
   @Test

@@ -45,6 +45,7 @@ final class FunctionTableTest {
     Path file = directory.resolve("data.db");
     writer = SqliteWriter.open(file);
     writer.offerSequences();
+    writer.offerValueFunctions();
     writer.execute("CREATE TABLE t(x)");
     writer.execute("CREATE VIRTUAL TABLE f5 USING fts5(x)");
     writer.execute("CREATE VIRTUAL TABLE f4 USING fts4(x)");

@@ -73,6 +73,23 @@ final class RebuiltParentIT {
   }
 
   @Test
+  void byAlterTableAfterAClaimWhileTheLeaderChanges() throws Exception {
+    execute("BEGIN");
+    execute(
+        "UPDATE artist SET name = gen_random_uuid() WHERE id IN (SELECT id FROM artist LIMIT 1 FOR"
+            + " UPDATE SKIP LOCKED)");
+    execute("ALTER TABLE artist ADD ref UUID DEFAULT gen_random_uuid()");
+    String seen = new SqlSession(connection).query("SELECT * FROM artist");
+    String leader = cluster.awaitLeader(Duration.ofMinutes(5));
+    cluster.stop(leader);
+    execute("COMMIT");
+    cluster.start(leader);
+
+    assertThat(new SqlSession(connection).query("SELECT * FROM artist")).isEqualTo(seen);
+    assertRebuilt();
+  }
+
+  @Test
   void asOneText() throws SQLException {
     execute("PRAGMA foreign_keys=OFF; " + REBUILD + " PRAGMA foreign_keys=ON;");
     assertRebuilt();

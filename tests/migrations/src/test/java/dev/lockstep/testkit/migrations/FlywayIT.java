@@ -174,6 +174,29 @@ final class FlywayIT {
   }
 
   @Test
+  void mixedMigrationSwitchesForeignKeysOffAfterACascade() throws Exception {
+    file(
+        "V1__all.sql",
+        """
+        CREATE TABLE artist (id INTEGER PRIMARY KEY);
+        CREATE TABLE album (id INTEGER PRIMARY KEY, artist REFERENCES artist ON DELETE CASCADE);
+        INSERT INTO artist VALUES (1), (2);
+        INSERT INTO album VALUES (10, 1), (20, 2);
+        DELETE FROM artist WHERE id = 1;
+        PRAGMA foreign_keys = OFF;
+        CREATE TABLE newer (id INTEGER PRIMARY KEY, name TEXT);
+        INSERT INTO newer (id) SELECT id FROM artist;
+        DROP TABLE artist;
+        ALTER TABLE newer RENAME TO artist;
+        PRAGMA foreign_keys = ON;
+        """);
+
+    flyway().mixed(true).load().migrate();
+
+    assertThat(strings("SELECT id FROM album")).containsExactly("20");
+  }
+
+  @Test
   void placeholdersAndCallbacksAreRun() throws Exception {
     file("V1__note.sql", "CREATE TABLE note (text TEXT); INSERT INTO note VALUES ('${who}');");
     file("afterMigrate.sql", "INSERT INTO note VALUES ('afterMigrate of ${who}');");

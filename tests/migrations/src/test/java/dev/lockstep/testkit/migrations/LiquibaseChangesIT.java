@@ -73,6 +73,13 @@ final class LiquibaseChangesIT {
               SQLException.class,
               () -> statement.execute("INSERT INTO worker VALUES (1, 'Ben', 'a', NULL)"));
       assertThat(twice.getSQLState()).isEqualTo("23505");
+
+      // The row violates all three dropped keys.
+      statement.execute("INSERT INTO shift VALUES (1, 8, 77)");
+      try (ResultSet row = statement.executeQuery("SELECT group_concat(quote(hours)) FROM shift")) {
+        assertThat(row.next()).isTrue();
+        assertThat(row.getString(1)).isEqualTo("8,8");
+      }
     }
   }
 }

@@ -1,0 +1,96 @@
+package dev.lockstep.calcite.standard;
+
+import dev.lockstep.sql.standard.InvalidStatementException;
+import dev.lockstep.sql.standard.UntranslatableException;
+import dev.lockstep.sql.value.Coercion;
+import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.value.InvalidValueException;
+import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlCharStringLiteral;
+import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.sql.SqlNode;
+import org.apache.calcite.sql.SqlNumericLiteral;
+import org.apache.calcite.sql.type.SqlTypeName;
+
+/**
+ * PostgreSQL's {@code x::type}. SQLite's CAST makes a number of every type that it does not know,
+ * so the value is converted by {@link Coercion}: a literal at once, other values by a function.
+ */
+final class Casts {
+  private Casts() {}
+
+  /** The declared type in upper case if the node is such a cast, else null. */
+  static String typeOf(SqlNode node) {
+    return node.getKind() == SqlKind.ITEM ? ParserText.castType(((SqlCall) node).operand(1)) : null;
+  }
+
+  /** Translates a cast whose operand is rewritten already. */
+  static SqlNode translate(SqlCall cast) throws UntranslatableException {
+    String declaration = typeOf(cast);
+    SqlNode value = cast.operand(0);
+    // Outside the standard mode every integer has 64 bits.
+    ColumnType type = ColumnType.ofColumn(declaration, true);
+    return switch (type.kind()) {
+      case TEXT ->
+          type.size() == ColumnType.UNLIMITED
+              ? Template.fill("CAST(?1 AS text)", value)
+              : Template.fill("substr(CAST(?1 AS text), 1, ?2)", value, Nodes.number(type.size()));
+      case INTEGER, BOOLEAN -> Nodes.integer(converted(value, type));
+      case REAL -> Nodes.cast(converted(value, type), SqlTypeName.REAL);
+      // SQLite would divide a whole decimal as an integer. A REAL holds 15 digits.
+      case DECIMAL ->
+          Template.fill(
+              "CASE WHEN ?1 BETWEEN -1e15 AND 1e15 THEN CAST(?1 AS REAL) ELSE ?1 END",
+              converted(value, type));
+      case TIMESTAMP ->
+          textOf(value) != null && DateTimes.hasZone(textOf(value))
+              ? DateTimes.timestamp(declaration, textOf(value))
+              : converted(value, type);
+      case DATE, TIME, UUID -> converted(value, type);
+      case ANY -> other(cast, declaration);
+    };
+  }
+
+  private static SqlNode other(SqlCall cast, String declaration) throws UntranslatableException {
+    SqlNode value = cast.operand(0);
+    return switch (declaration) {
+      // Intervals translates it together with the date that it is added to.
+      case "INTERVAL" -> cast;
+      case "JSON", "JSONB" ->
+          Template.fill("CASE WHEN \"json\"(?1) IS NOT NULL THEN ?1 END", value);
+      case "BYTEA", "BLOB", "BINARY", "VARBINARY" ->
+          Template.fill(
+              "CASE WHEN substr(?1, 1, 2) = '\\x' THEN coalesce(unhex(substr(?1, 3)),"
+                  + " lockstep_error(?2)) ELSE CAST(?1 AS blob) END",
+              value,
+              Nodes.text(
+                  new InvalidValueException(
+                          InvalidValueException.INVALID_TEXT, "invalid hexadecimal digits")
+                      .encoded()));
+      default ->
+          throw new InvalidStatementException(
+              "42704", "there is no type " + declaration + "; cast to text, or leave the cast out");
+    };
+  }
+
+  private static SqlNode converted(SqlNode value, ColumnType type)
+      throws InvalidStatementException {
+    Object literal =
+        value instanceof SqlNumericLiteral number && type.kind() != ColumnType.Kind.BOOLEAN
+            ? number.bigDecimalValue()
+            : textOf(value);
+    if (literal == null) {
+      return Nodes.call("lockstep_cast", value, Nodes.text(type.sql()));
+    }
+    try {
+      return Template.fill(Coercion.literal(Coercion.cast(literal, type)));
+    } catch (InvalidValueException e) {
+      throw new InvalidStatementException(e.sqlState(), e.getMessage());
+    }
+  }
+
+  /** The value of a text literal, or null for another node. */
+  static String textOf(SqlNode node) {
+    return node instanceof SqlCharStringLiteral text ? text.getValueAs(String.class) : null;
+  }
+}

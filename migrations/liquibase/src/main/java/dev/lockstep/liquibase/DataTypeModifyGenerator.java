@@ -1,0 +1,46 @@
+package dev.lockstep.liquibase;
+
+import liquibase.database.Database;
+import liquibase.datatype.DataTypeFactory;
+import liquibase.exception.ValidationErrors;
+import liquibase.sql.Sql;
+import liquibase.sql.UnparsedSql;
+import liquibase.sqlgenerator.SqlGeneratorChain;
+import liquibase.sqlgenerator.core.ModifyDataTypeGenerator;
+import liquibase.statement.core.ModifyDataTypeStatement;
+
+/** Changes a column's type, which Lockstep can and SQLite itself cannot. */
+public final class DataTypeModifyGenerator extends ModifyDataTypeGenerator {
+  /** Before Liquibase's own. */
+  @Override
+  public int getPriority() {
+    return PRIORITY_DATABASE;
+  }
+
+  @Override
+  public boolean supports(ModifyDataTypeStatement statement, Database database) {
+    return database instanceof LockstepDatabase;
+  }
+
+  @Override
+  public ValidationErrors validate(
+      ModifyDataTypeStatement statement, Database database, SqlGeneratorChain chain) {
+    return LockstepDatabase.requireConnected(
+        database, super.validate(statement, database, chain), "change the type of a column");
+  }
+
+  @Override
+  public Sql[] generateSql(
+      ModifyDataTypeStatement statement, Database database, SqlGeneratorChain chain) {
+    return new Sql[] {
+      new UnparsedSql(
+          LockstepDatabase.alterColumn(
+                  database, statement.getTableName(), statement.getColumnName())
+              + " TYPE "
+              + DataTypeFactory.getInstance()
+                  .fromDescription(statement.getNewDataType(), database)
+                  .toDatabaseDataType(database),
+          getAffectedTable(statement))
+    };
+  }
+}

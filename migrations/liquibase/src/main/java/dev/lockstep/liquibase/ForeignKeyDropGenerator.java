@@ -1,0 +1,28 @@
+package dev.lockstep.liquibase;
+
+import liquibase.database.Database;
+import liquibase.exception.ValidationErrors;
+import liquibase.sqlgenerator.SqlGeneratorChain;
+import liquibase.sqlgenerator.core.DropForeignKeyConstraintGenerator;
+import liquibase.statement.core.DropForeignKeyConstraintStatement;
+
+/** Drops a foreign key, which Lockstep can and SQLite itself cannot. */
+public final class ForeignKeyDropGenerator extends DropForeignKeyConstraintGenerator {
+  /** Before Liquibase's own. */
+  @Override
+  public int getPriority() {
+    return PRIORITY_DATABASE;
+  }
+
+  @Override
+  public boolean supports(DropForeignKeyConstraintStatement statement, Database database) {
+    return database instanceof LockstepDatabase;
+  }
+
+  @Override
+  public ValidationErrors validate(
+      DropForeignKeyConstraintStatement statement, Database database, SqlGeneratorChain chain) {
+    return LockstepDatabase.requireConnected(
+        database, super.validate(statement, database, chain), "drop a foreign key");
+  }
+}

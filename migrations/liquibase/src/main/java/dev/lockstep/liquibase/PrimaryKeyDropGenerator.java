@@ -1,0 +1,28 @@
+package dev.lockstep.liquibase;
+
+import liquibase.database.Database;
+import liquibase.exception.ValidationErrors;
+import liquibase.sqlgenerator.SqlGeneratorChain;
+import liquibase.sqlgenerator.core.DropPrimaryKeyGenerator;
+import liquibase.statement.core.DropPrimaryKeyStatement;
+
+/** Drops a primary key, which Lockstep can and SQLite itself cannot. */
+public final class PrimaryKeyDropGenerator extends DropPrimaryKeyGenerator {
+  /** Before Liquibase's own. */
+  @Override
+  public int getPriority() {
+    return PRIORITY_DATABASE;
+  }
+
+  @Override
+  public boolean supports(DropPrimaryKeyStatement statement, Database database) {
+    return database instanceof LockstepDatabase;
+  }
+
+  @Override
+  public ValidationErrors validate(
+      DropPrimaryKeyStatement statement, Database database, SqlGeneratorChain chain) {
+    return LockstepDatabase.requireConnected(
+        database, super.validate(statement, database, chain), "drop a primary key");
+  }
+}

@@ -1,0 +1,28 @@
+package dev.lockstep.liquibase;
+
+import liquibase.database.Database;
+import liquibase.exception.ValidationErrors;
+import liquibase.sqlgenerator.SqlGeneratorChain;
+import liquibase.sqlgenerator.core.DropUniqueConstraintGenerator;
+import liquibase.statement.core.DropUniqueConstraintStatement;
+
+/** Drops a unique constraint, which Lockstep can and SQLite itself cannot. */
+public final class UniqueDropGenerator extends DropUniqueConstraintGenerator {
+  /** Before Liquibase's own. */
+  @Override
+  public int getPriority() {
+    return PRIORITY_DATABASE;
+  }
+
+  @Override
+  public boolean supports(DropUniqueConstraintStatement statement, Database database) {
+    return database instanceof LockstepDatabase;
+  }
+
+  @Override
+  public ValidationErrors validate(
+      DropUniqueConstraintStatement statement, Database database, SqlGeneratorChain chain) {
+    return LockstepDatabase.requireConnected(
+        database, super.validate(statement, database, chain), "drop a unique constraint");
+  }
+}

@@ -1,0 +1,77 @@
+package dev.lockstep.server.step;
+
+import dev.lockstep.protocol.Column;
+import dev.lockstep.protocol.Limits;
+import dev.lockstep.protocol.RowReader;
+import dev.lockstep.protocol.StatementCall;
+import dev.lockstep.protocol.StatementResult;
+import dev.lockstep.server.command.CommandResult;
+import dev.lockstep.server.command.StatementCommand;
+import dev.lockstep.server.execute.StepResult;
+import dev.lockstep.server.request.Failures;
+import dev.lockstep.server.request.RefusedException;
+import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.server.transaction.LockWaitException;
+import dev.lockstep.server.transaction.RowChoice;
+import dev.lockstep.server.transaction.RowLockedException;
+import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.sql.statement.RowLock;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/**
+ * Runs a {@link LockingWrite} as two steps: the subquery locks its rows, and the write changes
+ * them. If the write has to wait and both steps run again, the subquery's first run stays a
+ * harmless read.
+ */
+final class LockingWriteSteps {
+  private LockingWriteSteps() {}
+
+  /** The result of the write, or of the subquery if that fails. */
+  static StepResult take(
+      StatementCommand write, RowLock lock, RowChoice choice, ActiveTransaction transaction)
+      throws TransactionLostException, LockWaitException, RowLockedException, RefusedException {
+    if (write.call().parameterRows().size() > 1) {
+      throw new RefusedException(
+          Failures.statement("0AL01", "a statement with FOR UPDATE cannot be a batch"));
+    }
+    Object[] given = write.call().parameterRows().get(0);
+    StatementCall subquery =
+        call(lock.query(Map.of()), Arrays.copyOf(given, lock.write().queryParameterCount()));
+    StepResult locked =
+        transaction.stepLocking(
+            new StatementCommand(
+                subquery,
+                StatementCommand.Kind.QUERY,
+                StatementCommand.Rows.RESULT,
+                0,
+                write.zone()),
+            lock,
+            choice);
+    if (locked.seen() == null || !(locked.result() instanceof CommandResult.Executed executed)) {
+      return locked;
+    }
+    StatementResult.RowSet found = executed.results().get(0).rows();
+    List<String> labels = found.columns().stream().map(Column::label).toList();
+    List<Object[]> rows = new ArrayList<>();
+    RowReader row = new RowReader(found.batch(), labels.size());
+    while (row.next()) {
+      rows.add(IntStream.range(0, labels.size()).mapToObj(row::value).toArray());
+    }
+    List<Object> parameters = new ArrayList<>(Arrays.asList(given));
+    String sql = lock.write().withRows(labels, rows, parameters);
+    if (parameters.size() > Limits.PARAMETERS_MAX) {
+      throw new RefusedException(
+          Failures.statement(
+              "54000", "the subquery with FOR UPDATE returns too many values; give it a LIMIT"));
+    }
+    return transaction.step(List.of(write.withCall(call(sql, parameters.toArray()))));
+  }
+
+  private static StatementCall call(String sql, Object[] parameters) {
+    return new StatementCall(sql, List.<Object[]>of(parameters));
+  }
+}

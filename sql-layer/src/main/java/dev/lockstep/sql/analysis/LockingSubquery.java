@@ -1,0 +1,94 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.statement.LockingWrite;
+import dev.lockstep.sql.statement.RowLock;
+import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.types.NumberedText;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * The subquery with {@code FOR UPDATE} in an UPDATE or DELETE, by which a worker claims a job.
+ *
+ * @param statement the whole statement without the locking clause
+ * @param ordinal which of the statement's SELECTs begins the subquery, from 0
+ * @param selects how many SELECTs the statement has
+ */
+record LockingSubquery(String statement, LockingQuery query, int ordinal, int selects) {
+  /** Reads a statement; null unless it has exactly one such subquery. */
+  static LockingSubquery of(StatementShape shape) throws StatementException {
+    if (!Set.of("UPDATE", "DELETE").contains(shape.word(shape.verb()))) {
+      return null;
+    }
+    int[] clauses =
+        IntStream.range(0, shape.tokens().size())
+            .filter(
+                i ->
+                    shape.word(i).equals("FOR")
+                        && Set.of("UPDATE", "NO").contains(shape.word(i + 1)))
+            .toArray();
+    int[] selects = selects(shape);
+    int[] ends = shape.endsOfParentheses();
+    // After WITH only the first subquery is sure to mean the same when it runs alone.
+    int candidates = shape.verb() == 0 ? selects.length : Math.min(1, selects.length);
+    for (int i = 0; clauses.length == 1 && i < candidates; i++) {
+      int close = ends[selects[i] - 1];
+      if (selects[i] < clauses[0] && clauses[0] < close) {
+        String sql = shape.sql();
+        int begin = shape.tokens().get(selects[i]).start();
+        int end = shape.tokens().get(close - 1).end();
+        LockingQuery query = LockingQuery.of(StatementShape.of(sql.substring(begin, end)));
+        return query == null
+            ? null
+            : new LockingSubquery(
+                sql.substring(0, begin) + query.query() + sql.substring(end),
+                query,
+                i,
+                selects.length);
+      }
+    }
+    return null;
+  }
+
+  private static int[] selects(StatementShape shape) {
+    return IntStream.range(1, shape.tokens().size())
+        .filter(i -> shape.word(i).equals("SELECT"))
+        .toArray();
+  }
+
+  /**
+   * What the statement locks.
+   *
+   * @param compiled the statement as SQLite has accepted it, perhaps after a translation
+   */
+  RowLock lock(String compiled, Connection connection) throws StatementException, SQLException {
+    StatementShape shape = StatementShape.of(NumberedText.of(compiled).text());
+    int[] found = selects(shape);
+    if (found.length != selects) {
+      throw LockingQuery.inSubquery();
+    }
+    int open = found[ordinal] - 1;
+    int begin = shape.tokens().get(open + 1).start();
+    int end = shape.tokens().get(shape.endsOfParentheses()[open] - 1).end();
+    String subquery = shape.sql().substring(begin, end);
+    RowLock lock = query.lock(StatementShape.of(subquery), connection);
+    LockingWrite.Use use =
+        shape.isSymbol(open - 1, '=')
+            ? LockingWrite.Use.VALUE
+            : shape.word(open - 1).equals("IN") && !shape.word(open - 2).equals("NOT")
+                ? LockingWrite.Use.LIST
+                : LockingWrite.Use.TABLE;
+    try (PreparedStatement alone = connection.prepareStatement(subquery)) {
+      return lock.within(
+          new LockingWrite(
+              shape.sql().substring(0, begin),
+              shape.sql().substring(end),
+              use,
+              alone.getParameterMetaData().getParameterCount()));
+    }
+  }
+}

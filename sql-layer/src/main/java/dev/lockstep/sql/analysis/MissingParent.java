@@ -1,0 +1,49 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.text.StatementShape;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * Analyses a write that touches a foreign key whose parent table is gone. SQLite compiles such a
+ * write only without foreign keys, and an analysis serves clients with either setting. So the write
+ * is accepted here; with foreign keys it fails when it runs.
+ */
+final class MissingParent {
+  private static final String NO_SUCH_TABLE = "no such table: main.";
+
+  private MissingParent() {}
+
+  /** The analysis without foreign keys, or null if the error has another cause. */
+  static List<AnalyzedStatement> analyze(
+      StatementShape shape, SqlError error, Connection connection)
+      throws StatementException, SQLException {
+    if (!error.message().startsWith(NO_SUCH_TABLE)
+        || !isEnforcedParent(error.message().substring(NO_SUCH_TABLE.length()), connection)) {
+      return null;
+    }
+    try (SchemaCopy copy = SchemaCopy.of(connection)) {
+      copy.execute("PRAGMA foreign_keys = OFF");
+      return copy.compiler().analyze(shape.sql());
+    }
+  }
+
+  private static boolean isEnforcedParent(String table, Connection connection) throws SQLException {
+    try (PreparedStatement statement =
+        connection.prepareStatement(
+            "SELECT 1 FROM pragma_foreign_keys, pragma_table_list AS t,"
+                + " pragma_foreign_key_list(t.name) AS f WHERE foreign_keys AND f.`table` = ?"
+                + " COLLATE NOCASE")) {
+      statement.setString(1, table);
+      try (ResultSet rows = statement.executeQuery()) {
+        return rows.next();
+      }
+    }
+  }
+}

@@ -1,0 +1,120 @@
+package dev.lockstep.sql.standard;
+
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.value.ColumnType;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** {@code ALTER TABLE … ALTER [COLUMN] name [SET DATA] TYPE type [USING expression]}. */
+final class ChangedType {
+  private final TableDefinition present;
+  private final TableElements table;
+  private final TableElements.Column column;
+  private final SchemaReader schema;
+
+  private ChangedType(String tableName, String columnName, SchemaReader schema)
+      throws InvalidStatementException, SQLException {
+    this.present = schema.requireDefinition(tableName);
+    this.table = new TableElements(present.sql());
+    this.column = table.column(columnName);
+    this.schema = schema;
+  }
+
+  /** SQLite's statements, or null for another statement. */
+  static List<String> translate(Words words, SchemaReader schema)
+      throws UntranslatableException, SQLException {
+    int alter = words.afterName(2);
+    int name = words.are(alter + 1, "COLUMN") ? alter + 2 : alter + 1;
+    int type = words.are(name + 1, "SET", "DATA") ? name + 4 : name + 2;
+    if (!words.are(1, "TABLE") || !words.are(alter, "ALTER") || !words.are(type - 1, "TYPE")) {
+      return null;
+    }
+    int using = type;
+    while (using < words.size() && !words.are(using, "USING")) {
+      using++;
+    }
+    if (using == type || using == words.size() - 1) {
+      return null;
+    }
+    return new ChangedType(words.unquoted(alter - 1), words.unquoted(name), schema)
+        .statements(words.text(type, using), words.text(using + 1, words.size()));
+  }
+
+  private List<String> statements(String declaration, String using)
+      throws UntranslatableException, SQLException {
+    ColumnType type = ColumnType.ofColumn(declaration, true);
+    boolean wasRowid = column.name().equals(table.rowidAlias());
+    // The rowid has 64 bits already, and only the word INTEGER keeps it numbering the rows.
+    String changed =
+        wasRowid && type.kind() == ColumnType.Kind.INTEGER ? present.sql() : withType(declaration);
+    boolean isRowid = column.name().equals(new TableElements(changed).rowidAlias());
+    if (using.isEmpty() && wasRowid == isRowid && keepsValues(type)) {
+      return present.checkedAndReplacedBy(changed, schema);
+    }
+    List<String> statements = new ArrayList<>();
+    String value = Words.name(column.name());
+    if (!using.isEmpty()) {
+      value = expression(using);
+      // The analyzer applies its rules to the first statement only. WHERE admits no aggregates.
+      String probe = Words.name(schema.unusedName(present.name() + "_using"));
+      statements.add(
+          "CREATE TABLE %s AS SELECT 1 FROM %s WHERE %s IS NULL LIMIT 0"
+              .formatted(probe, Words.name(present.name()), value));
+      statements.add("DROP TABLE " + probe);
+    }
+    String converted =
+        "lockstep_as(%s, %s, %s)"
+            .formatted(
+                value,
+                Words.string(type.sql()),
+                Words.string(present.name() + "." + column.name()));
+    TableRebuild rebuild =
+        new TableRebuild(present, changed, schema)
+            .convert(column.name(), converted)
+            .checkForeignKeysOf(column.name());
+    statements.addAll((isRowid ? rebuild.requireKeyValues() : rebuild).statements());
+    return statements;
+  }
+
+  private String withType(String declaration) throws UntranslatableException, SQLException {
+    String changed =
+        table
+            .words()
+            .replace(column.type(), column.type().size() == 0 ? " " + declaration : declaration);
+    present.checkSyntax(changed, schema);
+    if (new TableElements(changed).column(column.name()).type().size()
+        != Words.of(declaration).size()) {
+      throw new UntranslatableException(
+          "more than a type after TYPE; use SET NOT NULL, SET DEFAULT or ADD CONSTRAINT");
+    }
+    return changed;
+  }
+
+  /** Whether the old and the new type store their values alike, as INT and BIGINT do. */
+  private boolean keepsValues(ColumnType type) {
+    return type.kind() == ColumnType.of(table.words().text(column.type())).kind()
+        && type.kind() != ColumnType.Kind.DECIMAL
+        && type.kind() != ColumnType.Kind.ANY;
+  }
+
+  /** The expression after USING in SQLite's dialect. */
+  private String expression(String using) throws UntranslatableException, SQLException {
+    Words words = Words.of("(" + using + ")");
+    if (words.close(0) != words.size() - 1
+        || words.contains(new Words.Range(0, words.size()), "SELECT")) {
+      throw new UntranslatableException(
+          "USING takes one expression without a subquery; use UPDATE for more");
+    }
+    if (table.clause(TableElements.Kind.GENERATED, column.name()) != null) {
+      throw new UntranslatableException("USING for a generated column");
+    }
+    // SQLite would store a misspelled name in double quotes as a text.
+    String value =
+        words.replaceEach(
+            i -> words.is(i, SqlToken.Type.QUOTED) ? Words.name(words.unquoted(i)) : null);
+    return schema.compiles("SELECT " + value + " FROM " + Words.name(present.name()))
+        ? value
+        : "(" + StandardSql.fragment("DELETE FROM `x` WHERE", value, schema) + ")";
+  }
+}

@@ -1,0 +1,52 @@
+package dev.lockstep.sql.standard;
+
+import dev.lockstep.sql.text.SqlToken;
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * {@code COMMENT ON}. The comment on a table or on its column becomes an SQL comment in the table's
+ * definition. Comments on other objects are not kept.
+ */
+final class CommentOn {
+  private static final String OPEN = " /* COMMENT ";
+  private static final String CLOSE = " */";
+
+  private CommentOn() {}
+
+  /** SQLite's statements, or null for another statement. */
+  static List<String> translate(Words words, SchemaReader schema)
+      throws InvalidStatementException, SQLException {
+    int is = words.size() - 2;
+    if (is < 4
+        || !words.are(is, "IS")
+        || !(words.is(is + 1, SqlToken.Type.STRING) || words.are(is + 1, "NULL"))) {
+      return null;
+    }
+    boolean ofColumn = words.are(2, "COLUMN") && words.isSymbol(is - 2, '.');
+    if (!ofColumn
+        && !words.isOneOf(2, "TABLE", "VIEW", "INDEX", "SEQUENCE", "CONSTRAINT", "TRIGGER")) {
+      return null;
+    }
+    String name = words.unquoted(ofColumn ? is - 3 : is - 1);
+    if (!schema.isUsed(name)) {
+      throw new InvalidStatementException("42P01", "no such table, view or index: " + name);
+    }
+    if (!(ofColumn || words.are(2, "TABLE")) || !schema.isTable(name)) {
+      return List.of(AlterConditions.nothing(schema.unusedName(name + "_comment")));
+    }
+    TableDefinition present = schema.requireDefinition(name);
+    TableElements table = new TableElements(present.sql());
+    int anchor =
+        ofColumn
+            ? table.column(words.unquoted(is - 1)).tokens().begin()
+            : TableDefinition.open(table.words());
+    String comment =
+        words.are(is + 1, "NULL") ? "" : OPEN + words.unquoted(is + 1).replace("*/", "* /") + CLOSE;
+    String sql = present.sql();
+    int begin = table.words().tokens().get(anchor).end();
+    int end = sql.startsWith(OPEN, begin) ? sql.indexOf("*/", begin) + "*/".length() : begin;
+    return present.checkedAndReplacedBy(
+        sql.substring(0, begin) + comment + sql.substring(end), schema);
+  }
+}

@@ -1,0 +1,195 @@
+package dev.lockstep.sql.standard;
+
+import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The columns and constraints of a CREATE TABLE statement, with their places in its text. */
+final class TableElements {
+  /** What a clause declares. */
+  enum Kind {
+    PRIMARY_KEY,
+    UNIQUE,
+    FOREIGN_KEY,
+    DEFAULT,
+    GENERATED,
+    OTHER
+  }
+
+  /**
+   * A column.
+   *
+   * @param type empty if the column declares no type
+   */
+  record Column(String name, Words.Range tokens, Words.Range type) {}
+
+  /**
+   * A constraint, default or collation.
+   *
+   * @param name null if the clause has no name
+   * @param columns the column that the clause belongs to, or the columns of a table's key
+   */
+  record Clause(Kind kind, String name, Words.Range tokens, List<String> columns) {
+    boolean covers(String column) {
+      return columns.stream().anyMatch(each -> SqlNames.same(each, column));
+    }
+  }
+
+  private final Words words;
+  private final int close;
+  private final List<Column> columns = new ArrayList<>();
+  private final List<Clause> clauses = new ArrayList<>();
+
+  TableElements(String createTable) {
+    words = Words.of(createTable);
+    int open = TableDefinition.open(words);
+    close = words.close(open);
+    for (Words.Range item : words.items(open + 1, close)) {
+      int first = item.begin();
+      if (words.isOneOf(first, "CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN")) {
+        readClauses(first, item.end(), null);
+      } else {
+        int typeEnd = nextClause(first + 1, item.end(), true);
+        columns.add(new Column(words.unquoted(first), item, new Words.Range(first + 1, typeEnd)));
+        readClauses(typeEnd, item.end(), words.unquoted(first));
+      }
+    }
+  }
+
+  private void readClauses(int first, int limit, String column) {
+    for (int begin = first; begin < limit; ) {
+      boolean named = words.are(begin, "CONSTRAINT");
+      int keyword = named ? begin + 2 : begin;
+      // SQLite accepts a name without a constraint.
+      int end =
+          words.are(keyword, "CONSTRAINT")
+              ? keyword
+              : nextClause(keyword + 1, limit, column != null);
+      Kind kind = kindAt(keyword);
+      List<String> covered =
+          column != null ? List.of(column) : kind == Kind.OTHER ? List.of() : keyColumns(keyword);
+      clauses.add(
+          new Clause(
+              kind,
+              named ? words.unquoted(begin + 1) : null,
+              new Words.Range(begin, end),
+              covered));
+      begin = end;
+    }
+  }
+
+  private int nextClause(int from, int limit, boolean inColumn) {
+    int at = from;
+    while (at < limit && !beginsClause(at, inColumn)) {
+      at = words.isSymbol(at, '(') ? words.close(at) + 1 : at + 1;
+    }
+    return Math.min(at, limit);
+  }
+
+  private boolean beginsClause(int at, boolean inColumn) {
+    return words.isOneOf(at, "CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN", "COLLATE")
+        || (inColumn && words.are(at, "REFERENCES"))
+        || words.are(at, "NOT", "NULL")
+        || words.are(at, "GENERATED", "ALWAYS")
+        || (words.isOneOf(at, "NULL", "DEFAULT") && !words.isOneOf(at - 1, "NOT", "SET", "DEFAULT"))
+        || (words.are(at, "AS") && !words.are(at - 1, "ALWAYS"));
+  }
+
+  private Kind kindAt(int keyword) {
+    return switch (SqlNames.upper(words.text(keyword, keyword + 1))) {
+      case "PRIMARY" -> Kind.PRIMARY_KEY;
+      case "UNIQUE" -> Kind.UNIQUE;
+      case "FOREIGN", "REFERENCES" -> Kind.FOREIGN_KEY;
+      case "DEFAULT" -> Kind.DEFAULT;
+      case "GENERATED", "AS" -> Kind.GENERATED;
+      default -> Kind.OTHER;
+    };
+  }
+
+  private List<String> keyColumns(int keyword) {
+    int open = words.are(keyword, "UNIQUE") ? keyword + 1 : keyword + 2;
+    List<String> names = new ArrayList<>();
+    for (Words.Range item : words.items(open + 1, words.close(open))) {
+      int name = item.begin();
+      while (words.isSymbol(name, '(')) {
+        name++;
+      }
+      names.add(words.unquoted(name));
+    }
+    return names;
+  }
+
+  Words words() {
+    return words;
+  }
+
+  Column column(String name) throws InvalidStatementException {
+    return columns.stream()
+        .filter(column -> SqlNames.same(column.name(), name))
+        .findFirst()
+        .orElseThrow(() -> new InvalidStatementException("42703", "no such column: " + name));
+  }
+
+  List<Clause> clauses() {
+    return clauses;
+  }
+
+  List<Clause> clauses(Kind kind) {
+    return clauses.stream().filter(clause -> clause.kind() == kind).toList();
+  }
+
+  /** The last clause of a kind that covers the column, or null. */
+  Clause clause(Kind kind, String column) {
+    return clauses(kind).stream()
+        .filter(clause -> clause.covers(column))
+        .reduce((earlier, later) -> later)
+        .orElse(null);
+  }
+
+  boolean hasRowid() {
+    return !words.contains(new Words.Range(close, words.size()), "WITHOUT");
+  }
+
+  boolean hasAutoincrement() {
+    return words.contains(new Words.Range(0, close), "AUTOINCREMENT");
+  }
+
+  /** The column that is an alias of the rowid, or null (sqlite.org/lang_createtable.html#rowid). */
+  String rowidAlias() throws InvalidStatementException {
+    List<Clause> keys = clauses(Kind.PRIMARY_KEY);
+    if (!hasRowid() || keys.isEmpty() || keys.get(0).columns().size() != 1) {
+      return null;
+    }
+    Column key = column(keys.get(0).columns().get(0));
+    boolean isInteger =
+        key.type().size() == 1 && SqlNames.same("INTEGER", words.unquoted(key.type().begin()));
+    return isInteger && !words.contains(key.tokens(), "PRIMARY", "KEY", "DESC") ? key.name() : null;
+  }
+
+  /** A name of the rowid that no column hides, or null. */
+  String rowidName() {
+    return Stream.of("rowid", "_rowid_", "oid")
+        .filter(
+            name ->
+                hasRowid()
+                    && columns.stream().noneMatch(column -> SqlNames.same(column.name(), name)))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** The statement with one more column. */
+  String withColumn(String definition) {
+    int end = columns.get(columns.size() - 1).tokens().end();
+    return words.replace(new Words.Range(end, end), ", " + definition);
+  }
+
+  /** The statement without a clause. */
+  String without(Clause clause) {
+    int begin = clause.tokens().begin();
+    int end = clause.tokens().end();
+    boolean wholeItem =
+        words.isSymbol(begin - 1, ',') && (end == close || words.isSymbol(end, ','));
+    return words.replace(new Words.Range(wholeItem ? begin - 1 : begin, end), "");
+  }
+}
