@@ -1,5 +1,11 @@
 package dev.lockstep.cli.importer;
 
+import dev.lockstep.cli.importer.core.Import;
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.csv.CsvFlags;
+import dev.lockstep.cli.importer.csv.RowImport;
+import dev.lockstep.cli.importer.script.StatementImport;
+import dev.lockstep.cli.importer.sqlite.TableImport;
 import dev.lockstep.cli.login.DatabaseUrl;
 import dev.lockstep.cli.login.LoginFlags;
 import dev.lockstep.server.backup.BackupException;

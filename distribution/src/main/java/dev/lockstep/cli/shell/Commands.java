@@ -1,7 +1,7 @@
 package dev.lockstep.cli.shell;
 
-import dev.lockstep.cli.importer.ImportException;
-import dev.lockstep.cli.importer.RowImport;
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.csv.RowImport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.lockstep.cli.shell;
 
-import dev.lockstep.cli.importer.Import;
+import dev.lockstep.cli.importer.core.Import;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;

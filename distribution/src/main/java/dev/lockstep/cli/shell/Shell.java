@@ -1,7 +1,7 @@
 package dev.lockstep.cli.shell;
 
-import dev.lockstep.cli.importer.Import;
-import dev.lockstep.cli.importer.ImportException;
+import dev.lockstep.cli.importer.core.Import;
+import dev.lockstep.cli.importer.core.ImportException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;

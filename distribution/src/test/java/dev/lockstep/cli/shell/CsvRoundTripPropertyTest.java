@@ -2,7 +2,7 @@ package dev.lockstep.cli.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.cli.importer.RowImport;
+import dev.lockstep.cli.importer.csv.RowImport;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;

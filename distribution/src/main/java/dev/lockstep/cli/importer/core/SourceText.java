@@ -1,0 +1,103 @@
+package dev.lockstep.cli.importer.core;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A text file, read character by character with the place of each. For one thread. */
+public final class SourceText implements AutoCloseable {
+  private static final int MARK_BYTES_MAX = 3;
+
+  private final Path file;
+  private final Charset charset;
+  private final BufferedReader in;
+  private int ahead;
+  private long line = 1;
+  private int column = 1;
+  private long chars;
+
+  /**
+   * @param otherwise the encoding of a file that does not show that it is in UTF-16
+   */
+  public SourceText(Path file, Charset otherwise) throws IOException, ImportException {
+    this.file = file;
+    InputStream bytes = new BufferedInputStream(Files.newInputStream(file));
+    try {
+      bytes.mark(MARK_BYTES_MAX);
+      byte[] head = bytes.readNBytes(MARK_BYTES_MAX);
+      bytes.reset();
+      charset = marked(head, otherwise);
+      in = new BufferedReader(new InputStreamReader(bytes, charset.newDecoder()));
+      ahead = read();
+      if (ahead == '\uFEFF') {
+        ahead = read();
+      }
+    } catch (IOException | ImportException e) {
+      bytes.close();
+      throw e;
+    }
+  }
+
+  private static Charset marked(byte[] head, Charset otherwise) {
+    int first = head.length < 2 ? 0 : (head[0] & 0xFF) << 8 | head[1] & 0xFF;
+    return switch (first) {
+      case 0xFEFF -> StandardCharsets.UTF_16BE;
+      case 0xFFFE -> StandardCharsets.UTF_16LE;
+      case 0xEFBB -> StandardCharsets.UTF_8;
+      // Without a mark every other byte of a text in UTF-16 is 0, as long as its letters are Latin.
+      default ->
+          first == 0
+              ? otherwise
+              : (first & 0xFF) == 0
+                  ? StandardCharsets.UTF_16LE
+                  : first >> 8 == 0 ? StandardCharsets.UTF_16BE : otherwise;
+    };
+  }
+
+  private int read() throws IOException, ImportException {
+    try {
+      return in.read();
+    } catch (CharacterCodingException e) {
+      throw new ImportException(EncodingAdvice.of(file, charset), e);
+    }
+  }
+
+  /** The next character, or -1 at the end; {@link #take} goes on. */
+  public int ahead() {
+    return ahead;
+  }
+
+  public int take() throws IOException, ImportException {
+    int taken = ahead;
+    ahead = read();
+    chars++;
+    column++;
+    if (taken == '\n' || taken == '\r' && ahead != '\n') {
+      line++;
+      column = 1;
+    }
+    return taken;
+  }
+
+  /** Where {@link #ahead} stands. */
+  public SourcePlace place() {
+    return new SourcePlace(file, line, column);
+  }
+
+  /** Characters read so far: about the bytes. */
+  public long chars() {
+    return chars;
+  }
+
+  @Override
+  public void close() throws IOException {
+    in.close();
+  }
+}

@@ -1,0 +1,286 @@
+package dev.lockstep.cli.importer.csv;
+
+import dev.lockstep.cli.importer.core.ColumnKind;
+import dev.lockstep.cli.importer.core.ExactNumber;
+import dev.lockstep.cli.importer.core.ImportException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out what the values of a column mean: it first sees all of them, then decides how they are
+ * written, and then reads them. Nothing is guessed: what could mean two things is refused.
+ */
+final class ColumnMeaning {
+  /** What people and programs write where a number, a date or a truth value is missing. */
+  private static final Set<String> MISSING =
+      Set.of("n/a", "#n/a", "#nv", "na", "nan", "null", "none", "\\n");
+
+  private final TableColumn column;
+  private final ColumnKind kind;
+  private final CsvFlags flags;
+
+  /** Those that can read all values so far; the first one reads them from {@link #decide} on. */
+  private List<Spelling> possible;
+
+  /** The first value that those read in different ways; null if there is none. */
+  private CsvField doubtful;
+
+  /** The value that left one of them; null if none did. */
+  private CsvField decisive;
+
+  /** The first value with a currency; null if none has one. */
+  private CsvField priced;
+
+  private long missing;
+
+  ColumnMeaning(TableColumn column, CsvFlags flags) {
+    ColumnKind declared = ColumnKind.of(column.type());
+    this.column = column;
+    this.flags = flags;
+    this.kind = flags.rawValues && declared != ColumnKind.BLOB ? ColumnKind.TEXT : declared;
+    this.possible = spellings();
+  }
+
+  /** Takes note of a value. */
+  void see(CsvField field) throws ImportException {
+    String text = content(field);
+    if (text == null || kind == ColumnKind.TEXT) {
+      if (text == null && !field.isBlank() && !field.text().equals(flags.nullText)) {
+        missing += field.text().isBlank() ? 0 : 1;
+      }
+      return;
+    }
+    List<Spelling> able = new ArrayList<>(possible.size());
+    String first = null;
+    boolean isDoubtful = false;
+    boolean isKept = false;
+    for (Spelling spelling : possible) {
+      String value = spelling.read(text);
+      if (value != null) {
+        isDoubtful |= first != null && !first.equals(value);
+        first = first == null ? value : first;
+        isKept |= kind.keeps(value);
+        able.add(spelling);
+      }
+    }
+    if (able.isEmpty()) {
+      throw unreadable(field, text);
+    }
+    if (!isKept) {
+      throw refused(
+          field,
+          "has more digits than SQLite keeps in such a column; a column of type TEXT keeps all, and"
+              + " --raw-values allows the loss");
+    }
+    if (able.size() < possible.size()) {
+      possible = able;
+      decisive = field;
+    }
+    if (isDoubtful && doubtful == null) {
+      doubtful = field;
+    }
+    if (kind.isNumber()) {
+      seeCurrency(field, text);
+    }
+  }
+
+  /** Takes note of a value that is not imported, and may be none of the column's. */
+  void seeIfReadable(CsvField field) {
+    try {
+      see(field);
+    } catch (ImportException unreadable) {
+      // It shows nothing of how the others are written.
+    }
+  }
+
+  /** A sum of euros and dollars would be none of anything. */
+  private void seeCurrency(CsvField field, String text) throws ImportException {
+    String unit = NumberSpelling.unit(text);
+    if (unit.isEmpty()) {
+      return;
+    }
+    if (priced == null) {
+      priced = field;
+    } else if (!NumberSpelling.unit(content(priced)).equals(unit)) {
+      throw refused(
+          field,
+          "has another currency than '"
+              + priced.text()
+              + "' in line "
+              + priced.place().line()
+              + "; a column of numbers cannot keep them apart. Import it into a column of type"
+              + " TEXT");
+    }
+  }
+
+  /**
+   * The options that say what this column's values show, if they show it.
+   *
+   * @return empty if they do not
+   */
+  String shows() {
+    return decisive != null && possible.size() == 1 ? possible.get(0).option() : "";
+  }
+
+  /**
+   * Decides how the values are written, after all of them were seen.
+   *
+   * @param shown what other columns of the file show
+   * @param delimiter what stands between its fields
+   */
+  void decide(Set<String> shown, char delimiter) throws ImportException {
+    if (possible.size() == 1 || doubtful == null) {
+      return;
+    }
+    List<Spelling> alike = possible.stream().filter(s -> shown.contains(s.option())).toList();
+    if (alike.size() == 1) {
+      possible = alike;
+    } else if (!alike.isEmpty() || !isUsual(doubtful.text(), delimiter)) {
+      throw refused(
+          doubtful,
+          "may be "
+              + possible.stream()
+                  .map(s -> s.read(content(doubtful)) + " (" + s.option() + ")")
+                  .collect(Collectors.joining(" or ")));
+    }
+  }
+
+  /**
+   * Whether the first spelling is meant though another one could be. Programs write 1.234 into
+   * files with commas; spreadsheets that write 1.234 for a thousand put semicolons or tabs between
+   * fields, and programs write no currency.
+   */
+  private boolean isUsual(String text, char delimiter) {
+    boolean hasComma = text.indexOf(',') >= 0;
+    boolean byProgram = delimiter != ';' && delimiter != '\t' && priced == null;
+    return kind == ColumnKind.WHOLE && hasComma
+        || kind != ColumnKind.WHOLE && kind.isNumber() && !hasComma && byProgram;
+  }
+
+  /**
+   * What is stored for a field.
+   *
+   * @return a text from which SQLite makes the value, a number, bytes, or null
+   */
+  Object value(CsvField field) throws ImportException {
+    String value = read(field);
+    if (value == null || kind != ColumnKind.BLOB && !kind.isNumber()) {
+      return value;
+    }
+    return kind == ColumnKind.BLOB ? HexFormat.of().parseHex(value) : ExactNumber.given(value);
+  }
+
+  private String read(CsvField field) throws ImportException {
+    String text = content(field);
+    String value = text == null ? null : possible.get(0).read(text);
+    if (value == null && text != null) {
+      throw unreadable(field, text);
+    }
+    return value;
+  }
+
+  /** Whether a cell has nothing but a currency, as a row of units below the names may have. */
+  boolean isUnit(CsvField field) {
+    return kind.isNumber() && NumberSpelling.isUnitAlone(field.text().strip());
+  }
+
+  /** The number that a cell has; null if it has none. */
+  BigDecimal number(CsvField field) throws ImportException {
+    String value = kind.isNumber() ? read(field) : null;
+    return value == null ? null : new BigDecimal(value);
+  }
+
+  /** Values such as n/a that became NULL. */
+  long missing() {
+    return missing;
+  }
+
+  /** What a field has; null for NULL. */
+  private String content(CsvField field) {
+    String text = field.text();
+    if (text == null || text.equals(flags.nullText)) {
+      return null;
+    }
+    if (kind == ColumnKind.TEXT) {
+      String trimmed = flags.trim ? text.strip() : text;
+      return flags.trim && field.isBlank() ? null : trimmed;
+    }
+    if (kind == ColumnKind.BLOB) {
+      return text;
+    }
+    String stripped = text.replace('\u00A0', ' ').strip();
+    return stripped.isEmpty() || MISSING.contains(stripped.toLowerCase(Locale.ROOT))
+        ? null
+        : stripped;
+  }
+
+  private ImportException unreadable(CsvField field, String text) {
+    boolean contradicts =
+        decisive != null && spellings().stream().anyMatch(s -> s.read(text) != null);
+    if (contradicts) {
+      return refused(
+          field,
+          "is written in another way than '"
+              + decisive.text()
+              + "' in line "
+              + decisive.place().line()
+              + "; write both in the same form, or use --raw-values to store them as they are");
+    }
+    String advice =
+        kind.isDate()
+            ? "name its form, such as --date-format "
+                + (text.matches("[0-9.,]+") && text.length() < 7 ? "serial" : "dd.MM.yy")
+                + ", or use"
+            : "use";
+    return refused(
+        field,
+        "is not a "
+            + kind.noun()
+            + "; "
+            + advice
+            + " --null '"
+            + field.text()
+            + "' if it means NULL, --from-line or --to-line to skip the row, or --raw-values"
+            + " to store it as it is");
+  }
+
+  private ImportException refused(CsvField field, String why) {
+    return new ImportException(
+        field.place()
+            + ": '"
+            + field.text()
+            + "' for column "
+            + column.name()
+            + " ("
+            + column.type()
+            + ") "
+            + why);
+  }
+
+  /** All ways in which its values may be written; the usual one of programs first. */
+  private List<Spelling> spellings() {
+    return switch (kind) {
+      case WHOLE, NUMBER, REAL ->
+          Arrays.stream(NumberSpelling.values())
+              .filter(s -> flags.decimal == null || s.option().endsWith(" " + flags.decimal))
+              .map(Spelling.class::cast)
+              .toList();
+      case BOOLEAN -> List.of(new BooleanSpelling());
+      case DATE, TIMESTAMP ->
+          flags.dateFormat != null
+              ? List.of(new GivenDates(flags.dateFormat, kind == ColumnKind.DATE))
+              : List.of(
+                  new DateSpelling(false, kind == ColumnKind.DATE),
+                  new DateSpelling(true, kind == ColumnKind.DATE));
+      case TIME -> List.of(new TimeSpelling());
+      case BLOB -> List.of(new HexSpelling());
+      case TEXT -> List.of(Spelling.AS_WRITTEN);
+    };
+  }
+}

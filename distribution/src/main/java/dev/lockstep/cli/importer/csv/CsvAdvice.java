@@ -1,0 +1,71 @@
+package dev.lockstep.cli.importer.csv;
+
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.ImportSql;
+import dev.lockstep.cli.importer.core.SourcePlace;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** Says what to do with a CSV file whose columns are not those of its table. */
+final class CsvAdvice {
+  private CsvAdvice() {}
+
+  /**
+   * No row names columns of the table only.
+   *
+   * @param nearest the row that comes nearest; null if the file is empty
+   * @param columns the table's; empty if there is none
+   */
+  static ImportException noNames(
+      Path file, CsvLayout nearest, String table, List<TableColumn> columns) {
+    if (nearest == null) {
+      return new ImportException(file + " is empty; its first row must name the columns");
+    }
+    List<String> names = nearest.names().stream().filter(Objects::nonNull).toList();
+    if (columns.isEmpty()) {
+      return new ImportException(
+          "there is no table "
+              + table
+              + "; for this file: CREATE TABLE "
+              + ImportSql.quoted(table)
+              + " ("
+              + names.stream()
+                  .map(n -> ImportSql.quoted(n) + " TEXT")
+                  .collect(Collectors.joining(", "))
+              + "), with types such as INTEGER, DECIMAL(10,2) or DATE where they fit");
+    }
+    List<String> there = columns.stream().map(TableColumn::name).toList();
+    List<String> unknown =
+        names.stream().filter(name -> there.stream().noneMatch(name::equalsIgnoreCase)).toList();
+    SourcePlace place = nearest.header().place();
+    if (unknown.size() == names.size()) {
+      return new ImportException(
+          place
+              + ": the first row must name the columns of "
+              + table
+              + ", "
+              + there
+              + ", and has "
+              + names
+              + "; --header-line names another line, and --delimiter another separator");
+    }
+    return new ImportException(
+        unknown.isEmpty()
+            ? place
+                + ": these names stand twice, or below rows of the table; --header-line "
+                + place.line()
+                + " accepts this line anyway"
+            : place
+                + ": "
+                + table
+                + " has no column '"
+                + unknown.get(0)
+                + "', but "
+                + there
+                + "; --skip-columns '"
+                + String.join(",", unknown)
+                + "' leaves out what it does not have");
+  }
+}

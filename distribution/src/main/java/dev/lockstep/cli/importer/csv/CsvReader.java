@@ -1,0 +1,116 @@
+package dev.lockstep.cli.importer.csv;
+
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourceText;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads comma-separated values as RFC 4180 has them, with the place of each. An empty line is a row
+ * of its own, since it is one in a file of one column. For one thread.
+ */
+final class CsvReader implements AutoCloseable {
+  /** A quote that is never closed would otherwise read the whole file. */
+  private static final int FIELD_CHARS_MAX = 64 << 20;
+
+  private final SourceText in;
+  private final char delimiter;
+  private final boolean spaced;
+
+  /**
+   * @param spaced whether spaces behind a delimiter belong to it
+   */
+  CsvReader(Path file, Charset charset, char delimiter, boolean spaced)
+      throws IOException, ImportException {
+    this.in = new SourceText(file, charset);
+    this.delimiter = delimiter;
+    this.spaced = spaced;
+  }
+
+  /** The next row; null at the end. */
+  CsvRow next() throws IOException, ImportException {
+    if (in.ahead() < 0) {
+      return null;
+    }
+    List<CsvField> fields = new ArrayList<>();
+    fields.add(field());
+    while (in.ahead() == delimiter) {
+      in.take();
+      fields.add(field());
+    }
+    if (in.ahead() == '\r') {
+      in.take();
+    }
+    if (in.ahead() == '\n') {
+      in.take();
+    }
+    return new CsvRow(fields);
+  }
+
+  private CsvField field() throws IOException, ImportException {
+    if (spaced) {
+      skipSpaces();
+    }
+    SourcePlace place = in.place();
+    if (in.ahead() == '"') {
+      return new CsvField(quoted(place), true, place);
+    }
+    StringBuilder text = new StringBuilder();
+    while (!isFieldEnd()) {
+      text.append((char) in.take());
+    }
+    return new CsvField(text.isEmpty() ? null : text.toString(), false, place);
+  }
+
+  private String quoted(SourcePlace quote) throws IOException, ImportException {
+    StringBuilder text = new StringBuilder();
+    in.take();
+    while (true) {
+      if (in.ahead() < 0 || text.length() > FIELD_CHARS_MAX) {
+        throw new ImportException(quote + ": the quote that begins here is not closed");
+      }
+      int next = in.take();
+      if (next == '"') {
+        if (in.ahead() != '"') {
+          break;
+        }
+        in.take();
+      }
+      text.append((char) next);
+    }
+    skipSpaces();
+    if (!isFieldEnd()) {
+      throw new ImportException(
+          in.place()
+              + ": '"
+              + (char) in.ahead()
+              + "' follows a closing quote; quotes in a field are doubled");
+    }
+    return text.toString();
+  }
+
+  private void skipSpaces() throws IOException, ImportException {
+    while (in.ahead() == ' ' && delimiter != ' ') {
+      in.take();
+    }
+  }
+
+  private boolean isFieldEnd() {
+    int ahead = in.ahead();
+    return ahead < 0 || ahead == delimiter || ahead == '\n' || ahead == '\r';
+  }
+
+  /** Characters read so far: about the bytes. */
+  long chars() {
+    return in.chars();
+  }
+
+  @Override
+  public void close() throws IOException {
+    in.close();
+  }
+}

@@ -1,0 +1,109 @@
+package dev.lockstep.cli.importer.csv;
+
+import dev.lockstep.cli.importer.core.ImportException;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+
+/**
+ * Reads the rows below the names of a CSV file's columns. Each has a field for each name; lines
+ * that are no rows, as spreadsheets and people leave them, are passed over. For one thread.
+ */
+final class CsvRows implements AutoCloseable {
+  private final CsvReader csv;
+  private final CsvLayout layout;
+  private final CsvFlags flags;
+  private final boolean hasKey;
+  private final int width;
+
+  /**
+   * @param hasKey whether a column of the file takes no NULL, so that an empty row is none
+   */
+  CsvRows(Path file, Charset charset, CsvLayout layout, CsvFlags flags, boolean hasKey)
+      throws IOException, ImportException {
+    this.csv = new CsvReader(file, charset, layout.delimiter(), layout.isSpaced());
+    this.layout = layout;
+    this.flags = flags;
+    this.hasKey = hasKey;
+    this.width = layout.names().size();
+  }
+
+  /** The next row; null at the end. */
+  CsvRow next() throws IOException, ImportException {
+    for (CsvRow row = csv.next(); row != null; row = csv.next()) {
+      long line = row.place().line();
+      if (line > flags.toLine || isFenceEnd(row)) {
+        return null;
+      }
+      if (line > layout.header().place().line() && line >= flags.fromLine && !isPassedOver(row)) {
+        return fitted(row);
+      }
+    }
+    return null;
+  }
+
+  private boolean isFenceEnd(CsvRow row) {
+    return layout.isFenced()
+        && row.place().line() > layout.header().place().line()
+        && CsvLayout.FENCE.equals(row.fields().get(0).text());
+  }
+
+  private boolean isPassedOver(CsvRow row) throws ImportException {
+    if (!row.isBlank()) {
+      return false;
+    }
+    if (width > 1 && row.fields().size() == 1) {
+      return true;
+    }
+    if (flags.emptyRows != null) {
+      return flags.emptyRows == CsvFlags.EmptyRows.skip;
+    }
+    if (!hasKey && width > 1) {
+      throw new ImportException(
+          row.place()
+              + ": this row is empty; use --empty-rows skip to skip such rows, or --empty-rows keep"
+              + " to store them as rows of NULLs");
+    }
+    return hasKey;
+  }
+
+  /** A delimiter too many at the end is usual. */
+  private CsvRow fitted(CsvRow row) throws ImportException {
+    int size = row.fields().size();
+    if (size < width) {
+      throw new ImportException(
+          row.place()
+              + ": "
+              + size
+              + " fields, where line "
+              + layout.header().place().line()
+              + " names "
+              + width
+              + "; if this line is not a row, skip it with --from-line or --to-line");
+    }
+    for (int i = 0; i < size; i++) {
+      CsvField field = row.fields().get(i);
+      if ((i >= width || layout.names().get(i) == null) && !field.isBlank()) {
+        throw new ImportException(
+            field.place()
+                + ": '"
+                + field.text()
+                + "' stands in column "
+                + (i + 1)
+                + ", which has no name in line "
+                + layout.header().place().line());
+      }
+    }
+    return size == width ? row : new CsvRow(row.fields().subList(0, width));
+  }
+
+  /** Characters read so far: about the bytes. */
+  long chars() {
+    return csv.chars();
+  }
+
+  @Override
+  public void close() throws IOException {
+    csv.close();
+  }
+}

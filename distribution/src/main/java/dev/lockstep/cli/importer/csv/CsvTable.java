@@ -1,0 +1,246 @@
+package dev.lockstep.cli.importer.csv;
+
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.SourcePlace;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The rows of a CSV file with the values that a table's columns take. The file is read twice: what
+ * a value means may show only in a later row, and nothing is stored of a file that has a fault.
+ */
+final class CsvTable {
+  /** Takes the rows. */
+  interface Rows {
+    /**
+     * Takes a row.
+     *
+     * @param values for each of {@link #columns} a text from which SQLite makes the value, a
+     *     number, bytes, or null
+     * @param chars read so far
+     */
+    void row(SourcePlace place, List<Object> values, long chars) throws ImportException;
+  }
+
+  /** Where a column of the table stands in the file. */
+  private record Position(int index, TableColumn column, ColumnMeaning meaning) {}
+
+  private static final Pattern TOTAL =
+      Pattern.compile(
+          "\\b(?:total|totale|totaal|totals|sum|summe|gesamt|somme|suma|soma|összesen|razem|celkem"
+              + "|toplam|итого|всего)\\b|合計|合计|总计|합계",
+          Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE | Pattern.UNICODE_CHARACTER_CLASS);
+
+  private final Path file;
+  private final Charset charset;
+  private final CsvFlags flags;
+  private final CsvLayout layout;
+  private final List<Position> positions = new ArrayList<>();
+  private final boolean hasKey;
+
+  /** Lines below the names that are no rows of the table, and what they have. */
+  private final Map<Long, String> noRows = new TreeMap<>();
+
+  private CsvTable(
+      Path file,
+      Charset charset,
+      CsvFlags flags,
+      CsvLayout layout,
+      Map<String, TableColumn> columns) {
+    this.file = file;
+    this.charset = charset;
+    this.flags = flags;
+    this.layout = layout;
+    for (int i = 0; i < layout.names().size(); i++) {
+      String name = layout.names().get(i);
+      TableColumn column = name == null ? null : columns.get(CsvLayout.folded(name));
+      if (column != null && !flags.isSkipped(name)) {
+        positions.add(new Position(i, column, new ColumnMeaning(column, flags)));
+      }
+    }
+    this.hasKey = positions.stream().anyMatch(position -> position.column.isRequired());
+  }
+
+  /**
+   * Reads a whole file to find out what its values mean.
+   *
+   * @param charset encoding of a file that does not show it
+   * @param table the name of the table that takes the rows
+   * @param columns its columns; empty if it does not exist
+   * @throws ImportException if a value fits none, or could mean two things
+   */
+  static CsvTable examine(
+      Path file, Charset charset, CsvFlags flags, String table, List<TableColumn> columns)
+      throws IOException, ImportException {
+    Map<String, TableColumn> known = new HashMap<>();
+    columns.forEach(column -> known.put(CsvLayout.folded(column.name()), column));
+    CsvLayout layout = CsvLayout.find(file, charset, flags, known.keySet());
+    if (layout == null) {
+      throw CsvAdvice.noNames(
+          file, CsvLayout.nearest(file, charset, flags, known.keySet()), table, columns);
+    }
+    CsvTable found = new CsvTable(file, charset, flags, layout, known);
+    found.decide();
+    return found;
+  }
+
+  private void decide() throws IOException, ImportException {
+    CsvRow last = null;
+    ImportException fault = null;
+    try (CsvRows rows = open()) {
+      boolean isFirst = true;
+      for (CsvRow row = rows.next(); row != null; row = rows.next()) {
+        if (fault != null) {
+          throw fault;
+        }
+        if (isFirst && hasUnits(row)) {
+          noRows.put(row.place().line(), "units");
+        } else {
+          fault = fault(row);
+          last = row;
+        }
+        isFirst = false;
+      }
+    }
+    Set<String> shown = shownBySkippedRows();
+    positions.forEach(position -> shown.add(position.meaning.shows()));
+    for (Position position : positions) {
+      position.meaning.decide(shown, layout.delimiter());
+    }
+    if (fault != null) {
+      // It is not among the rows whose sum it may have.
+      noRows.put(last.place().line(), "totals");
+      if (!hasTotals(last)) {
+        throw fault;
+      }
+    }
+  }
+
+  /** The options that the rows before {@code --from-line} show, so that a restart reads alike. */
+  private Set<String> shownBySkippedRows() throws IOException, ImportException {
+    List<ColumnMeaning> meanings =
+        positions.stream().map(position -> new ColumnMeaning(position.column, flags)).toList();
+    try (CsvReader csv = new CsvReader(file, charset, layout.delimiter(), layout.isSpaced())) {
+      CsvRow row = csv.next();
+      while (row != null && row.place().line() < flags.fromLine) {
+        for (int i = 0; i < positions.size(); i++) {
+          if (row.place().line() > layout.header().place().line()
+              && positions.get(i).index < row.fields().size()) {
+            meanings.get(i).seeIfReadable(row.fields().get(positions.get(i).index));
+          }
+        }
+        row = csv.next();
+      }
+    }
+    return meanings.stream()
+        .map(ColumnMeaning::shows)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** What is wrong with a row; null if nothing is. */
+  private ImportException fault(CsvRow row) {
+    try {
+      for (Position position : positions) {
+        position.meaning.see(row.fields().get(position.index));
+      }
+      return null;
+    } catch (ImportException e) {
+      return e;
+    }
+  }
+
+  /** Whether a row says in what its numbers are, and nothing else. */
+  private boolean hasUnits(CsvRow row) {
+    List<Position> filled =
+        positions.stream().filter(p -> !row.fields().get(p.index).isBlank()).toList();
+    return !filled.isEmpty()
+        && filled.stream().allMatch(p -> p.meaning.isUnit(row.fields().get(p.index)));
+  }
+
+  /** Whether a row has a word such as Total, and the sums of the numbers above it. */
+  private boolean hasTotals(CsvRow row) throws IOException, ImportException {
+    Map<Position, BigDecimal> rest = new HashMap<>();
+    for (Position position : positions) {
+      CsvField field = row.fields().get(position.index);
+      if (!field.isBlank() && TOTAL.matcher(field.text()).find()) {
+        continue;
+      }
+      BigDecimal total = position.meaning.number(field);
+      if (total != null) {
+        rest.put(position, total);
+      } else if (!field.isBlank()) {
+        return false;
+      }
+    }
+    try (CsvRows rows = open()) {
+      for (CsvRow each = next(rows); each != null && !rest.isEmpty(); each = next(rows)) {
+        for (Map.Entry<Position, BigDecimal> total : rest.entrySet()) {
+          BigDecimal number =
+              total.getKey().meaning.number(each.fields().get(total.getKey().index));
+          total.setValue(number == null ? total.getValue() : total.getValue().subtract(number));
+        }
+      }
+    }
+    return !rest.isEmpty() && rest.values().stream().allMatch(left -> left.signum() == 0);
+  }
+
+  /** The next row of the table; null at the end. */
+  private CsvRow next(CsvRows rows) throws IOException, ImportException {
+    CsvRow row = rows.next();
+    while (row != null && noRows.containsKey(row.place().line())) {
+      row = rows.next();
+    }
+    return row;
+  }
+
+  private CsvRows open() throws IOException, ImportException {
+    return new CsvRows(file, charset, layout, flags, hasKey);
+  }
+
+  /** The table's columns that the file has, in its order. */
+  List<String> columns() {
+    return positions.stream().map(position -> position.column.name()).toList();
+  }
+
+  /** Hands over all rows. */
+  void read(Rows taker) throws IOException, ImportException {
+    try (CsvRows rows = open()) {
+      for (CsvRow row = next(rows); row != null; row = next(rows)) {
+        List<Object> values = new ArrayList<>(positions.size());
+        for (Position position : positions) {
+          values.add(position.meaning.value(row.fields().get(position.index)));
+        }
+        taker.row(row.place(), values, rows.chars());
+      }
+    }
+  }
+
+  /** What was read in a way that a person may want to know; empty if nothing was. */
+  String remarks() {
+    List<String> remarks = new ArrayList<>();
+    if (layout.above() > 0) {
+      remarks.add("line " + layout.header().place().line() + " names the columns");
+    }
+    noRows.forEach((line, what) -> remarks.add("line " + line + " has " + what));
+    String missing =
+        positions.stream()
+            .filter(position -> position.meaning.missing() > 0)
+            .map(position -> position.meaning.missing() + " in " + position.column.name())
+            .collect(Collectors.joining(", "));
+    if (!missing.isEmpty()) {
+      remarks.add("values such as n/a became NULL: " + missing);
+    }
+    return remarks.isEmpty() ? "" : " (" + String.join("; ", remarks) + ")";
+  }
+}

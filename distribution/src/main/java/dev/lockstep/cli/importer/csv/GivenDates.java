@@ -1,0 +1,102 @@
+package dev.lockstep.cli.importer.csv;
+
+import java.text.ParsePosition;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.ResolverStyle;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalQueries;
+import java.util.Locale;
+
+/** Dates in the form that {@code --date-format} names; what is certain is read besides. */
+final class GivenDates implements Spelling {
+  /** Days since 1899-12-30, as spreadsheets count them. */
+  static final String SERIAL = "serial";
+
+  /** Numbers that are stored as they are. */
+  static final String NUMBER = "number";
+
+  private static final LocalDate DAY_ZERO = LocalDate.of(1899, 12, 30);
+
+  /** Before March 1900 spreadsheets disagree, since one of them counts a day that never was. */
+  private static final double SERIAL_MIN = 61;
+
+  private static final double SERIAL_MAX = 2_958_466;
+  private static final int SECONDS_OF_DAY = 86_400;
+
+  private final String format;
+  private final boolean isDay;
+  private final DateTimeFormatter formatter;
+
+  /**
+   * @throws IllegalArgumentException if there is no such format
+   */
+  GivenDates(String format, boolean isDay) {
+    this.format = format;
+    this.isDay = isDay;
+    this.formatter =
+        format.equals(SERIAL) || format.equals(NUMBER)
+            ? null
+            : new DateTimeFormatterBuilder()
+                .parseCaseInsensitive()
+                // The year of an era would be no date without its era.
+                .appendPattern(format.replace('y', 'u'))
+                .toFormatter(Locale.ENGLISH)
+                .withResolverStyle(ResolverStyle.STRICT);
+  }
+
+  @Override
+  public String read(String text) {
+    String given =
+        switch (format) {
+          case SERIAL -> serial(text);
+          case NUMBER -> NumberSpelling.POINT.read(text);
+          default -> formatted(text);
+        };
+    if (given != null) {
+      return given;
+    }
+    String dayFirst = new DateSpelling(false, isDay).read(text);
+    return dayFirst != null && dayFirst.equals(new DateSpelling(true, isDay).read(text))
+        ? dayFirst
+        : null;
+  }
+
+  private String formatted(String text) {
+    ParsePosition end = new ParsePosition(0);
+    try {
+      TemporalAccessor parsed = formatter.parse(text, end);
+      LocalTime time = parsed.query(TemporalQueries.localTime());
+      String rest = text.substring(end.getIndex());
+      if (time != null && !rest.isBlank()) {
+        return null;
+      }
+      return DateSpelling.joined(
+          parsed.query(TemporalQueries.localDate()),
+          time == null ? rest : DateTimeFormatter.ISO_LOCAL_TIME.format(time),
+          isDay);
+    } catch (DateTimeException e) {
+      return null;
+    }
+  }
+
+  private String serial(String text) {
+    String number = NumberSpelling.POINT.read(text);
+    number = number == null ? NumberSpelling.COMMA.read(text) : number;
+    double days = number == null ? 0 : Double.parseDouble(number);
+    if (days < SERIAL_MIN || days >= SERIAL_MAX) {
+      return null;
+    }
+    long seconds = Math.round(days * SECONDS_OF_DAY);
+    return DateSpelling.joined(
+        DAY_ZERO.plusDays(seconds / SECONDS_OF_DAY),
+        seconds % SECONDS_OF_DAY == 0
+            ? null
+            : LocalTime.ofSecondOfDay(seconds % SECONDS_OF_DAY)
+                .format(DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT)),
+        isDay);
+  }
+}

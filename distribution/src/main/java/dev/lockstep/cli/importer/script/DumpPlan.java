@@ -1,0 +1,218 @@
+package dev.lockstep.cli.importer.script;
+
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.sql.text.SqlNames;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What an SQL file does to tables that are there, found before any of it is executed. One that is
+ * cut off, or makes what is there already, changes nothing.
+ */
+final class DumpPlan {
+  /** All that is looked at of rows, which can be long. */
+  static final int HEAD_CHARS = 500;
+
+  /** The names that the database has, with their tables; without what the file has dropped. */
+  private final Map<String, String> present = new HashMap<>();
+
+  private final Set<String> changed = new LinkedHashSet<>();
+  private boolean makesTables;
+  private boolean needsCluster;
+
+  /** Whether foreign keys of the new tables change or delete rows. */
+  private boolean hasActions;
+
+  /** Whether rows are changed or deleted. */
+  private boolean changesRows;
+
+  /** Whether the file itself says if foreign keys are enforced. */
+  private boolean choosesForeignKeys;
+
+  /** Where a transaction begins that has no end yet; null if none does. */
+  private SourcePlace begin;
+
+  /** Where the last transaction is rolled back; null if it is not. */
+  private SourcePlace rollback;
+
+  /** Where a virtual table is written into SQLite's schema; null if none is. */
+  private SourcePlace schemaChange;
+
+  private DumpPlan() {}
+
+  /**
+   * Reads a whole file.
+   *
+   * @param fromLine the first line whose statement counts
+   * @param present the names of all tables, indexes, views and triggers that the database has, in
+   *     lower case, with the tables to which they belong
+   */
+  static DumpPlan of(DumpFile file, long fromLine, Map<String, String> present)
+      throws IOException, ImportException {
+    DumpPlan plan = new DumpPlan();
+    present.forEach((name, table) -> plan.present.put(name, SqlNames.lower(table)));
+    plan.present.keySet().removeIf(name -> name.startsWith("sqlite_"));
+    try (DumpReader dump = file.open()) {
+      for (String sql = dump.next(); sql != null; sql = dump.next()) {
+        if (dump.place().line() >= fromLine) {
+          plan.see(sql, dump.place());
+        }
+      }
+      if (plan.begin != null) {
+        throw new ImportException(
+            plan.begin
+                + ": the transaction that begins here has no end; is the file cut off?"
+                + dump.hint());
+      }
+    }
+    if (plan.rollback != null) {
+      throw new ImportException(
+          plan.rollback
+              + ": the file rolls back its own statements, as an incomplete dump of sqlite3 does");
+    }
+    if (plan.needsCluster && plan.schemaChange != null) {
+      throw new ImportException(
+          plan.schemaChange
+              + ": a virtual table can only be imported with new tables, and the file also changes"
+              + " what the database has; nothing was imported");
+    }
+    return plan;
+  }
+
+  /** Whether it only makes new tables and fills them. */
+  boolean isNew() {
+    return makesTables && !needsCluster;
+  }
+
+  /** Whether the database has a table that the file does not drop. */
+  boolean isPresent(String table) {
+    return present.containsKey(SqlNames.lower(table));
+  }
+
+  /**
+   * Whether its rows depend on foreign keys that delete or change others. A cluster enforces them
+   * unless a file says otherwise.
+   */
+  boolean needsForeignKeys() {
+    return hasActions && changesRows && !choosesForeignKeys;
+  }
+
+  /** The tables that were there and that it changes, in lower case. */
+  Set<String> changed() {
+    return changed;
+  }
+
+  private void see(String sql, SourcePlace place) throws ImportException {
+    DumpWords words = new DumpWords(sql.substring(0, Math.min(HEAD_CHARS, sql.length())));
+    String keyword = words.keyword();
+    switch (keyword) {
+      case "CREATE" -> {
+        create(new DumpWords(sql), place);
+        DumpWords whole = new DumpWords(sql);
+        hasActions |= whole.skipTo("REFERENCES") && whole.skipTo("CASCADE", "SET");
+      }
+      case "DROP" -> {
+        words.take();
+        words.skip("IF", "EXISTS");
+        String name = SqlNames.lower(words.name());
+        use(name);
+        // With a table go its indexes and triggers.
+        present.remove(name);
+        present.values().removeIf(name::equals);
+      }
+      case "INSERT", "REPLACE", "UPDATE", "DELETE" -> change(keyword, words, place);
+      case "WITH" -> {
+        while (words.skipTo("FROM", "JOIN", "INTO", "UPDATE")) {
+          use(words.name());
+        }
+      }
+      case "ALTER" -> {
+        needsCluster |= !words.skip("TABLE");
+        String name = SqlNames.lower(words.name());
+        use(name);
+        if (words.skip("RENAME", "TO") && present.remove(name) != null) {
+          String renamed = SqlNames.lower(words.name());
+          present.replaceAll((each, table) -> table.equals(name) ? renamed : table);
+          present.put(renamed, renamed);
+        }
+      }
+      case "BEGIN" -> begin = place;
+      case "COMMIT", "END" -> {
+        begin = null;
+        rollback = null;
+      }
+      case "ROLLBACK" -> {
+        if (!words.skip("TO") && !words.skip("TRANSACTION", "TO")) {
+          begin = null;
+          rollback = place;
+        }
+      }
+      case "PRAGMA" -> choosesForeignKeys |= words.skip("foreign_keys");
+      case "SELECT", "VALUES", "ANALYZE", "REINDEX", "SAVEPOINT", "RELEASE" -> {}
+      default -> needsCluster = true;
+    }
+  }
+
+  private void change(String keyword, DumpWords words, SourcePlace place) {
+    boolean replaces = words.skip("OR") && words.keyword().equals("REPLACE");
+    words.skip("INTO");
+    words.skip("FROM");
+    String name = SqlNames.lower(words.name());
+    if (name.equals("sqlite_schema") || name.equals("sqlite_master")) {
+      schemaChange = place;
+    }
+    changesRows |= (replaces || !keyword.equals("INSERT")) && !name.startsWith("sqlite_");
+    use(name);
+    useRead(words);
+  }
+
+  private void create(DumpWords words, SourcePlace place) throws ImportException {
+    words.take();
+    if (words.skip("TEMP") || words.skip("TEMPORARY")) {
+      return;
+    }
+    words.skip("UNIQUE");
+    words.skip("VIRTUAL");
+    String type = words.keyword();
+    boolean isOptional = words.skip("IF", "NOT", "EXISTS");
+    String name = SqlNames.lower(words.name());
+    boolean isThere = present.containsKey(name);
+    if (isThere && !isOptional) {
+      throw new ImportException(
+          place + ": the database has a " + name + " already; nothing was imported");
+    }
+    needsCluster |= isThere;
+    switch (type) {
+      case "TABLE" -> {
+        makesTables = true;
+        useRead(words);
+      }
+      case "INDEX", "TRIGGER" -> {
+        words.skipTo("ON");
+        use(words.name());
+      }
+      case "VIEW" -> {}
+      // Users and their rights, for example.
+      default -> needsCluster = true;
+    }
+  }
+
+  /** What a query in the statement reads may be there, too. */
+  private void useRead(DumpWords words) {
+    while (words.skipTo("FROM", "JOIN")) {
+      use(words.name());
+    }
+  }
+
+  private void use(String given) {
+    String name = SqlNames.lower(given);
+    if (present.containsKey(name)) {
+      needsCluster = true;
+      changed.add(name);
+    }
+  }
+}

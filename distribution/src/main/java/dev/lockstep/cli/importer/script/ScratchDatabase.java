@@ -1,0 +1,124 @@
+package dev.lockstep.cli.importer.script;
+
+import dev.lockstep.cli.importer.core.Import;
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.standard.StandardSql;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A database of this process alone, into which an SQL file is read before anything of it is sent:
+ * SQLite itself says what the file means, whatever it writes into SQLite's own tables. It is in
+ * memory as long as it is small, and then in a temporary file that ends with the process.
+ */
+final class ScratchDatabase implements AutoCloseable {
+  /** Negative: in KiB. */
+  private static final String CACHE = "-65536";
+
+  private static final Pattern MISSING_TABLE =
+      Pattern.compile("no such table: (?:main\\.)?(.+)", Pattern.DOTALL);
+
+  private final Connection connection;
+
+  ScratchDatabase() throws SQLException {
+    Properties settings = new Properties();
+    settings.setProperty("cache_size", CACHE);
+    // A file that is read here has no other files to open.
+    settings.setProperty("limit_attached", "0");
+    // Otherwise sqlite-jdbc runs a SELECT after every statement.
+    settings.setProperty("jdbc.get_generated_keys", "false");
+    this.connection = DriverManager.getConnection("jdbc:sqlite:", settings);
+  }
+
+  Connection connection() {
+    return connection;
+  }
+
+  /** As in a cluster; in SQLite they are off at first. */
+  void enforceForeignKeys() throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("PRAGMA foreign_keys = ON");
+    }
+  }
+
+  /**
+   * The table that a statement would have needed.
+   *
+   * @param failure of {@link #read}
+   * @return null if it failed for another reason
+   */
+  static String missingTable(ImportException failure) {
+    if (!(failure.getCause() instanceof SQLException cause)) {
+      return null;
+    }
+    Matcher missing = MISSING_TABLE.matcher(SqlErrors.classify(cause).error().message());
+    return missing.matches() ? missing.group(1) : null;
+  }
+
+  /**
+   * Executes the statements of a file.
+   *
+   * @param fromLine the first line whose statement is executed
+   * @throws ImportException if one fails, with its place
+   */
+  void read(DumpFile file, long fromLine, Import.Progress progress)
+      throws IOException, SQLException, ImportException {
+    long size = Files.size(file.path());
+    try (DumpReader dump = file.open();
+        Statement statement = connection.createStatement()) {
+      for (String sql = dump.next(); sql != null; sql = dump.next()) {
+        try {
+          if (dump.place().line() >= fromLine) {
+            execute(statement, sql);
+          }
+        } catch (SQLException e) {
+          throw failed(dump, SqlErrors.classify(e).error().message(), e);
+        } catch (StatementException e) {
+          throw failed(dump, e.getMessage(), e);
+        }
+        if (Thread.currentThread().isInterrupted()) {
+          throw failed(dump, "interrupted", null);
+        }
+        progress.at("reading " + file.path().getFileName(), dump.chars(), size);
+      }
+      // Only now it sees the virtual tables that a dump has written into its schema.
+      statement.execute("PRAGMA writable_schema = RESET");
+    }
+  }
+
+  private void execute(Statement statement, String sql) throws SQLException, StatementException {
+    try {
+      statement.execute(sql);
+    } catch (SQLException e) {
+      SqlError error = SqlErrors.classify(e).error();
+      List<String> translation =
+          error.sqlState().startsWith("42") ? StandardSql.translate(sql, error, connection) : null;
+      // What takes several statements may write the schema, as the dump does itself.
+      if (translation == null || translation.size() > 1 || translation.get(0).equals(sql)) {
+        throw e;
+      }
+      statement.execute(translation.get(0));
+    }
+  }
+
+  private static ImportException failed(DumpReader dump, String why, Exception cause) {
+    return new ImportException(
+        dump.place() + ": " + why + dump.hint() + "; nothing was imported", cause);
+  }
+
+  @Override
+  public void close() throws SQLException {
+    connection.close();
+  }
+}

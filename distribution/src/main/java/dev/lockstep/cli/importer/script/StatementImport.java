@@ -1,0 +1,216 @@
+package dev.lockstep.cli.importer.script;
+
+import dev.lockstep.cli.importer.core.Counter;
+import dev.lockstep.cli.importer.core.FirstColumn;
+import dev.lockstep.cli.importer.core.Import;
+import dev.lockstep.cli.importer.core.ImportBatch;
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.sqlite.DanglingRows;
+import dev.lockstep.cli.importer.sqlite.DatabaseCopy;
+import dev.lockstep.cli.importer.sqlite.StoredText;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Imports an SQL file, such as sqlite3's {@code .dump} writes. One that only makes new tables takes
+ * effect whole or not at all. Statements that change what is there are executed one after another;
+ * their transactions are not kept, since no log entry takes one of any size.
+ */
+public final class StatementImport implements Import {
+  private static final int FLAGS = Pattern.CASE_INSENSITIVE | Pattern.DOTALL;
+
+  /** What means nothing in a running cluster. */
+  private static final Pattern SKIPPED =
+      Pattern.compile(
+          "(?:BEGIN|COMMIT|END|ROLLBACK)\\b[A-Z ]*"
+              + "|ANALYZE\\s+[\"']?sqlite_(?:schema|master)[\"']?"
+              + "|(?:INSERT\\s+INTO|DELETE\\s+FROM|CREATE\\s+TABLE)\\s+[\"'`]?sqlite_stat.*"
+              + "|DELETE\\s+FROM\\s+[\"'`]?sqlite_sequence[\"'`]?",
+          FLAGS);
+
+  private static final Pattern COUNTER =
+      Pattern.compile(
+          "INSERT\\s+INTO\\s+[\"'`]?sqlite_sequence\\b.*?\\bVALUES\\s*"
+              + "\\(\\s*'((?:[^']|'')*+)'\\s*,\\s*(\\d+)\\s*\\)",
+          FLAGS);
+
+  private static final Pattern FOREIGN_KEYS = Pattern.compile("PRAGMA\\s+foreign_keys\\b.*", FLAGS);
+
+  /** Statements that change rows can follow each other in one command; others stand alone. */
+  private static final Set<String> TOGETHER = Set.of("INSERT", "REPLACE", "UPDATE", "DELETE");
+
+  private static final int HEAD_CHARS = 100;
+
+  private final Path file;
+  private final Charset charset;
+  private final long fromLine;
+  private final boolean acceptDanglingRows;
+
+  /** Whether the file has switched foreign keys off. */
+  private boolean leavesForeignKeys;
+
+  /**
+   * @param charset encoding of a file that does not show it
+   * @param fromLine the first line whose statement is executed
+   * @param acceptDanglingRows whether rows of new tables may refer to others that are not there
+   */
+  public StatementImport(Path file, Charset charset, long fromLine, boolean acceptDanglingRows) {
+    this.file = file;
+    this.charset = charset;
+    this.fromLine = fromLine;
+    this.acceptDanglingRows = acceptDanglingRows;
+  }
+
+  @Override
+  public String run(Connection connection, Progress progress)
+      throws IOException, SQLException, ImportException {
+    ForeignDump foreign = ForeignDump.of(file, connection);
+    try {
+      return run(new DumpFile(file, charset, foreign), connection, progress)
+          + (foreign == null ? "" : foreign.remarks());
+    } catch (ImportException e) {
+      boolean hasBytes =
+          foreign instanceof MySqlDump && e.getCause() instanceof CharacterCodingException;
+      throw hasBytes
+          ? new ImportException(
+              e.getMessage() + ". If these are blobs, dump them with 'mysqldump --hex-blob'", e)
+          : e;
+    }
+  }
+
+  private String run(DumpFile dump, Connection connection, Progress progress)
+      throws IOException, SQLException, ImportException {
+    DumpPlan plan = DumpPlan.of(dump, fromLine, DatabaseCopy.present(connection));
+    if (plan.isNew()) {
+      try (ScratchDatabase scratch = new ScratchDatabase()) {
+        if (isRead(scratch, dump, plan, progress)) {
+          return new DatabaseCopy(
+                  scratch.connection(),
+                  file.toString(),
+                  new StoredText(charset),
+                  acceptDanglingRows)
+              .into(connection, progress);
+        }
+      }
+    }
+    String done = execute(dump, connection, progress);
+    return leavesForeignKeys ? done + dangling(connection, plan.changed()) : done;
+  }
+
+  /**
+   * Reads the file into a database of its own.
+   *
+   * @return false if that takes a table of the cluster, such as one that a new trigger writes
+   */
+  private boolean isRead(ScratchDatabase scratch, DumpFile dump, DumpPlan plan, Progress progress)
+      throws IOException, SQLException, ImportException {
+    if (plan.needsForeignKeys()) {
+      scratch.enforceForeignKeys();
+    }
+    try {
+      scratch.read(dump, fromLine, progress);
+      return true;
+    } catch (ImportException e) {
+      String missing = ScratchDatabase.missingTable(e);
+      if (missing == null || !plan.isPresent(missing)) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  private String execute(DumpFile source, Connection connection, Progress progress)
+      throws IOException, SQLException, ImportException {
+    ImportBatch batch = new ImportBatch("statements", ImportBatch.After.GOES_ON);
+    long size = Files.size(file);
+    try (DumpReader dump = source.open();
+        Statement statement = connection.createStatement()) {
+      statement.setEscapeProcessing(false);
+      for (String sql = dump.next(); sql != null; sql = dump.next()) {
+        if (FOREIGN_KEYS.matcher(sql).matches()) {
+          batch.send();
+          statement.execute(sql);
+          leavesForeignKeys |= isOff(connection);
+        } else if (dump.place().line() >= fromLine) {
+          for (String one : translated(sql)) {
+            execute(one, dump.place(), statement, batch);
+          }
+        }
+        if (batch.isSent()) {
+          progress.at(file.getFileName().toString(), dump.chars(), size);
+        }
+      }
+      batch.send();
+    }
+    return batch.done() + " statements were executed";
+  }
+
+  /** What has the same effect beside other tables, whose numbers count on. */
+  private static List<String> translated(String sql) {
+    if (SKIPPED.matcher(sql).matches()) {
+      return List.of();
+    }
+    Matcher counter = COUNTER.matcher(sql);
+    return counter.matches()
+        ? new Counter(counter.group(1).replace("''", "'"), Long.parseLong(counter.group(2)))
+            .statements()
+        : List.of(sql);
+  }
+
+  private static void execute(String sql, SourcePlace place, Statement statement, ImportBatch batch)
+      throws SQLException, ImportException {
+    String head = sql.substring(0, Math.min(HEAD_CHARS, sql.length())).toUpperCase(Locale.ROOT);
+    if (TOGETHER.contains(head.split("\\s", 2)[0])) {
+      statement.addBatch(sql);
+      batch.added(statement, place, sql.length());
+      return;
+    }
+    batch.send();
+    try {
+      statement.execute(sql);
+    } catch (SQLException e) {
+      throw batch.failed(place, e);
+    }
+    batch.executed(place);
+  }
+
+  private static boolean isOff(Connection connection) throws SQLException {
+    return FirstColumn.of(connection, "PRAGMA foreign_keys").equals(List.of("0"));
+  }
+
+  /** Rows that refer to others which are not there now; empty if there are none. */
+  private static String dangling(Connection connection, Set<String> changed) throws SQLException {
+    Set<String> checked = new LinkedHashSet<>();
+    for (String table : changed) {
+      checked.addAll(
+          FirstColumn.of(
+              connection,
+              "SELECT s.name FROM sqlite_schema AS s, pragma_foreign_key_list(s.name) AS f"
+                  + " WHERE s.type = 'table' AND ?1 IN (lower(s.name), lower(f.\"table\"))",
+              table));
+    }
+    List<String> dangling = new ArrayList<>();
+    try (Statement statement = connection.createStatement()) {
+      for (String table : checked) {
+        dangling.addAll(
+            DanglingRows.in(
+                statement, "pragma_foreign_key_check('" + table.replace("'", "''") + "')"));
+      }
+    }
+    return dangling.isEmpty() ? "" : "\nNow " + String.join("\n", dangling);
+  }
+}

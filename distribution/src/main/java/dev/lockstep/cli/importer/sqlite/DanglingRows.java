@@ -1,0 +1,56 @@
+package dev.lockstep.cli.importer.sqlite;
+
+import dev.lockstep.cli.importer.core.ImportException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Rows that refer to others which are not there. */
+public final class DanglingRows {
+  private static final int SENTENCES_MAX = 10;
+
+  private DanglingRows() {}
+
+  /**
+   * Looks for them.
+   *
+   * @param checked what stands behind FROM: the table of SQLite's that names them, and which
+   * @return a sentence for each pair of tables
+   */
+  public static List<String> in(Statement statement, String checked) throws SQLException {
+    List<String> sentences = new ArrayList<>();
+    try (ResultSet rows =
+        statement.executeQuery(
+            "SELECT \"table\", count(*), parent, min(rowid) FROM "
+                + checked
+                + " GROUP BY \"table\", parent LIMIT "
+                + SENTENCES_MAX)) {
+      while (rows.next()) {
+        long count = rows.getLong(2);
+        String first = rows.getString(4);
+        sentences.add(
+            "table "
+                + rows.getString(1)
+                + ": "
+                + count
+                + (count == 1 ? " row refers to a row of " : " rows refer to rows of ")
+                + rows.getString(3)
+                + (count == 1 ? " that is not there" : " that are not there")
+                + (first == null
+                    ? ""
+                    : (count == 1 ? ": rowid " : ", such as that with rowid ") + first));
+      }
+    }
+    return sentences;
+  }
+
+  /** Refuses them. */
+  static ImportException refused(String source, List<String> sentences) {
+    return new ImportException(
+        source
+            + " has rows that violate its foreign keys (--accept-dangling-rows accepts them):\n  "
+            + String.join("\n  ", sentences));
+  }
+}

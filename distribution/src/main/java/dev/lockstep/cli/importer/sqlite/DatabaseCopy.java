@@ -1,0 +1,327 @@
+package dev.lockstep.cli.importer.sqlite;
+
+import dev.lockstep.cli.importer.core.Counter;
+import dev.lockstep.cli.importer.core.Counts;
+import dev.lockstep.cli.importer.core.FirstColumn;
+import dev.lockstep.cli.importer.core.Import;
+import dev.lockstep.cli.importer.core.ImportBatch;
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.ImportSql;
+import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.sql.text.SqlNames;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Copies everything in a SQLite database into a cluster's that has none of its tables. It takes
+ * effect whole or not at all. Rows may refer to later ones: foreign keys are off until all are
+ * there.
+ */
+public final class DatabaseCopy {
+  private static final String DEFINITIONS =
+      "SELECT type, name, tbl_name, sql FROM sqlite_schema WHERE sql IS NOT NULL"
+          + " AND name NOT LIKE 'sqlite^_%' ESCAPE '^'"
+          + " AND tbl_name NOT IN (SELECT name FROM pragma_table_list"
+          + " WHERE schema = 'main' AND type = 'shadow')"
+          + " ORDER BY type = 'trigger', rowid";
+
+  /** Rowids that are no column's, as full-text tables may refer to them. */
+  private static final String HAS_PLAIN_ROWID =
+      "SELECT 1 FROM pragma_table_list(?1) WHERE schema = 'main' AND type = 'table' AND wr = 0"
+          + " AND NOT EXISTS (SELECT 1 FROM pragma_table_xinfo(?1) WHERE lower(name) = 'rowid')"
+          + " AND (NOT EXISTS (SELECT 1 FROM pragma_table_info(?1) WHERE pk > 0)"
+          + " OR EXISTS (SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk'))";
+
+  private static final String COLUMNS =
+      "SELECT name FROM pragma_table_xinfo(?1) WHERE hidden = 0 ORDER BY cid";
+
+  private static final String ROWID = "rowid";
+  private static final int VALUE_CHARS = 16;
+
+  private final Connection source;
+  private final String sourceName;
+  private final StoredText texts;
+  private final boolean acceptDanglingRows;
+  private final List<Definition> definitions = new ArrayList<>();
+
+  /**
+   * @param source of which nobody changes anything meanwhile
+   * @param sourceName for messages
+   * @param acceptDanglingRows whether rows may refer to others that are not there
+   */
+  public DatabaseCopy(
+      Connection source, String sourceName, StoredText texts, boolean acceptDanglingRows)
+      throws SQLException {
+    this.source = source;
+    this.sourceName = sourceName;
+    this.texts = texts;
+    this.acceptDanglingRows = acceptDanglingRows;
+    try (Statement statement = source.createStatement();
+        ResultSet rows = statement.executeQuery(DEFINITIONS)) {
+      while (rows.next()) {
+        definitions.add(
+            new Definition(
+                rows.getString(1), rows.getString(2), rows.getString(3), rows.getString(4)));
+      }
+    }
+  }
+
+  /** Copies everything; what that was, in words. */
+  public String into(Connection target, Import.Progress progress)
+      throws SQLException, ImportException {
+    checkSource();
+    boolean hasForeignKeys =
+        !FirstColumn.of(
+                source,
+                "SELECT 1 FROM sqlite_schema AS s, pragma_foreign_key_list(s.name)"
+                    + " WHERE s.type = 'table' LIMIT 1")
+            .isEmpty();
+    List<String> names =
+        definitions.stream().filter(Definition::hasRows).map(Definition::name).toList();
+    try (StagedTables staged = new StagedTables(target, names)) {
+      checkTarget(target);
+      if (hasForeignKeys) {
+        switchForeignKeys(target, "OFF");
+      }
+      try {
+        return copy(target, staged, progress);
+      } catch (SQLException | ImportException e) {
+        throw staged.takenBack(e);
+      } finally {
+        if (hasForeignKeys) {
+          switchForeignKeys(target, "ON");
+        }
+      }
+    }
+  }
+
+  static void switchForeignKeys(Connection target, String to) throws SQLException {
+    try (Statement statement = target.createStatement()) {
+      statement.execute("PRAGMA foreign_keys = " + to);
+    }
+  }
+
+  private void checkSource() throws SQLException, ImportException {
+    for (Definition definition : definitions) {
+      if (definition.isWithoutTexts()) {
+        throw new ImportException(
+            sourceName
+                + " has the full-text table "
+                + definition.name()
+                + " without its texts, which only a new cluster can take: 'lockstep import FILE.db"
+                + " --data …'");
+      }
+    }
+    if (!acceptDanglingRows) {
+      try (Statement statement = source.createStatement()) {
+        // What refers to tables that only the cluster has is checked there.
+        List<String> dangling =
+            DanglingRows.in(
+                statement,
+                "pragma_foreign_key_check WHERE lower(parent) IN"
+                    + " (SELECT lower(name) FROM sqlite_schema WHERE type = 'table')");
+        if (!dangling.isEmpty()) {
+          throw DanglingRows.refused(sourceName, dangling);
+        }
+      }
+    }
+  }
+
+  /** The table of each table, index, view and trigger that is there, by its name in lower case. */
+  public static Map<String, String> present(Connection connection) throws SQLException {
+    Map<String, String> present = new HashMap<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery("SELECT name, tbl_name FROM sqlite_schema")) {
+      while (rows.next()) {
+        present.put(SqlNames.lower(rows.getString(1)), rows.getString(2));
+      }
+    }
+    return present;
+  }
+
+  /** Looks for what is in the way, and whether the cluster takes all definitions. */
+  private void checkTarget(Connection target) throws SQLException, ImportException {
+    Map<String, String> present = present(target);
+    for (Definition definition : definitions) {
+      String table = present.get(SqlNames.lower(definition.name()));
+      if (table != null) {
+        throw new ImportException(
+            table.startsWith(StagedTables.PREFIX)
+                ? "another import of "
+                    + definition.name()
+                    + " runs, or was killed within the last minute; nothing was imported"
+                : "the database has a " + definition.name() + " already; nothing was imported");
+      }
+    }
+    target.setAutoCommit(false);
+    try {
+      for (Definition definition : definitions) {
+        create(target, definition);
+      }
+    } finally {
+      target.rollback();
+      target.setAutoCommit(true);
+    }
+  }
+
+  private static void create(Connection target, Definition definition)
+      throws SQLException, ImportException {
+    try (Statement statement = target.createStatement()) {
+      statement.setEscapeProcessing(false);
+      statement.execute(definition.sql());
+    } catch (SQLException e) {
+      throw new ImportException(
+          definition.type()
+              + " "
+              + definition.name()
+              + ": "
+              + e.getMessage()
+              + "; nothing was imported",
+          e);
+    }
+  }
+
+  private String copy(Connection target, StagedTables staged, Import.Progress progress)
+      throws SQLException, ImportException {
+    long rows = 0;
+    List<Definition> tables = definitions.stream().filter(Definition::hasRows).toList();
+    for (Definition table : tables) {
+      staged.create(table);
+    }
+    // Foreign keys may refer to columns that are unique by an index.
+    for (Definition index : definitions) {
+      if (index.isUniqueIndex()) {
+        staged.create(index);
+      }
+    }
+    for (Definition table : tables) {
+      rows += copyRows(target, table, staged.name(table.name()), progress);
+    }
+    for (Definition index : definitions) {
+      if (index.isIndex() && !index.isUniqueIndex()) {
+        progress.at("index " + index.name(), "");
+        staged.create(index);
+      }
+    }
+    staged.finish(statement -> finish(statement, tables));
+    long count = definitions.stream().filter(Definition::isTable).count();
+    return Counts.of(count, "table")
+        + " with "
+        + Counts.of(rows, "row")
+        + (count == 1 ? " was" : " were")
+        + " imported";
+  }
+
+  /** Makes what has no rows of its own, and moves on what SQLite itself counts. */
+  private void finish(Statement statement, List<Definition> tables)
+      throws SQLException, ImportException {
+    List<Definition> others =
+        definitions.stream().filter(d -> !tables.contains(d) && !d.isIndex()).toList();
+    for (Definition other : others) {
+      statement.execute(other.sql());
+    }
+    for (Definition other : others) {
+      if (other.isSearch()) {
+        String name = ImportSql.quoted(other.name());
+        statement.execute("INSERT INTO " + name + "(" + name + ") VALUES ('rebuild')");
+      }
+    }
+    for (Counter counter : counters()) {
+      for (String sql : counter.statements()) {
+        statement.execute(sql);
+      }
+    }
+    for (String number : List.of("user_version", "application_id")) {
+      String value = FirstColumn.of(source, "PRAGMA " + number).get(0);
+      boolean isFree =
+          FirstColumn.of(statement.getConnection(), "PRAGMA " + number).get(0).equals("0");
+      if (isFree && !value.equals("0")) {
+        statement.execute("PRAGMA " + number + " = " + value);
+      }
+    }
+    List<String> dangling = new ArrayList<>();
+    for (String child : acceptDanglingRows ? List.<String>of() : childrenOfOthers()) {
+      dangling.addAll(
+          DanglingRows.in(
+              statement, "pragma_foreign_key_check('" + child.replace("'", "''") + "')"));
+    }
+    if (!dangling.isEmpty()) {
+      throw DanglingRows.refused(sourceName, dangling);
+    }
+  }
+
+  private List<Counter> counters() throws SQLException {
+    List<Counter> counters = new ArrayList<>();
+    if (FirstColumn.of(source, "SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_sequence'")
+        .isEmpty()) {
+      return counters;
+    }
+    try (Statement statement = source.createStatement();
+        ResultSet rows =
+            statement.executeQuery(
+                "SELECT s.name, max(q.seq) FROM sqlite_sequence AS q JOIN sqlite_schema AS s"
+                    + " ON s.name = q.name WHERE s.sql LIKE '%AUTOINCREMENT%' GROUP BY s.name")) {
+      while (rows.next()) {
+        counters.add(new Counter(rows.getString(1), rows.getLong(2)));
+      }
+    }
+    return counters;
+  }
+
+  /** Tables that refer to some which the source does not have. */
+  private List<String> childrenOfOthers() throws SQLException {
+    return FirstColumn.of(
+        source,
+        "SELECT DISTINCT s.name FROM sqlite_schema AS s, pragma_foreign_key_list(s.name) AS f"
+            + " WHERE s.type = 'table' AND lower(f.\"table\") NOT IN"
+            + " (SELECT lower(name) FROM sqlite_schema WHERE type = 'table')");
+  }
+
+  private long copyRows(Connection target, Definition table, String name, Import.Progress progress)
+      throws SQLException, ImportException {
+    ImportBatch batch = new ImportBatch("rows of " + table.name(), ImportBatch.After.TAKEN_BACK);
+    Path place = Path.of(sourceName + ", table " + table.name());
+    // Generated columns are computed anew.
+    List<String> columns = new ArrayList<>(FirstColumn.of(source, COLUMNS, table.name()));
+    if (table.isSearch() || !FirstColumn.of(source, HAS_PLAIN_ROWID, table.name()).isEmpty()) {
+      columns.add(0, ROWID);
+    }
+    String selected = String.join(", ", columns.stream().map(ImportSql::quoted).toList());
+    try (Statement from = source.createStatement();
+        PreparedStatement insert = target.prepareStatement(ImportSql.insert(name, columns));
+        ResultSet rows =
+            from.executeQuery("SELECT " + selected + " FROM " + ImportSql.quoted(table.name()))) {
+      for (long row = 1; rows.next(); row++) {
+        SourcePlace at = new SourcePlace(place, row, 1);
+        long chars = 0;
+        for (int i = 1; i <= columns.size(); i++) {
+          Object value = texts.value(rows, i, at);
+          insert.setObject(i, value);
+          chars += sizeOf(value);
+        }
+        insert.addBatch();
+        batch.added(insert, at, chars);
+        if (batch.isSent()) {
+          progress.at("table " + table.name(), ": " + row + " rows");
+        }
+      }
+      batch.send();
+    }
+    return batch.done();
+  }
+
+  private static long sizeOf(Object value) {
+    if (value instanceof String text) {
+      return text.length();
+    }
+    return value instanceof byte[] bytes ? bytes.length : VALUE_CHARS;
+  }
+}

@@ -1,0 +1,107 @@
+package dev.lockstep.cli.importer.sqlite;
+
+import dev.lockstep.cli.importer.core.ImportSql;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What a SQLite database keeps of a table, index, view or trigger.
+ *
+ * @param type one of these words
+ * @param table the table to which it belongs; itself if it is one
+ * @param sql as SQLite keeps it: without IF NOT EXISTS, and without the name of a schema
+ */
+record Definition(String type, String name, String table, String sql) {
+  private static final Set<String> SEARCHES = Set.of("fts3", "fts4", "fts5");
+
+  /** Modules whose tables show what others have. */
+  private static final Set<String> MIRRORS =
+      Set.of("fts5vocab", "fts4aux", "fts3tokenize", "dbstat");
+
+  boolean isTable() {
+    return type.equals("table");
+  }
+
+  boolean isIndex() {
+    return type.equals("index");
+  }
+
+  /** The module of a virtual table, in lower case; empty if it is none. */
+  private String module() {
+    List<SqlToken> tokens = SqlTokens.of(sql);
+    if (!isTable() || !tokens.get(1).isWord(sql, "VIRTUAL")) {
+      return "";
+    }
+    int using = 0;
+    while (!tokens.get(using).isWord(sql, "USING")) {
+      using++;
+    }
+    return SqlNames.lower(tokens.get(using + 1).unquoted(sql));
+  }
+
+  /** Whether it is a full-text table. */
+  boolean isSearch() {
+    return SEARCHES.contains(module());
+  }
+
+  /** Whether it is a table that has rows of its own. */
+  boolean hasRows() {
+    return isTable() && !MIRRORS.contains(module()) && !(isSearch() && content() != null);
+  }
+
+  /** Whether it is a full-text table that finds texts which it does not keep. */
+  boolean isWithoutTexts() {
+    return isSearch() && "".equals(content());
+  }
+
+  /** The table whose texts a full-text table finds; null if it keeps its own, empty if none has. */
+  private String content() {
+    List<SqlToken> tokens = SqlTokens.of(sql);
+    for (int i = 0; i + 2 < tokens.size(); i++) {
+      if (tokens.get(i).isWord(sql, "content") && tokens.get(i + 1).isSymbol(sql, '=')) {
+        SqlToken value = tokens.get(i + 2);
+        return value.type() == SqlToken.Type.SYMBOL ? "" : value.unquoted(sql);
+      }
+    }
+    return null;
+  }
+
+  boolean isUniqueIndex() {
+    return isIndex() && SqlTokens.of(sql).get(1).isWord(sql, "UNIQUE");
+  }
+
+  /**
+   * The same table or index while tables have other names.
+   *
+   * @param names the present ones, by the right ones in lower case
+   */
+  String with(Map<String, String> names) {
+    List<SqlToken> tokens = SqlTokens.of(sql);
+    int own = 1;
+    while (!tokens.get(own - 1).isWord(sql, isIndex() ? "INDEX" : "TABLE")) {
+      own++;
+    }
+    own += isIndex() ? 2 : 0;
+    StringBuilder text = new StringBuilder();
+    int end = 0;
+    for (int i = own; i < tokens.size(); i++) {
+      SqlToken token = tokens.get(i);
+      // A CHECK may say which table its columns are of.
+      boolean isTable =
+          i == own
+              || token.isName()
+                  && (tokens.get(i - 1).isWord(sql, "REFERENCES")
+                      || i + 1 < tokens.size() && tokens.get(i + 1).isSymbol(sql, '.'));
+      String name = isTable ? names.get(SqlNames.lower(token.unquoted(sql))) : null;
+      if (name != null) {
+        text.append(sql, end, token.start()).append(ImportSql.quoted(name));
+        end = token.end();
+      }
+    }
+    return text.append(sql, end, sql.length()).toString();
+  }
+}

@@ -1,0 +1,232 @@
+package dev.lockstep.cli.importer.sqlite;
+
+import dev.lockstep.cli.importer.core.FirstColumn;
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.ImportSql;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Tables that are being imported. They have names of their own until one transaction gives them
+ * theirs, so that nobody meets a part of an import, whatever ends it. For one thread and one
+ * import.
+ */
+final class StagedTables implements AutoCloseable {
+  static final String PREFIX = "lockstep_import_";
+  private static final int ID_CHARS = 16;
+  private static final Pattern STAGED =
+      Pattern.compile("(" + PREFIX + "[0-9a-f]{" + ID_CHARS + "})_.*", Pattern.DOTALL);
+
+  /** SQLite renames nothing while another definition has a fault, such as a missing table. */
+  private static final Pattern IN_THE_WAY =
+      Pattern.compile("error in (?:view|trigger) (.+?)(?: after rename)?: ", Pattern.DOTALL);
+
+  private static final String OUTCOME_UNKNOWN = "08007";
+  private static final String TRY_AGAIN = "40001";
+  private static final int TRIES = 5;
+
+  /** What remains to be done when the tables have their names. */
+  interface End {
+    void run(Statement statement) throws SQLException, ImportException;
+  }
+
+  private final Connection connection;
+
+  /** Begins the names, and names the lock that tells others that this import lives. */
+  private final String id =
+      PREFIX + UUID.randomUUID().toString().replace("-", "").substring(0, ID_CHARS);
+
+  /** The names that the tables have now, by those that they will have, in lower case. */
+  private final Map<String, String> names = new HashMap<>();
+
+  /** The tables that were made, with the names that they will have. */
+  private final List<String> made = new ArrayList<>();
+
+  /**
+   * @param tables the names that they will have
+   */
+  StagedTables(Connection connection, List<String> tables) throws SQLException {
+    this.connection = connection;
+    tables.forEach(table -> names.put(SqlNames.lower(table), id + "_" + table));
+    lock(id);
+    removeAbandoned();
+  }
+
+  /** Removes the tables of imports that were killed. */
+  private void removeAbandoned() throws SQLException {
+    Map<String, List<String>> tables = new TreeMap<>();
+    for (String name :
+        FirstColumn.of(
+            connection,
+            "SELECT name FROM pragma_table_list WHERE schema = 'main'"
+                + " AND type IN ('table', 'virtual') AND name LIKE ?",
+            PREFIX + "%")) {
+      Matcher staged = STAGED.matcher(name);
+      if (staged.matches()) {
+        tables.computeIfAbsent(staged.group(1), any -> new ArrayList<>()).add(name);
+      }
+    }
+    if (tables.isEmpty()) {
+      return;
+    }
+    // They may refer to each other, so that none could be dropped before the others.
+    DatabaseCopy.switchForeignKeys(connection, "OFF");
+    try {
+      for (Map.Entry<String, List<String>> abandoned : tables.entrySet()) {
+        if (lock(abandoned.getKey())) {
+          drop(abandoned.getValue());
+          unlock(abandoned.getKey());
+        }
+      }
+    } finally {
+      DatabaseCopy.switchForeignKeys(connection, "ON");
+    }
+  }
+
+  /** Makes a table, or an index of one that was made. */
+  void create(Definition definition) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.setEscapeProcessing(false);
+      statement.execute(definition.with(names));
+    }
+    if (definition.isTable()) {
+      made.add(definition.name());
+    }
+  }
+
+  /** The name that a table has now. */
+  String name(String table) {
+    return names.get(SqlNames.lower(table));
+  }
+
+  /** Gives the tables their names, and does the rest, in one transaction. */
+  void finish(End end) throws SQLException, ImportException {
+    Set<String> inTheWay = new LinkedHashSet<>();
+    int tries = 1;
+    while (!made.isEmpty()) {
+      try {
+        rename(inTheWay, end);
+        made.clear();
+      } catch (SQLException e) {
+        Matcher error = IN_THE_WAY.matcher(String.valueOf(e.getMessage()));
+        boolean isAnother = error.find() && inTheWay.add(error.group(1));
+        if (OUTCOME_UNKNOWN.equals(e.getSQLState()) && isRenamed()) {
+          made.clear();
+        } else if (!isAnother && (!TRY_AGAIN.equals(e.getSQLState()) || ++tries > TRIES)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private void rename(Set<String> inTheWay, End end) throws SQLException, ImportException {
+    connection.setAutoCommit(false);
+    try (Statement statement = connection.createStatement()) {
+      statement.setEscapeProcessing(false);
+      List<String> again = new ArrayList<>();
+      for (String name : inTheWay) {
+        again.addAll(takeAway(statement, name));
+      }
+      for (String table : made) {
+        statement.execute(
+            "ALTER TABLE "
+                + ImportSql.quoted(name(table))
+                + " RENAME TO "
+                + ImportSql.quoted(table));
+      }
+      for (String definition : again) {
+        statement.execute(definition);
+      }
+      end.run(statement);
+      connection.commit();
+    } catch (SQLException | ImportException | RuntimeException e) {
+      // What is open would be committed by the change to autocommit mode.
+      connection.rollback();
+      connection.setAutoCommit(true);
+      throw e;
+    }
+    connection.setAutoCommit(true);
+  }
+
+  /** Drops a view or a trigger; how to make it again, with the triggers of a view. */
+  private List<String> takeAway(Statement statement, String name) throws SQLException {
+    List<String> again =
+        FirstColumn.of(
+            connection,
+            "SELECT sql FROM sqlite_schema WHERE type IN ('view', 'trigger')"
+                + " AND (name = ?1 OR tbl_name = ?1) ORDER BY type = 'trigger', rowid",
+            name);
+    boolean isView =
+        !FirstColumn.of(
+                connection, "SELECT 1 FROM sqlite_schema WHERE type = 'view' AND name = ?1", name)
+            .isEmpty();
+    statement.execute("DROP " + (isView ? "VIEW " : "TRIGGER ") + ImportSql.quoted(name));
+    return again;
+  }
+
+  /** Whether the transaction has taken effect, though nobody could say so. */
+  private boolean isRenamed() throws SQLException {
+    return FirstColumn.of(
+            connection, "SELECT 1 FROM sqlite_schema WHERE name = ?1", name(made.get(0)))
+        .isEmpty();
+  }
+
+  /** Removes everything; the failure with what is there now. */
+  ImportException takenBack(Exception failure) {
+    // Whoever stops an import waits until it has cleaned up.
+    boolean interrupted = Thread.interrupted();
+    try {
+      drop(made.stream().map(this::name).toList());
+      made.clear();
+      return new ImportException(failure.getMessage() + "; nothing was imported", failure);
+    } catch (SQLException e) {
+      return new ImportException(
+          failure.getMessage()
+              + "; the cluster could not be asked ("
+              + e.getMessage()
+              + "), but either all tables were imported or none",
+          failure);
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  private void drop(Iterable<String> tables) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      for (String table : tables) {
+        statement.execute("DROP TABLE " + ImportSql.quoted(table));
+      }
+    }
+  }
+
+  private boolean lock(String name) throws SQLException {
+    return FirstColumn.of(connection, "SELECT lockstep_lock(?1, 0)", name).equals(List.of("1"));
+  }
+
+  private void unlock(String name) throws SQLException {
+    FirstColumn.of(connection, "SELECT lockstep_unlock(?1)", name);
+  }
+
+  @Override
+  public void close() {
+    try {
+      unlock(id);
+    } catch (SQLException e) {
+      // It ends with the connection.
+    }
+  }
+}
