@@ -2,8 +2,10 @@ package dev.lockstep.cli.importer;
 
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.ImportOptions;
 import dev.lockstep.cli.importer.csv.CsvFlags;
 import dev.lockstep.cli.importer.csv.RowImport;
+import dev.lockstep.cli.importer.script.DumpFlags;
 import dev.lockstep.cli.importer.script.StatementImport;
 import dev.lockstep.cli.importer.sqlite.TableImport;
 import dev.lockstep.cli.login.DatabaseUrl;
@@ -42,7 +44,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "import",
     description = {
-      "Imports a SQLite file, an SQL file such as the output of sqlite3's .dump, or a CSV file.",
+      "Imports a SQLite file, a dump of sqlite3, pg_dump or mysqldump, or a CSV file.",
       "",
       "With --data, --cluster, --node and --address, a SQLite file becomes the database of a new"
           + " cluster. That is the fastest way. Without them, everything goes through the log of a"
@@ -59,7 +61,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:everything was imported",
+      "0:the import is complete; its report names what was changed or left out",
       "1:the import stopped; the message says where, and what was imported",
       "2:wrong options",
       "4:the data directory is not empty, or in use"
@@ -101,12 +103,20 @@ public final class ImportCommand implements Callable<Integer> {
               + " SQLite file that are not UTF-8. Default: ${DEFAULT-VALUE}.")
   private Charset encoding;
 
+  @Mixin private DumpFlags dump;
+
   @Mixin private CsvFlags csv;
 
   @Option(
       names = "--accept-dangling-rows",
       description = "Accept rows that violate foreign keys. The keys are enforced from then on.")
   private boolean acceptDanglingRows;
+
+  @Option(
+      names = "--accept-data-loss",
+      description =
+          "Import the rest if some rows or values cannot be carried over. The report lists them.")
+  private boolean acceptDataLoss;
 
   @Mixin private NewNodeFlags node;
 
@@ -229,6 +239,11 @@ public final class ImportCommand implements Callable<Integer> {
   private Import source() throws IOException {
     requireFile();
     String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
+    boolean isCsv = table != null || name.endsWith(".csv") || name.endsWith(".tsv");
+    if (dump.isGiven() && (isCsv || isDatabase())) {
+      throw wrong("--dialect and --large-objects are for SQL files only");
+    }
+    ImportOptions options = new ImportOptions(encoding, acceptDanglingRows, acceptDataLoss);
     if (isDatabase()) {
       if (table != null) {
         throw wrong(
@@ -237,18 +252,18 @@ public final class ImportCommand implements Callable<Integer> {
                 + " is a SQLite file: all its tables would be"
                 + " imported");
       }
-      return new TableImport(file, encoding, acceptDanglingRows);
+      return new TableImport(file, options);
     }
-    if (table != null || name.endsWith(".csv") || name.endsWith(".tsv")) {
+    if (isCsv) {
       try {
         csv.check();
       } catch (IllegalArgumentException e) {
         throw new ParameterException(spec.commandLine(), e.getMessage(), e);
       }
       return new RowImport(
-          file, encoding, csv, table == null ? name.substring(0, name.length() - 4) : table);
+          file, options, csv, table == null ? name.substring(0, name.length() - 4) : table);
     }
-    return new StatementImport(file, encoding, csv.fromLine, acceptDanglingRows);
+    return new StatementImport(file, options, dump, csv.fromLine);
   }
 
   private void requireFile() throws BackupException {

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.cli.importer.ImportCluster.Run;
+import dev.lockstep.cli.importer.core.ImportOptions;
 import dev.lockstep.cli.importer.sqlite.TableImport;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -42,15 +42,7 @@ final class DumpImportIT {
 
   @AfterEach
   void dropAll() throws Exception {
-    List<String> statements = new ArrayList<>(List.of("PRAGMA foreign_keys = OFF"));
-    String drops =
-        cluster.query(
-            "SELECT 'DROP ' || type || ' \"' || name || '\"' FROM sqlite_schema AS s"
-                + " WHERE type IN ('table', 'view') AND name NOT LIKE 'sqlite%' AND name NOT IN"
-                + " (SELECT name FROM pragma_table_list WHERE type = 'shadow')");
-    statements.addAll(drops.isEmpty() ? List.of() : List.of(drops.split("\\|")));
-    statements.add("PRAGMA user_version = 0");
-    cluster.execute(statements.toArray(String[]::new));
+    cluster.dropAll();
   }
 
   /** Imports the same as a database file and as a dump. */
@@ -219,7 +211,8 @@ final class DumpImportIT {
                 "CREATE TABLE many(n)",
                 "WITH RECURSIVE c(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM c WHERE n < 12000)"
                     + " INSERT INTO many SELECT n FROM c"));
-    TableImport tables = new TableImport(file, StandardCharsets.UTF_8, false);
+    TableImport tables =
+        new TableImport(file, new ImportOptions(StandardCharsets.UTF_8, false, false));
     try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl())) {
       assertThatThrownBy(
               () -> tables.run(connection, (doing, how) -> Thread.currentThread().interrupt()))

@@ -11,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
 
@@ -55,6 +56,18 @@ final class ImportCluster implements AutoCloseable {
 
   void execute(String... statements) throws SQLException {
     execute(jdbcUrl(), List.of(statements));
+  }
+
+  void dropAll() throws SQLException {
+    List<String> statements = new ArrayList<>(List.of("PRAGMA foreign_keys = OFF"));
+    String drops =
+        query(
+            "SELECT 'DROP ' || type || ' \"' || name || '\"' FROM sqlite_schema AS s WHERE type IN"
+                + " ('table', 'view') AND name NOT LIKE 'sqlite%' AND name NOT IN (SELECT name FROM"
+                + " pragma_table_list WHERE type = 'shadow') ORDER BY type DESC, rowid DESC");
+    statements.addAll(drops.isEmpty() ? List.of() : List.of(drops.split("\\|")));
+    statements.add("PRAGMA user_version = 0");
+    execute(statements.toArray(String[]::new));
   }
 
   /** Makes a SQLite file. */

@@ -77,4 +77,8 @@ public enum ColumnKind {
   public boolean isDate() {
     return this == DATE || this == TIMESTAMP;
   }
+
+  public boolean isTemporal() {
+    return isDate() || this == TIME;
+  }
 }

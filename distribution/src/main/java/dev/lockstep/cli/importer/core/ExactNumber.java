@@ -22,7 +22,7 @@ public final class ExactNumber {
    * @param text as SQLite writes numbers
    */
   public static boolean isKept(String text) {
-    if (text.length() <= DIGITS) {
+    if (text.length() <= DIGITS && text.indexOf('e') < 0 && text.indexOf('E') < 0) {
       return true;
     }
     if (text.length() > CHARACTERS_MAX) {

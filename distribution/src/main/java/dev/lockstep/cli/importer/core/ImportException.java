@@ -11,4 +11,9 @@ public final class ImportException extends Exception {
   public ImportException(String message, Throwable cause) {
     super(message, cause);
   }
+
+  /** This failure with its place in the file, for an import that has not written anything yet. */
+  public ImportException at(SourcePlace place) {
+    return new ImportException(place + ": " + getMessage() + "; nothing was imported", this);
+  }
 }

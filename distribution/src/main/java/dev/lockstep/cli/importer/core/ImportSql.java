@@ -1,6 +1,8 @@
 package dev.lockstep.cli.importer.core;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 
 /** Writes pieces of SQL. */
@@ -19,5 +21,15 @@ public final class ImportSql {
 
   public static String quoted(String name) {
     return '"' + name.replace("\"", "\"\"") + '"';
+  }
+
+  /** A string as an SQL expression. SQLite would end a plain literal at a NUL character. */
+  public static String literal(String text) {
+    String literal = "'" + text.replace("'", "''") + "'";
+    return text.indexOf('\0') < 0
+        ? literal
+        : "(CAST(X'"
+            + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8))
+            + "' AS TEXT))";
   }
 }

@@ -91,6 +91,11 @@ public final class SourceText implements AutoCloseable {
     return new SourcePlace(file, line, column);
   }
 
+  /** The encoding that turns a string of the file back into the bytes that it stands for. */
+  public Charset byteCharset() {
+    return charset.name().startsWith("UTF-") ? StandardCharsets.UTF_8 : charset;
+  }
+
   /** Characters read so far: about the bytes. */
   public long chars() {
     return chars;

@@ -47,6 +47,10 @@ final class ColumnMeaning {
     this.possible = spellings();
   }
 
+  ColumnKind kind() {
+    return kind;
+  }
+
   /** Takes note of a value. */
   void see(CsvField field) throws ImportException {
     String text = content(field);
@@ -71,6 +75,13 @@ final class ColumnMeaning {
     }
     if (able.isEmpty()) {
       throw unreadable(field, text);
+    }
+    if (!isKept && Double.isInfinite(Double.parseDouble(first))) {
+      throw refused(
+          field,
+          "is not a finite number; use --null '"
+              + field.text()
+              + "' to store NULL, or a column of type REAL, which has infinity");
     }
     if (!isKept) {
       throw refused(

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.csv;
 
+import dev.lockstep.cli.importer.core.ColumnKind;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.SourcePlace;
 import java.io.IOException;
@@ -211,6 +212,11 @@ final class CsvTable {
   /** The table's columns that the file has, in its order. */
   List<String> columns() {
     return positions.stream().map(position -> position.column.name()).toList();
+  }
+
+  /** How the values of each of the {@link #columns} are read. */
+  List<ColumnKind> kinds() {
+    return positions.stream().map(position -> position.meaning.kind()).toList();
   }
 
   /** Hands over all rows. */

@@ -19,7 +19,7 @@ record DateSpelling(boolean isMonthFirst, boolean isDay) implements Spelling {
       Pattern.compile(
           "([0-9]{4})-([0-9]{2})-([0-9]{2})"
               + "(?:[ T]([0-9]{2}:[0-9]{2}(?::[0-9]{2}(?:\\.[0-9]+)?)?)"
-              + " ?(?:Z|[-+][0-9]{2}(?::?[0-9]{2})?)?)?");
+              + " ?(?:Z|[-+][0-9]{2}(?::?[0-9]{2}){0,2})?)?");
 
   private static final String REST = "(?:(?:[T,]| ) ?([0-9].*))?";
   private static final Pattern YEAR_FIRST =

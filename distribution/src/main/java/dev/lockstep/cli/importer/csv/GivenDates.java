@@ -4,6 +4,7 @@ import java.text.ParsePosition;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.ResolverStyle;
@@ -74,10 +75,14 @@ final class GivenDates implements Spelling {
       if (time != null && !rest.isBlank()) {
         return null;
       }
+      LocalDate date = parsed.query(TemporalQueries.localDate());
+      if (date == null || time == null) {
+        return DateSpelling.joined(date, rest, isDay);
+      }
+      boolean hasZone = parsed.query(TemporalQueries.zone()) != null;
+      String offset = hasZone ? ZonedDateTime.from(parsed).getOffset().getId() : "";
       return DateSpelling.joined(
-          parsed.query(TemporalQueries.localDate()),
-          time == null ? rest : DateTimeFormatter.ISO_LOCAL_TIME.format(time),
-          isDay);
+          date, DateTimeFormatter.ISO_LOCAL_TIME.format(time) + offset, isDay);
     } catch (DateTimeException e) {
       return null;
     }

@@ -4,9 +4,11 @@ import dev.lockstep.cli.importer.core.Counts;
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportBatch;
 import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.ImportOptions;
+import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.core.ImportSql;
+import dev.lockstep.cli.importer.core.TargetSettings;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,21 +25,18 @@ import java.util.List;
  */
 public final class RowImport implements Import {
   private final Path file;
-  private final Charset charset;
+  private final ImportOptions options;
   private final CsvFlags flags;
   private final String table;
 
   /** Of a file in UTF-8, or one that shows that it is in UTF-16. */
   public RowImport(Path file, String table) {
-    this(file, StandardCharsets.UTF_8, new CsvFlags(), table);
+    this(file, new ImportOptions(StandardCharsets.UTF_8, false, false), new CsvFlags(), table);
   }
 
-  /**
-   * @param charset encoding of a file that does not show it
-   */
-  public RowImport(Path file, Charset charset, CsvFlags flags, String table) {
+  public RowImport(Path file, ImportOptions options, CsvFlags flags, String table) {
     this.file = file;
-    this.charset = charset;
+    this.options = options;
     this.flags = flags;
     this.table = table;
   }
@@ -45,7 +44,14 @@ public final class RowImport implements Import {
   @Override
   public String run(Connection connection, Progress progress)
       throws IOException, SQLException, ImportException {
-    CsvTable rows = CsvTable.examine(file, charset, flags, table, columns(connection));
+    CsvTable rows = CsvTable.examine(file, options.charset(), flags, table, columns(connection));
+    ImportReport report = new ImportReport();
+    CsvParameters parameters = new CsvParameters(connection, table, rows, report);
+    if (TargetSettings.of(connection).isStandardMode() && !options.acceptDataLoss()) {
+      // A dry run finds the values that the declared types would round or refuse.
+      rows.read((place, values, chars) -> parameters.of(values, place));
+      report.refuseLosses(file.toString());
+    }
     ImportBatch batch = new ImportBatch("rows", ImportBatch.After.GOES_ON);
     long size = Files.size(file);
     try (PreparedStatement insert =
@@ -53,7 +59,7 @@ public final class RowImport implements Import {
       rows.read(
           (place, values, chars) -> {
             try {
-              add(insert, values);
+              add(insert, parameters.of(values, place));
             } catch (SQLException e) {
               throw batch.failed(place, e);
             }
@@ -64,7 +70,11 @@ public final class RowImport implements Import {
           });
       batch.send();
     }
-    return Counts.withVerb(batch.done(), "row") + " imported into " + table + rows.remarks();
+    return Counts.withVerb(batch.done(), "row")
+        + " imported into "
+        + table
+        + rows.remarks()
+        + report.text();
   }
 
   private static void add(PreparedStatement insert, List<Object> values) throws SQLException {

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.csv;
 
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,7 +35,7 @@ final class TimeText {
     if (hour >= HOURS || minute >= MINUTES || second >= MINUTES) {
       return null;
     }
-    return String.format("%02d:%02d:%02d", hour, minute, second)
+    return String.format(Locale.ROOT, "%02d:%02d:%02d", hour, minute, second)
         + (time.group(4) == null ? "" : "." + time.group(4))
         + (time.group(6) == null ? "" : time.group(6).strip().replace("UTC", "Z"));
   }

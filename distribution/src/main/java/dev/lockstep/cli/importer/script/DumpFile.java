@@ -1,18 +1,20 @@
 package dev.lockstep.cli.importer.script;
 
 import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.StatementSource;
+import dev.lockstep.cli.importer.foreign.ForeignDump;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 
 /**
- * An SQL file, which can be read as often as need be.
+ * An SQL file that can be read repeatedly.
  *
- * @param charset its encoding, if it does not show it
- * @param foreign says its statements in SQLite's words; null if they are in those
+ * @param charset the encoding, unless the file is recognised as UTF-16
+ * @param foreign translates the file; null if it is in SQLite's dialect
  */
 record DumpFile(Path path, Charset charset, ForeignDump foreign) {
-  DumpReader open() throws IOException, ImportException {
-    return new DumpReader(this);
+  StatementSource open() throws IOException, ImportException {
+    return foreign == null ? new DumpReader(path, charset) : foreign.open();
   }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.cli.importer.script;
 
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.StatementSource;
 import dev.lockstep.sql.text.SqlNames;
 import java.io.IOException;
 import java.util.HashMap;
@@ -15,7 +16,7 @@ import java.util.Set;
  */
 final class DumpPlan {
   /** All that is looked at of rows, which can be long. */
-  static final int HEAD_CHARS = 500;
+  private static final int HEAD_CHARS = 500;
 
   /** The names that the database has, with their tables; without what the file has dropped. */
   private final Map<String, String> present = new HashMap<>();
@@ -29,6 +30,8 @@ final class DumpPlan {
 
   /** Whether rows are changed or deleted. */
   private boolean changesRows;
+
+  private boolean readsRows;
 
   /** Whether the file itself says if foreign keys are enforced. */
   private boolean choosesForeignKeys;
@@ -56,7 +59,7 @@ final class DumpPlan {
     DumpPlan plan = new DumpPlan();
     present.forEach((name, table) -> plan.present.put(name, SqlNames.lower(table)));
     plan.present.keySet().removeIf(name -> name.startsWith("sqlite_"));
-    try (DumpReader dump = file.open()) {
+    try (StatementSource dump = file.open()) {
       for (String sql = dump.next(); sql != null; sql = dump.next()) {
         if (dump.place().line() >= fromLine) {
           plan.see(sql, dump.place());
@@ -101,6 +104,11 @@ final class DumpPlan {
     return hasActions && changesRows && !choosesForeignKeys;
   }
 
+  /** Whether the file computes rows from other rows, by UPDATE, DELETE or a query. */
+  boolean computesRows() {
+    return changesRows || readsRows;
+  }
+
   /** The tables that were there and that it changes, in lower case. */
   Set<String> changed() {
     return changed;
@@ -109,6 +117,12 @@ final class DumpPlan {
   private void see(String sql, SourcePlace place) throws ImportException {
     DumpWords words = new DumpWords(sql.substring(0, Math.min(HEAD_CHARS, sql.length())));
     String keyword = words.keyword();
+    if (keyword.equals("USE")
+        || (keyword.equals("CREATE") || keyword.equals("DROP"))
+            && (words.skip("DATABASE") || words.skip("SCHEMA"))) {
+      throw new ImportException("SQLite has no such statement" + DumpFlags.DIALECT_ADVICE)
+          .at(place);
+    }
     switch (keyword) {
       case "CREATE" -> {
         create(new DumpWords(sql), place);
@@ -126,6 +140,7 @@ final class DumpPlan {
       }
       case "INSERT", "REPLACE", "UPDATE", "DELETE" -> change(keyword, words, place);
       case "WITH" -> {
+        readsRows = true;
         while (words.skipTo("FROM", "JOIN", "INTO", "UPDATE")) {
           use(words.name());
         }
@@ -204,7 +219,9 @@ final class DumpPlan {
   /** What a query in the statement reads may be there, too. */
   private void useRead(DumpWords words) {
     while (words.skipTo("FROM", "JOIN")) {
-      use(words.name());
+      String table = words.name();
+      readsRows |= !SqlNames.lower(table).startsWith("sqlite_");
+      use(table);
     }
   }
 

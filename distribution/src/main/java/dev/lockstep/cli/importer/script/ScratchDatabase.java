@@ -2,6 +2,8 @@ package dev.lockstep.cli.importer.script;
 
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.LocalSqlite;
+import dev.lockstep.cli.importer.core.StatementSource;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.StatementException;
@@ -9,11 +11,9 @@ import dev.lockstep.sql.standard.StandardSql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
-import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,8 +23,6 @@ import java.util.regex.Pattern;
  * memory as long as it is small, and then in a temporary file that ends with the process.
  */
 final class ScratchDatabase implements AutoCloseable {
-  /** Negative: in KiB. */
-  private static final String CACHE = "-65536";
 
   private static final Pattern MISSING_TABLE =
       Pattern.compile("no such table: (?:main\\.)?(.+)", Pattern.DOTALL);
@@ -32,23 +30,16 @@ final class ScratchDatabase implements AutoCloseable {
   private final Connection connection;
 
   ScratchDatabase() throws SQLException {
-    Properties settings = new Properties();
-    settings.setProperty("cache_size", CACHE);
-    // A file that is read here has no other files to open.
-    settings.setProperty("limit_attached", "0");
-    // Otherwise sqlite-jdbc runs a SELECT after every statement.
-    settings.setProperty("jdbc.get_generated_keys", "false");
-    this.connection = DriverManager.getConnection("jdbc:sqlite:", settings);
+    this.connection = LocalSqlite.open();
   }
 
   Connection connection() {
     return connection;
   }
 
-  /** As in a cluster; in SQLite they are off at first. */
-  void enforceForeignKeys() throws SQLException {
+  void setPragma(String assignment) throws SQLException {
     try (Statement statement = connection.createStatement()) {
-      statement.execute("PRAGMA foreign_keys = ON");
+      statement.execute("PRAGMA " + assignment);
     }
   }
 
@@ -75,7 +66,7 @@ final class ScratchDatabase implements AutoCloseable {
   void read(DumpFile file, long fromLine, Import.Progress progress)
       throws IOException, SQLException, ImportException {
     long size = Files.size(file.path());
-    try (DumpReader dump = file.open();
+    try (StatementSource dump = file.open();
         Statement statement = connection.createStatement()) {
       for (String sql = dump.next(); sql != null; sql = dump.next()) {
         try {
@@ -83,7 +74,10 @@ final class ScratchDatabase implements AutoCloseable {
             execute(statement, sql);
           }
         } catch (SQLException e) {
-          throw failed(dump, SqlErrors.classify(e).error().message(), e);
+          String message = SqlErrors.classify(e).error().message();
+          boolean mayBeForeign =
+              file.foreign() == null && dump.hint().isEmpty() && message.contains("syntax error");
+          throw failed(dump, mayBeForeign ? message + DumpFlags.DIALECT_ADVICE : message, e);
         } catch (StatementException e) {
           throw failed(dump, e.getMessage(), e);
         }
@@ -112,7 +106,7 @@ final class ScratchDatabase implements AutoCloseable {
     }
   }
 
-  private static ImportException failed(DumpReader dump, String why, Exception cause) {
+  private static ImportException failed(StatementSource dump, String why, Exception cause) {
     return new ImportException(
         dump.place() + ": " + why + dump.hint() + "; nothing was imported", cause);
   }

@@ -5,10 +5,16 @@ import dev.lockstep.cli.importer.core.FirstColumn;
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportBatch;
 import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.ImportOptions;
+import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.StatementSource;
+import dev.lockstep.cli.importer.core.TargetSettings;
+import dev.lockstep.cli.importer.dialect.DialectDetector;
+import dev.lockstep.cli.importer.dialect.DumpDialect;
+import dev.lockstep.cli.importer.foreign.ForeignDump;
 import dev.lockstep.cli.importer.sqlite.DanglingRows;
 import dev.lockstep.cli.importer.sqlite.DatabaseCopy;
-import dev.lockstep.cli.importer.sqlite.StoredText;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -55,36 +61,49 @@ public final class StatementImport implements Import {
 
   private static final int HEAD_CHARS = 100;
 
+  private static final String STANDARD_MODE_ADVICE =
+      "\n"
+          + "The database is in SQLite's mode. For decimals, dates and types as in PostgreSQL, run"
+          + " 'ALTER DATABASE SET sql_mode = standard', or import with sqlMode=standard in the"
+          + " URL.";
+
   private final Path file;
-  private final Charset charset;
+  private final ImportOptions options;
+  private final DumpFlags flags;
   private final long fromLine;
-  private final boolean acceptDanglingRows;
+  private final ImportReport report = new ImportReport();
 
   /** Whether the file has switched foreign keys off. */
   private boolean leavesForeignKeys;
 
   /**
-   * @param charset encoding of a file that does not show it
    * @param fromLine the first line whose statement is executed
-   * @param acceptDanglingRows whether rows of new tables may refer to others that are not there
    */
-  public StatementImport(Path file, Charset charset, long fromLine, boolean acceptDanglingRows) {
+  public StatementImport(Path file, ImportOptions options, DumpFlags flags, long fromLine) {
     this.file = file;
-    this.charset = charset;
+    this.options = options;
+    this.flags = flags;
     this.fromLine = fromLine;
-    this.acceptDanglingRows = acceptDanglingRows;
   }
 
   @Override
   public String run(Connection connection, Progress progress)
       throws IOException, SQLException, ImportException {
-    ForeignDump foreign = ForeignDump.of(file, connection);
-    try {
+    DumpDialect dialect = flags.dialect == null ? DialectDetector.detect(file) : flags.dialect;
+    Charset charset = options.charset();
+    if (dialect == DumpDialect.sqlite) {
+      return run(new DumpFile(file, charset, null), connection, progress) + report.text();
+    }
+    boolean recommendsMode =
+        dialect == DumpDialect.postgresql && !TargetSettings.of(connection).isStandardMode();
+    try (ForeignDump foreign = new ForeignDump(file, charset, dialect, connection, report)) {
+      foreign.readSchema(flags.largeObjectColumns, progress);
       return run(new DumpFile(file, charset, foreign), connection, progress)
-          + (foreign == null ? "" : foreign.remarks());
+          + report.text()
+          + (recommendsMode ? STANDARD_MODE_ADVICE : "");
     } catch (ImportException e) {
       boolean hasBytes =
-          foreign instanceof MySqlDump && e.getCause() instanceof CharacterCodingException;
+          dialect == DumpDialect.mysql && e.getCause() instanceof CharacterCodingException;
       throw hasBytes
           ? new ImportException(
               e.getMessage() + ". If these are blobs, dump them with 'mysqldump --hex-blob'", e)
@@ -95,14 +114,17 @@ public final class StatementImport implements Import {
   private String run(DumpFile dump, Connection connection, Progress progress)
       throws IOException, SQLException, ImportException {
     DumpPlan plan = DumpPlan.of(dump, fromLine, DatabaseCopy.present(connection));
-    if (plan.isNew()) {
+    if (!options.acceptDataLoss()) {
+      report.refuseLosses(file.toString());
+    }
+    // The scratch database computes by SQLite's rules. In the standard mode, the target has to
+    // compute the rows and judge the checks.
+    boolean isStandardMode = TargetSettings.of(connection).isStandardMode();
+    if (plan.isNew() && !(isStandardMode && plan.computesRows())) {
       try (ScratchDatabase scratch = new ScratchDatabase()) {
+        scratch.setPragma("ignore_check_constraints = " + isStandardMode);
         if (isRead(scratch, dump, plan, progress)) {
-          return new DatabaseCopy(
-                  scratch.connection(),
-                  file.toString(),
-                  new StoredText(charset),
-                  acceptDanglingRows)
+          return new DatabaseCopy(scratch.connection(), file.toString(), options, report)
               .into(connection, progress);
         }
       }
@@ -119,7 +141,7 @@ public final class StatementImport implements Import {
   private boolean isRead(ScratchDatabase scratch, DumpFile dump, DumpPlan plan, Progress progress)
       throws IOException, SQLException, ImportException {
     if (plan.needsForeignKeys()) {
-      scratch.enforceForeignKeys();
+      scratch.setPragma("foreign_keys = ON");
     }
     try {
       scratch.read(dump, fromLine, progress);
@@ -137,7 +159,7 @@ public final class StatementImport implements Import {
       throws IOException, SQLException, ImportException {
     ImportBatch batch = new ImportBatch("statements", ImportBatch.After.GOES_ON);
     long size = Files.size(file);
-    try (DumpReader dump = source.open();
+    try (StatementSource dump = source.open();
         Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
       for (String sql = dump.next(); sql != null; sql = dump.next()) {

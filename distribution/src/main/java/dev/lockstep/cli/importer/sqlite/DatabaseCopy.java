@@ -6,10 +6,13 @@ import dev.lockstep.cli.importer.core.FirstColumn;
 import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportBatch;
 import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.ImportOptions;
+import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.StandardValues;
+import dev.lockstep.cli.importer.core.TargetSettings;
 import dev.lockstep.sql.text.SqlNames;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -31,39 +34,28 @@ public final class DatabaseCopy {
           + " AND name NOT LIKE 'sqlite^_%' ESCAPE '^'"
           + " AND tbl_name NOT IN (SELECT name FROM pragma_table_list"
           + " WHERE schema = 'main' AND type = 'shadow')"
-          + " ORDER BY type = 'trigger', rowid";
+          + " ORDER BY rowid";
 
-  /** Rowids that are no column's, as full-text tables may refer to them. */
-  private static final String HAS_PLAIN_ROWID =
-      "SELECT 1 FROM pragma_table_list(?1) WHERE schema = 'main' AND type = 'table' AND wr = 0"
-          + " AND NOT EXISTS (SELECT 1 FROM pragma_table_xinfo(?1) WHERE lower(name) = 'rowid')"
-          + " AND (NOT EXISTS (SELECT 1 FROM pragma_table_info(?1) WHERE pk > 0)"
-          + " OR EXISTS (SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk'))";
-
-  private static final String COLUMNS =
-      "SELECT name FROM pragma_table_xinfo(?1) WHERE hidden = 0 ORDER BY cid";
-
-  private static final String ROWID = "rowid";
   private static final int VALUE_CHARS = 16;
 
   private final Connection source;
   private final String sourceName;
-  private final StoredText texts;
-  private final boolean acceptDanglingRows;
+  private final ImportOptions options;
+  private final ImportReport report;
   private final List<Definition> definitions = new ArrayList<>();
 
   /**
    * @param source of which nobody changes anything meanwhile
    * @param sourceName for messages
-   * @param acceptDanglingRows whether rows may refer to others that are not there
+   * @param report receives the values that the standard mode cannot keep
    */
   public DatabaseCopy(
-      Connection source, String sourceName, StoredText texts, boolean acceptDanglingRows)
+      Connection source, String sourceName, ImportOptions options, ImportReport report)
       throws SQLException {
     this.source = source;
     this.sourceName = sourceName;
-    this.texts = texts;
-    this.acceptDanglingRows = acceptDanglingRows;
+    this.options = options;
+    this.report = report;
     try (Statement statement = source.createStatement();
         ResultSet rows = statement.executeQuery(DEFINITIONS)) {
       while (rows.next()) {
@@ -72,12 +64,15 @@ public final class DatabaseCopy {
                 rows.getString(1), rows.getString(2), rows.getString(3), rows.getString(4)));
       }
     }
+    Definition.sortForCreation(definitions);
   }
 
   /** Copies everything; what that was, in words. */
   public String into(Connection target, Import.Progress progress)
       throws SQLException, ImportException {
+    checkMode(target);
     checkSource();
+    checkValues(target);
     boolean hasForeignKeys =
         !FirstColumn.of(
                 source,
@@ -109,6 +104,17 @@ public final class DatabaseCopy {
     }
   }
 
+  /** Creating the marker would switch the target for good, which only its user may decide. */
+  private void checkMode(Connection target) throws SQLException, ImportException {
+    if (definitions.removeIf(definition -> definition.name().equals("lockstep_standard_mode"))
+        && !TargetSettings.of(target).isStandardMode()) {
+      throw new ImportException(
+          sourceName
+              + " is in the standard mode, and the database is not; add sqlMode=standard to the"
+              + " URL. Nothing was imported");
+    }
+  }
+
   private void checkSource() throws SQLException, ImportException {
     for (Definition definition : definitions) {
       if (definition.isWithoutTexts()) {
@@ -120,7 +126,7 @@ public final class DatabaseCopy {
                 + " --data …'");
       }
     }
-    if (!acceptDanglingRows) {
+    if (!options.acceptDanglingRows()) {
       try (Statement statement = source.createStatement()) {
         // What refers to tables that only the cluster has is checked there.
         List<String> dangling =
@@ -133,6 +139,27 @@ public final class DatabaseCopy {
         }
       }
     }
+  }
+
+  /** Reads all rows once, to find values that the standard mode would round or refuse. */
+  private void checkValues(Connection target) throws SQLException, ImportException {
+    if (options.acceptDataLoss() || !TargetSettings.of(target).isStandardMode()) {
+      return;
+    }
+    for (Definition table : definitions.stream().filter(Definition::hasRows).toList()) {
+      try (SourceRows rows = rows(table, target)) {
+        while (rows.next() != null) {
+          // Reading a row reports its losses.
+        }
+      }
+    }
+    report.refuseLosses(sourceName);
+  }
+
+  private SourceRows rows(Definition table, Connection target) throws SQLException {
+    StandardValues conversion =
+        new StandardValues(TargetSettings.of(target), source, table.name(), report);
+    return new SourceRows(source, sourceName, table, new StoredText(options.charset()), conversion);
   }
 
   /** The table of each table, index, view and trigger that is there, by its name in lower case. */
@@ -248,7 +275,7 @@ public final class DatabaseCopy {
       }
     }
     List<String> dangling = new ArrayList<>();
-    for (String child : acceptDanglingRows ? List.<String>of() : childrenOfOthers()) {
+    for (String child : options.acceptDanglingRows() ? List.<String>of() : childrenOfOthers()) {
       dangling.addAll(
           DanglingRows.in(
               statement, "pragma_foreign_key_check('" + child.replace("'", "''") + "')"));
@@ -288,29 +315,20 @@ public final class DatabaseCopy {
   private long copyRows(Connection target, Definition table, String name, Import.Progress progress)
       throws SQLException, ImportException {
     ImportBatch batch = new ImportBatch("rows of " + table.name(), ImportBatch.After.TAKEN_BACK);
-    Path place = Path.of(sourceName + ", table " + table.name());
-    // Generated columns are computed anew.
-    List<String> columns = new ArrayList<>(FirstColumn.of(source, COLUMNS, table.name()));
-    if (table.isSearch() || !FirstColumn.of(source, HAS_PLAIN_ROWID, table.name()).isEmpty()) {
-      columns.add(0, ROWID);
-    }
-    String selected = String.join(", ", columns.stream().map(ImportSql::quoted).toList());
-    try (Statement from = source.createStatement();
-        PreparedStatement insert = target.prepareStatement(ImportSql.insert(name, columns));
-        ResultSet rows =
-            from.executeQuery("SELECT " + selected + " FROM " + ImportSql.quoted(table.name()))) {
-      for (long row = 1; rows.next(); row++) {
-        SourcePlace at = new SourcePlace(place, row, 1);
+    try (SourceRows rows = rows(table, target);
+        PreparedStatement insert =
+            target.prepareStatement(ImportSql.insert(name, rows.columns()))) {
+      for (List<Object> row = rows.next(); row != null; row = rows.next()) {
+        SourcePlace at = rows.place();
         long chars = 0;
-        for (int i = 1; i <= columns.size(); i++) {
-          Object value = texts.value(rows, i, at);
-          insert.setObject(i, value);
-          chars += sizeOf(value);
+        for (int i = 0; i < row.size(); i++) {
+          insert.setObject(i + 1, row.get(i));
+          chars += sizeOf(row.get(i));
         }
         insert.addBatch();
         batch.added(insert, at, chars);
         if (batch.isSent()) {
-          progress.at("table " + table.name(), ": " + row + " rows");
+          progress.at("table " + table.name(), ": " + at.line() + " rows");
         }
       }
       batch.send();

@@ -4,6 +4,9 @@ import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +24,37 @@ record Definition(String type, String name, String table, String sql) {
   /** Modules whose tables show what others have. */
   private static final Set<String> MIRRORS =
       Set.of("fts5vocab", "fts4aux", "fts3tokenize", "dbstat");
+
+  /** Puts each view after the tables and views that it names, as the standard mode requires. */
+  static void sortForCreation(List<Definition> definitions) {
+    Map<String, Definition> unplaced = new LinkedHashMap<>();
+    List<Definition> sorted = new ArrayList<>();
+    for (Definition definition : definitions) {
+      if (definition.type.equals("view")) {
+        unplaced.put(SqlNames.lower(definition.name), definition);
+      } else if (!definition.type.equals("trigger")) {
+        sorted.add(definition);
+      }
+    }
+    List.copyOf(unplaced.keySet()).forEach(view -> placeView(view, unplaced, sorted));
+    definitions.stream()
+        .filter(definition -> definition.type.equals("trigger"))
+        .forEach(sorted::add);
+    Collections.copy(definitions, sorted);
+  }
+
+  private static void placeView(
+      String name, Map<String, Definition> unplaced, List<Definition> sorted) {
+    Definition view = unplaced.remove(SqlNames.lower(name));
+    if (view != null) {
+      for (SqlToken token : SqlTokens.of(view.sql)) {
+        if (token.isName()) {
+          placeView(token.unquoted(view.sql), unplaced, sorted);
+        }
+      }
+      sorted.add(view);
+    }
+  }
 
   boolean isTable() {
     return type.equals("table");

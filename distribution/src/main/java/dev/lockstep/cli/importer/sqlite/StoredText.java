@@ -10,7 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /** Reads values of a SQLite file. Old programs stored texts there that are not in UTF-8. */
-public final class StoredText {
+final class StoredText {
   /** What stands for letters that could not be read. */
   private static final char LOST = '\uFFFD';
 
@@ -19,7 +19,7 @@ public final class StoredText {
   /**
    * @param charset of texts that are not in UTF-8; UTF-8 if nobody named one
    */
-  public StoredText(Charset charset) {
+  StoredText(Charset charset) {
     this.charset = charset;
   }
 

@@ -4,18 +4,28 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.cli.importer.core.DateTimes;
 import dev.lockstep.cli.importer.core.FirstColumn;
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.ImportReport;
+import dev.lockstep.cli.importer.dialect.DialectDetector;
+import dev.lockstep.cli.importer.dialect.DumpDialect;
+import dev.lockstep.cli.importer.foreign.ForeignDump;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What SQLite makes of dumps that others have written. */
 final class ForeignDumpTest {
@@ -128,7 +138,7 @@ final class ForeignDumpTest {
                 mood public.mood DEFAULT 'a;'::public.mood,
                 photo bytea,
                 tags text[],
-                code uuid DEFAULT gen_random_uuid(),
+                code uuid DEFAULT uuid_generate_v1(),
                 twice numeric GENERATED ALWAYS AS ((balance * (2)::numeric)) STORED,
                 odd text GENERATED ALWAYS AS (md5((name)::text)) STORED,
                 last text,
@@ -182,7 +192,8 @@ final class ForeignDumpTest {
             "function f",
             "trigger tr",
             "index odd",
-            "DEFAULT (gen_random_uuid()) of Customer.code");
+            "DEFAULT uuid_generate_v1() of Customer.code",
+            "values of Customer.odd become NULL");
   }
 
   @Test
@@ -212,21 +223,6 @@ final class ForeignDumpTest {
   }
 
   @Test
-  void whatWouldBeLostIsRefused() {
-    assertThatThrownBy(
-            () ->
-                read(
-                    POSTGRESQL
-                        + "CREATE TABLE public.t (n numeric);\n"
-                        + "INSERT INTO public.t VALUES (1234567890123456789012.5);"))
-        .hasMessageContaining("a.sql:5:1: 1234567890123456789012.5 for column n of t has more");
-    assertThatThrownBy(() -> read(POSTGRESQL + "COPY public.t (n) FROM stdin;\n1\n\\.\n"))
-        .hasMessageContaining("a.sql:4:1: the rows of this dump are not SQL")
-        .hasMessageContaining("pg_dump --inserts");
-  }
-
-  /** The first column of what queries give when the dump was read. */
-  @Test
   void momentsOfPostgreSqlStayTheSame() throws Exception {
     assertThat(
             read(
@@ -242,14 +238,10 @@ final class ForeignDumpTest {
                     """,
                 "SELECT concat(at, '|', local, '|', day, '|', note) FROM m ORDER BY id"))
         .containsExactly(
-            "2026-06-30 23:30:00.5|2026-07-01 01:30:00|2026-07-01|1:00:00+02",
+            "2026-06-30 23:30:00.500|2026-07-01 01:30:00|2026-07-01|1:00:00+02",
             "2026-01-01 03:30:00|||Ann's",
             "1889-12-31 23:06:32|||",
             "infinity|||");
-    assertThat(DumpedMoment.inZone("2026-10-25 00:30:00+00", ZoneId.of("Europe/Berlin")))
-        .isEqualTo("2026-10-25 02:30:00");
-    assertThat(DumpedMoment.inZone("2026-10-25 01:30:00+00", ZoneId.of("Europe/Berlin")))
-        .isEqualTo("2026-10-25 02:30:00+01:00");
   }
 
   @Test
@@ -272,9 +264,142 @@ final class ForeignDumpTest {
                 "SELECT next_val || ' ' || increment_by FROM orders",
                 "SELECT next_val || ' ' || increment_by FROM unused"))
         .containsExactly("1a", "2b", "3OVERRIDING SYSTEM VALUE ", "201 50", "-1 -1");
-    assertThat(remarks).isEqualTo("; left out: the numbering of m.id");
+    assertThat(remarks).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          numeric | 1234567890123456789012.5 | values of t.c are rounded to 15 digits
+          numeric | 'NaN'            | do not fit NUMERIC, and become NULL (such as 'NaN' in line 5)
+          numeric | 'Infinity'       | do not fit NUMERIC
+          real    | 'NaN'            | do not fit REAL
+          money   | '¥1,234'         | do not fit NUMERIC(19,2)
+          oid     | 16401            | t.c refers to large objects that the dump lacks
+          date    | CURRENT_DATE + 7 | expressions for t.c have no translation
+          text DEFAULT md5('a') | DEFAULT | values of t.c become NULL
+          """)
+  void valueThatCannotBeKeptIsALoss(String type, String value, String loss) throws Exception {
+    read(POSTGRESQL + "CREATE TABLE t (c " + type + ");\nINSERT INTO t VALUES (" + value + ");");
+
+    assertThat(remarks).startsWith("\nLost:").contains(loss);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "DO $$ BEGIN INSERT INTO t VALUES (1); END $$;",
+        "SELECT fill();",
+        "\\i rows.sql",
+        "CREATE TABLE u AS SELECT * FROM t;",
+        "ALTER TABLE t RENAME c TO d;",
+        "ALTER TABLE t ALTER c TYPE text;",
+        "ROLLBACK;",
+        "SELECT lo_create('7');",
+        "-- Dumped by pg_dump version 15.4"
+      })
+  void statementThatMayHideRowsIsALoss(String statement) throws Exception {
+    read(POSTGRESQL + "CREATE TABLE t (c integer);\n" + statement);
+
+    assertThat(remarks).startsWith("\nLost:");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          COPY there (id) FROM stdin;               | the COPY that begins here has no end
+          COPY there (id) FROM 'rows.csv';          | only COPY FROM stdin
+          INSERT INTO there VALUES (1, 'a           | the statement that begins here has no end
+          INSERT INTO there VALUES (1, 0);          | 2 values for the 3 columns of there
+          INSERT INTO part VALUES (1);              | no such table: part
+          CREATE TABLE t (a int, "A" int);          | differ only in case
+          CREATE TABLE t (a int); CREATE TABLE t (b int); | creates t twice
+          DELETE FROM a.there; DELETE FROM b.there; | two schemas have such a table
+          CREATE SEQUENCE s START WITH x;           | expected a whole number
+          """)
+  void brokenDumpIsRefusedWithItsLine(String statement, String cause) {
+    assertThatThrownBy(() -> read(POSTGRESQL + statement))
+        .isInstanceOf(ImportException.class)
+        .hasMessageContainingAll("a.sql:4:", cause);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      textBlock =
+          """
+          postgresql | text          | E'a\\x41\\u00e4\\'b'       | 'aAä''b'
+          postgresql | text          | N'Łódź'                    | 'Łódź'
+          postgresql | jsonb         | '[1]'::jsonb               | '[1]'
+          postgresql | bytea         | 'a\\000\\\\'               | X'61005C'
+          postgresql | money         | '-1.234,50 €'              | -1234.5
+          postgresql | numeric(20,2) | 12345678901234567.00       | 12345678901234567
+          postgresql | timestamp     | '2021/1/2'                 | '2021-01-02 00:00:00'
+          postgresql | numeric       | 7 / 2 + 1::numeric / 4     | 3.25
+          mysql      | decimal(5,2)  | 7 / 2                      | 3.5
+          mysql      | datetime(6)   | '2026-03-01 10:00:00.000000' | '2026-03-01 10:00:00'
+          mysql      | bit(8)        | '1'                        | 49
+          mysql      | bit(8)        | b'101'                     | 5
+          mysql      | varchar(9)    | 0x4142                     | 'AB'
+          mysql      | varchar(9)    | "a\\"b"                    | 'a"b'
+          mysql      | varchar(9)    | concat('a', NULL)          | NULL
+          mysql      | geometry      | /*!50705 0x01 */           | X'01'
+          """)
+  void literalKeepsItsValue(DumpDialect dialect, String type, String literal, String stored)
+      throws Exception {
+    String dump =
+        (dialect == DumpDialect.mysql ? MYSQL : POSTGRESQL)
+            + "CREATE TABLE t (c %s); INSERT INTO t VALUES (%s);".formatted(type, literal);
+
+    assertThat(read(dump, "SELECT quote(c) FROM t")).containsExactly(stored);
+    assertThat(remarks).doesNotContain("Lost");
+  }
+
+  @Test
+  void instantsAreStoredInTheZoneOfTheConnection() {
+    ZoneId berlin = ZoneId.of("Europe/Berlin");
+
+    assertThat(DateTimes.storedText(Instant.parse("2026-10-25T00:30:00Z"), berlin))
+        .isEqualTo("2026-10-25 02:30:00");
+    assertThat(DateTimes.storedText(Instant.parse("2026-10-25T01:30:00Z"), berlin))
+        .isEqualTo("2026-10-25 02:30:00+01:00");
+  }
+
+  @Test
+  void childWithItsOwnColumnsStaysATable() throws Exception {
+    String dump =
+        POSTGRESQL
+            + """
+            CREATE TABLE city (name text);
+            CREATE TABLE capital (state text) INHERITS (city);
+            INSERT INTO capital VALUES ('Bern', 'CH');
+            """;
+
+    assertThat(read(dump, "SELECT name || state FROM capital")).containsExactly("BernCH");
+    assertThat(remarks).contains("queries of city no longer return the rows");
+  }
+
+  @Test
+  void reportRepeatsNoPassword() throws Exception {
+    read(
+        POSTGRESQL
+            + """
+            CREATE ROLE ann PASSWORD 'secret';
+            ALTER ROLE ann WITH PASSWORD 'secret';
+            CREATE SUBSCRIPTION s CONNECTION 'password=secret' PUBLICATION p;
+            """);
+
+    assertThat(remarks).contains("CREATE SUBSCRIPTION s").doesNotContain("secret");
+  }
+
+  /** Imports a dump, and returns the first column of the rows that the queries find. */
   private List<String> read(String text, String... queries) throws Exception {
     Path file = Files.writeString(directory.resolve("a.sql"), text);
     try (ScratchDatabase scratch = new ScratchDatabase();
@@ -285,11 +410,15 @@ final class ForeignDumpTest {
           statement.execute(there);
         }
       }
-      ForeignDump foreign = ForeignDump.of(file, present);
-      DumpFile dump = new DumpFile(file, UTF_8, foreign);
-      DumpPlan.of(dump, 1, Map.of());
-      scratch.read(dump, 1, (doing, how) -> {});
-      remarks = foreign.remarks();
+      ImportReport report = new ImportReport();
+      try (ForeignDump foreign =
+          new ForeignDump(file, UTF_8, DialectDetector.detect(file), present, report)) {
+        foreign.readSchema(List.of(), (doing, how) -> {});
+        DumpFile dump = new DumpFile(file, UTF_8, foreign);
+        DumpPlan.of(dump, 1, Map.of());
+        scratch.read(dump, 1, (doing, how) -> {});
+      }
+      remarks = report.text();
       List<String> found = new ArrayList<>();
       for (String query : queries) {
         found.addAll(FirstColumn.of(scratch.connection(), query));

@@ -1,0 +1,125 @@
+package dev.lockstep.cli.importer.core;
+
+import dev.lockstep.sql.value.Coercion;
+import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.value.Decimals;
+import dev.lockstep.sql.value.InvalidValueException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Converts values as a database in the standard mode does. So an import knows which values would be
+ * rounded or refused before it writes the first row.
+ */
+public final class StandardValues {
+  private static final MathContext DIGITS = new MathContext(Decimals.DIGITS_MAX);
+
+  /** Differences below this share of a column's last digit are errors of floating point. */
+  private static final double DRIFT_MAX = 1e-6;
+
+  /**
+   * Selects the name and type of each column, and whether SQLite gives an INTEGER 64 bits there.
+   */
+  private static final String COLUMNS =
+      "SELECT c.name, c.type, t.strict OR c.pk AND NOT EXISTS"
+          + " (SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk')"
+          + " FROM pragma_table_list(?1) AS t, pragma_table_info(?1) AS c"
+          + " WHERE t.schema = 'main' AND t.type = 'table'";
+
+  private final String table;
+  private final ImportReport report;
+
+  /** By the names of the columns. Empty if the target is in SQLite's mode. */
+  private final Map<String, ColumnType> types = new HashMap<>();
+
+  /**
+   * Prepares the conversion for one table.
+   *
+   * @param definitions a database that has the table
+   */
+  public StandardValues(
+      TargetSettings target, Connection definitions, String table, ImportReport report)
+      throws SQLException {
+    this.table = table;
+    this.report = report;
+    if (!target.isStandardMode()) {
+      return;
+    }
+    try (PreparedStatement query = definitions.prepareStatement(COLUMNS)) {
+      query.setString(1, table);
+      try (ResultSet rows = query.executeQuery()) {
+        while (rows.next()) {
+          types.put(rows.getString(1), ColumnType.ofColumn(rows.getString(2), rows.getBoolean(3)));
+        }
+      }
+    }
+  }
+
+  /** The value that a column of the table stores: in SQLite's mode, the given value. */
+  public Object convert(Object value, String column) {
+    ColumnType type = types.get(column);
+    return type == null ? value : convert(value, type, table + "." + column, report);
+  }
+
+  /**
+   * The value that a column stores. A value that is rounded, or that does not fit and becomes null,
+   * is reported as a loss.
+   *
+   * @param column what the report calls the column
+   */
+  public static Object convert(Object given, ColumnType type, String column, ImportReport report) {
+    if (given == null) {
+      return null;
+    }
+    Object value = given instanceof Integer small ? Long.valueOf(small.longValue()) : given;
+    try {
+      Object stored = Coercion.assign(withinLimits(value, type), type, column);
+      if (isRounded(value, stored, type)) {
+        report.lost(
+            "values of " + column + " are rounded to fit " + type.sql(), Coercion.literal(value));
+      }
+      return stored;
+    } catch (InvalidValueException e) {
+      report.lost(
+          "values of " + column + " do not fit " + type.sql() + ", and become NULL",
+          Coercion.literal(value));
+      return null;
+    }
+  }
+
+  /** Rounds a long fraction, which loses less than the NULL that a refusal would leave. */
+  private static Object withinLimits(Object value, ColumnType type) throws InvalidValueException {
+    if (type.kind() != ColumnType.Kind.DECIMAL && type.kind() != ColumnType.Kind.INTEGER) {
+      return value;
+    }
+    BigDecimal exact = Decimals.of(value).stripTrailingZeros();
+    return exact.scale() > 0 ? exact.round(DIGITS) : exact;
+  }
+
+  private static boolean isRounded(Object value, Object stored, ColumnType type)
+      throws InvalidValueException {
+    if (value.equals(stored)) {
+      return false;
+    }
+    return switch (type.kind()) {
+      case INTEGER, DECIMAL -> {
+        BigDecimal error = Decimals.of(value).subtract(Decimals.of(stored)).abs();
+        yield value instanceof Double
+            ? error.movePointRight(type.scale()).doubleValue() > DRIFT_MAX
+            : error.signum() != 0;
+      }
+      case DATE, TIMESTAMP, TIME -> {
+        ColumnType precise =
+            ColumnType.of(type.kind() == ColumnType.Kind.TIME ? "TIME(9)" : "TIMESTAMP(9)");
+        yield !Coercion.assign(value, precise, null).equals(Coercion.assign(stored, precise, null));
+      }
+      default -> false;
+    };
+  }
+}

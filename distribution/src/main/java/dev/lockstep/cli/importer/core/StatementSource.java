@@ -1,0 +1,23 @@
+package dev.lockstep.cli.importer.core;
+
+import java.io.IOException;
+
+/** The statements of an SQL file, in SQLite's dialect. For one thread. */
+public interface StatementSource extends AutoCloseable {
+  /** The next statement without its semicolon, or null at the end of the file. */
+  String next() throws IOException, ImportException;
+
+  /** Where the last statement begins in the file. */
+  SourcePlace place();
+
+  /** The number of characters read so far, for the progress line. */
+  long chars();
+
+  /** A likely cause of a syntax error, to append to its message. Empty if none is known. */
+  default String hint() {
+    return "";
+  }
+
+  @Override
+  void close() throws IOException;
+}

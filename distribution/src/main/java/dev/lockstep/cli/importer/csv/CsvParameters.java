@@ -1,0 +1,65 @@
+package dev.lockstep.cli.importer.csv;
+
+import dev.lockstep.cli.importer.core.ColumnKind;
+import dev.lockstep.cli.importer.core.DateTimes;
+import dev.lockstep.cli.importer.core.ImportReport;
+import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.StandardValues;
+import dev.lockstep.cli.importer.core.TargetSettings;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.temporal.Temporal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Turns the values of a row into the parameters of an INSERT. Dates and times are bound as objects,
+ * so that the driver stores them in the zone and spelling in which queries look for them.
+ */
+final class CsvParameters {
+  private final List<String> columns;
+  private final List<ColumnKind> kinds;
+  private final TargetSettings target;
+  private final StandardValues conversion;
+  private final ImportReport report;
+
+  /**
+   * @param report receives the values that the standard mode cannot keep
+   */
+  CsvParameters(Connection connection, String table, CsvTable rows, ImportReport report)
+      throws SQLException {
+    this.columns = rows.columns();
+    this.kinds = rows.kinds();
+    this.target = TargetSettings.of(connection);
+    this.conversion = new StandardValues(target, connection, table, report);
+    this.report = report;
+  }
+
+  List<Object> of(List<Object> values, SourcePlace place) {
+    report.setLine(place.line());
+    List<Object> parameters = new ArrayList<>(values.size());
+    for (int i = 0; i < values.size(); i++) {
+      Object value =
+          values.get(i) instanceof String text ? typed(text, kinds.get(i)) : values.get(i);
+      parameters.add(conversion.convert(value, columns.get(i)));
+    }
+    return parameters;
+  }
+
+  private Object typed(String text, ColumnKind kind) {
+    Temporal moment = kind.isTemporal() ? DateTimes.parse(text, kind) : null;
+    if (!target.isStandardMode()) {
+      return moment == null ? text : moment;
+    }
+    if (moment != null) {
+      return Objects.requireNonNullElse(DateTimes.storedText(moment, target.zone()), text);
+    }
+    return switch (kind) {
+      // Files also write true as -1 or 1.0.
+      case BOOLEAN -> Long.valueOf(Double.parseDouble(text) == 0 ? 0 : 1);
+      case REAL -> Double.valueOf(text);
+      default -> text;
+    };
+  }
+}

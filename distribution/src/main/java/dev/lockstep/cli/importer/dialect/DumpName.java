@@ -1,0 +1,38 @@
+package dev.lockstep.cli.importer.dialect;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The name of a table, sequence or type in a dump.
+ *
+ * @param schema PostgreSQL's schema or MySQL's database; empty if the dump names none
+ */
+public record DumpName(String schema, String name) {
+  private static final Pattern PART = Pattern.compile("\"((?:[^\"]|\"\")*+)\"|[^.]+");
+
+  /** Parses a name that is given as a string, as in {@code nextval('public."Orders"')}. */
+  public static DumpName parse(String text) {
+    DumpName parsed = new DumpName("", "");
+    Matcher part = PART.matcher(text);
+    while (part.find()) {
+      String name = part.group(1) == null ? part.group() : part.group(1).replace("\"\"", "\"");
+      parsed = new DumpName(parsed.name, name);
+    }
+    return parsed;
+  }
+
+  /** This name, in the given schema unless it names one itself. */
+  public DumpName withDefaultSchema(String defaultSchema) {
+    return schema.isEmpty() ? new DumpName(defaultSchema, name) : this;
+  }
+
+  public boolean isInDefaultSchema() {
+    return schema.isEmpty() || schema.equals("public");
+  }
+
+  @Override
+  public String toString() {
+    return isInDefaultSchema() ? name : schema + "." + name;
+  }
+}

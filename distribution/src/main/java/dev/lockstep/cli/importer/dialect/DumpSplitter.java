@@ -1,0 +1,190 @@
+package dev.lockstep.cli.importer.dialect;
+
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.SourcePlace;
+import dev.lockstep.cli.importer.core.SourceText;
+import dev.lockstep.cli.importer.dialect.DumpToken.Type;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Splits a file into statements and rows of COPY, as the clients {@code psql} and {@code mysql} do.
+ * Only one statement is in memory at a time. For one thread.
+ */
+public final class DumpSplitter implements AutoCloseable {
+  /** Limits the recursion of everything that reads a statement. */
+  private static final int NESTING_MAX = 200;
+
+  private final SourceText in;
+  private final DumpLexer lexer;
+  private final boolean isMySql;
+
+  /** Ends a statement. MySQL's dumps change it around routines. */
+  private String delimiter = ";";
+
+  private boolean isInCopy;
+  private SourcePlace place;
+
+  public DumpSplitter(Path file, Charset charset, DumpDialect dialect)
+      throws IOException, ImportException {
+    this.in = new SourceText(file, charset);
+    this.lexer = new DumpLexer(in, dialect);
+    this.isMySql = dialect == DumpDialect.mysql;
+    this.place = in.place();
+  }
+
+  /**
+   * The next statement, or null at the end of the file. A command of psql is a backslash, a word,
+   * and the rest of the line. Rows of COPY that the caller has not read are skipped.
+   */
+  public DumpTokens nextStatement() throws IOException, ImportException {
+    while (isInCopy) {
+      nextCopyLine();
+    }
+    while (true) {
+      lexer.beginStatement();
+      DumpToken first = lexer.next();
+      place = lexer.statementStart();
+      if (first == null) {
+        return null;
+      }
+      if (first.is("\\")) {
+        String[] command = (lexer.restOfLine() + " ").split("\\s", 2);
+        return DumpTokens.of(
+            first,
+            new DumpToken(Type.WORD, command[0], false),
+            new DumpToken(Type.WORD, command[1].strip(), true));
+      }
+      if (isMySql && first.is("DELIMITER")) {
+        delimiter = lexer.restOfLine().strip();
+        continue;
+      }
+      DumpTokens statement = delimiter.equals(";") ? untilSemicolon(first) : untilDelimiter(first);
+      if (!statement.isEnd()) {
+        adaptTo(statement.copy());
+        return statement;
+      }
+    }
+  }
+
+  /** Follows the statements that change how the rest of the file is read. */
+  private void adaptTo(DumpTokens statement) throws IOException, ImportException {
+    if (statement.skip("COPY") && statement.skipPast("FROM", "STDIN")) {
+      lexer.restOfLine();
+      isInCopy = true;
+    } else if (statement.skip("SET", "standard_conforming_strings")) {
+      lexer.setBackslashEscapes(statement.peek(1).text().equalsIgnoreCase("off"));
+    }
+  }
+
+  /** Semicolons in parentheses, as in a rule, or in {@code BEGIN ATOMIC … END} end nothing. */
+  private DumpTokens untilSemicolon(DumpToken first) throws IOException, ImportException {
+    List<DumpToken> tokens = new ArrayList<>();
+    int depth = 0;
+    int blocks = 0;
+    DumpToken previous = DumpToken.END;
+    for (DumpToken token = first; depth > 0 || blocks > 0 || !token.is(";"); token = required()) {
+      if (token.is("(") || token.is("[")) {
+        depth++;
+      } else if (token.is(")") || token.is("]")) {
+        depth--;
+      } else if (token.is("ATOMIC") && previous.is("BEGIN") || blocks > 0 && token.is("CASE")) {
+        blocks++;
+      } else if (blocks > 0 && token.is("END")) {
+        blocks--;
+      }
+      if (depth < 0 || depth > NESTING_MAX) {
+        throw new ImportException(place + ": parentheses are unbalanced, or nested too deeply");
+      }
+      tokens.add(token);
+      previous = token;
+    }
+    return new DumpTokens(tokens);
+  }
+
+  /**
+   * A delimiter may be several tokens, as {@code ;;} is, or the end of one, as in {@code END$$}.
+   */
+  private DumpTokens untilDelimiter(DumpToken first) throws IOException, ImportException {
+    List<DumpToken> tokens = new ArrayList<>();
+    String tail = "";
+    do {
+      DumpToken token = tokens.isEmpty() ? first : required();
+      tokens.add(token);
+      tail += (token.followsSpace() ? " " : "") + token.sql();
+      tail = tail.substring(Math.max(0, tail.length() - delimiter.length()));
+    } while (!tail.equals(delimiter));
+    int excess = delimiter.length();
+    while (excess > 0 && !tokens.isEmpty()) {
+      DumpToken last = tokens.remove(tokens.size() - 1);
+      excess -= last.text().length();
+      if (excess < 0) {
+        tokens.add(new DumpToken(last.type(), last.text().substring(0, -excess), true));
+      }
+    }
+    return new DumpTokens(tokens);
+  }
+
+  private DumpToken required() throws IOException, ImportException {
+    DumpToken token = lexer.next();
+    if (token == null) {
+      throw DumpLexer.cutOff(place, "statement");
+    }
+    return token;
+  }
+
+  /** The values of the next row after {@code COPY … FROM stdin}, or null if no row follows. */
+  public List<DumpTokens> nextCopyRow() throws IOException, ImportException {
+    String line = isInCopy ? nextCopyLine() : null;
+    if (line == null) {
+      return null;
+    }
+    List<DumpTokens> values = new ArrayList<>();
+    for (String field : line.split("\t", -1)) {
+      values.add(
+          DumpTokens.of(
+              field.equals("\\N")
+                  ? DumpToken.NULL
+                  : new DumpToken(Type.STRING, BackslashEscapes.postgresText(field), false)));
+    }
+    return values;
+  }
+
+  private String nextCopyLine() throws IOException, ImportException {
+    if (in.ahead() < 0) {
+      throw DumpLexer.cutOff(lexer.statementStart(), "COPY");
+    }
+    place = in.place();
+    String line = lexer.restOfLine();
+    isInCopy = !line.equals("\\.");
+    return isInCopy ? line : null;
+  }
+
+  /** Whether pg_dump or mysqldump began the file, and their closing comment has not been read. */
+  public boolean lacksClosingComment() {
+    return lexer.awaitsClosingComment();
+  }
+
+  /** The encoding that turns a string of the file back into the bytes that it stands for. */
+  public Charset byteCharset() {
+    return in.byteCharset();
+  }
+
+  /** Where the last statement or row begins. */
+  public SourcePlace place() {
+    return place;
+  }
+
+  /** The number of characters read so far. */
+  public long chars() {
+    return in.chars();
+  }
+
+  @Override
+  public void close() throws IOException {
+    in.close();
+  }
+}

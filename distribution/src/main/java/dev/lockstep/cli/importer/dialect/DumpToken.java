@@ -1,0 +1,54 @@
+package dev.lockstep.cli.importer.dialect;
+
+import dev.lockstep.cli.importer.core.ImportSql;
+import dev.lockstep.sql.text.SqlNames;
+
+/**
+ * A token of PostgreSQL's or MySQL's dialect.
+ *
+ * @param text without quotes, and with escape sequences resolved
+ * @param followsSpace whether white space or a comment precedes the token
+ */
+public record DumpToken(Type type, String text, boolean followsSpace) {
+  public static final DumpToken NULL = new DumpToken(Type.WORD, "NULL", true);
+
+  /** What a reader gets after the last token. */
+  static final DumpToken END = new DumpToken(Type.SYMBOL, "", false);
+
+  public enum Type {
+    /** A keyword, or a name without quotes. */
+    WORD,
+    QUOTED_NAME,
+    STRING,
+    /** A binary string, whose text is hexadecimal. */
+    BYTES,
+    /** A bit string, such as {@code B'010'}. */
+    BITS,
+    NUMBER,
+    SYMBOL
+  }
+
+  public static DumpToken quotedName(String name) {
+    return new DumpToken(Type.QUOTED_NAME, name, true);
+  }
+
+  /** Whether the token is the given keyword or symbol. */
+  public boolean is(String word) {
+    return (type == Type.WORD || type == Type.SYMBOL) && SqlNames.same(text, word);
+  }
+
+  public boolean isName() {
+    return type == Type.WORD || type == Type.QUOTED_NAME;
+  }
+
+  /** The token with standard quotes. */
+  public String sql() {
+    return switch (type) {
+      case WORD, NUMBER, SYMBOL -> text;
+      case QUOTED_NAME -> ImportSql.quoted(text);
+      case STRING -> ImportSql.literal(text);
+      case BYTES -> "X'" + text + "'";
+      case BITS -> "B'" + text + "'";
+    };
+  }
+}

@@ -1,0 +1,177 @@
+package dev.lockstep.cli.importer.dialect;
+
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A cursor over the tokens of a statement, or of a part of a statement. */
+public final class DumpTokens {
+  private final List<DumpToken> tokens;
+  private int position;
+
+  DumpTokens(List<DumpToken> tokens) {
+    this.tokens = tokens;
+  }
+
+  public static DumpTokens of(DumpToken... tokens) {
+    return new DumpTokens(List.of(tokens));
+  }
+
+  /** An independent cursor over the remaining tokens. */
+  public DumpTokens copy() {
+    return new DumpTokens(tokens.subList(position, tokens.size()));
+  }
+
+  /** The tokens from this cursor up to a copy of it that has moved ahead. */
+  public DumpTokens before(DumpTokens ahead) {
+    return new DumpTokens(tokens.subList(position, tokens.size() - ahead.remaining()));
+  }
+
+  /** The remaining tokens, with each occurrence of a keyword replaced. */
+  public DumpTokens replacing(String keyword, DumpToken replacement) {
+    return new DumpTokens(
+        copy().tokens.stream().map(token -> token.is(keyword) ? replacement : token).toList());
+  }
+
+  public boolean isEnd() {
+    return remaining() == 0;
+  }
+
+  private int remaining() {
+    return tokens.size() - position;
+  }
+
+  public DumpToken peek() {
+    return peek(0);
+  }
+
+  public DumpToken peek(int ahead) {
+    return ahead < remaining() ? tokens.get(position + ahead) : DumpToken.END;
+  }
+
+  public DumpToken take() {
+    return isEnd() ? DumpToken.END : tokens.get(position++);
+  }
+
+  /** Takes a token and returns its text in upper case. */
+  public String keyword() {
+    return SqlNames.upper(take().text());
+  }
+
+  /** Whether the next token is one of these keywords or symbols. */
+  public boolean isAt(String... alternatives) {
+    for (String word : alternatives) {
+      if (peek().is(word)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Skips a sequence of keywords and symbols, if the whole sequence comes next. */
+  public boolean skip(String... sequence) {
+    for (int i = 0; i < sequence.length; i++) {
+      if (!peek(i).is(sequence[i])) {
+        return false;
+      }
+    }
+    position += sequence.length;
+    return true;
+  }
+
+  /** Skips the next token if it is one of these keywords or symbols. */
+  public boolean skipAny(String... alternatives) {
+    boolean found = isAt(alternatives);
+    position += found ? 1 : 0;
+    return found;
+  }
+
+  /** Moves past the next occurrence of a sequence, or to the end if there is none. */
+  public boolean skipPast(String... sequence) {
+    for (; !isEnd(); position++) {
+      if (skip(sequence)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  public boolean contains(String... sequence) {
+    return copy().skipPast(sequence);
+  }
+
+  /** Takes a name that may be qualified by a schema. */
+  public DumpName name() {
+    DumpName name = new DumpName("", take().text());
+    while (skip(".")) {
+      name = new DumpName(name.name(), take().text());
+    }
+    return name;
+  }
+
+  /** Takes a whole number, which may have a sign or quotes. */
+  public long integer() throws ImportException {
+    String text = (skip("-") ? "-" : "") + take().text();
+    try {
+      return Long.parseLong(text);
+    } catch (NumberFormatException e) {
+      throw new ImportException("expected a whole number of 64 bits, but found '" + text + "'", e);
+    }
+  }
+
+  /** Takes the content of the parentheses or brackets that come next; empty if none do. */
+  public DumpTokens group() {
+    if (!skipAny("(", "[")) {
+      return of();
+    }
+    DumpTokens content = until(")", "]");
+    take();
+    return content;
+  }
+
+  /** Takes the tokens before the first of these keywords or symbols outside of parentheses. */
+  public DumpTokens until(String... ends) {
+    return until(position, ends);
+  }
+
+  /** Like {@link #until}, but takes the first token even if it is one of the ends. */
+  public DumpTokens oneOrMoreUntil(String... ends) {
+    int start = position;
+    skipAny(ends);
+    return until(start, ends);
+  }
+
+  private DumpTokens until(int start, String... ends) {
+    int depth = 0;
+    while (!isEnd() && (depth > 0 || !isAt(ends))) {
+      DumpToken token = take();
+      if (token.is("(") || token.is("[")) {
+        depth++;
+      } else if (token.is(")") || token.is("]")) {
+        depth--;
+      }
+    }
+    return new DumpTokens(tokens.subList(start, position));
+  }
+
+  /** Takes all remaining tokens, split at the commas outside of parentheses. */
+  public List<DumpTokens> items() {
+    List<DumpTokens> items = new ArrayList<>();
+    while (!isEnd()) {
+      items.add(until(","));
+      take();
+    }
+    return items;
+  }
+
+  /** The remaining tokens as SQL. */
+  @Override
+  public String toString() {
+    StringBuilder sql = new StringBuilder();
+    for (DumpToken token : copy().tokens) {
+      sql.append(token.followsSpace() && !sql.isEmpty() ? " " : "").append(token.sql());
+    }
+    return sql.toString();
+  }
+}

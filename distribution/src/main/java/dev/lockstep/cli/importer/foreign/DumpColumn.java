@@ -1,0 +1,81 @@
+package dev.lockstep.cli.importer.foreign;
+
+import dev.lockstep.cli.importer.core.ColumnKind;
+import dev.lockstep.cli.importer.dialect.DumpToken;
+import dev.lockstep.cli.importer.dialect.DumpTokens;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A column of a dump, or a domain or enum that columns copy. It is mutable, because a dump spreads
+ * a definition over several statements.
+ */
+final class DumpColumn {
+  private static final Pattern NO_BOOLEAN = Pattern.compile("-[1-9]\\d*|[2-9]|[1-9]\\d+");
+
+  final String name;
+  DumpType type = DumpType.TEXT;
+
+  /** A collation of SQLite; empty for the default. */
+  String collation = "";
+
+  boolean isNotNull;
+  boolean isUnsigned;
+
+  /** The labels of an enum as a list of SQL literals; empty for other types. */
+  String labels = "";
+
+  /** The conditions of the column's domain, in which VALUE stands for the column. */
+  final List<DumpTokens> domainChecks = new ArrayList<>();
+
+  /** The default in the dump's dialect, or null. */
+  DumpTokens defaultValue;
+
+  /** The expression of a generated column in the dump's dialect, or null. */
+  DumpTokens generatedAs;
+
+  boolean isStored;
+
+  /** The sequence that numbers the column, or null. */
+  DumpSequence sequence;
+
+  /** Whether the target database computes the column, so that an INSERT must omit it. */
+  boolean isComputed;
+
+  /**
+   * What the keyword DEFAULT stands for in a row, in SQLite's dialect. Null if the default or the
+   * generating expression has no translation.
+   */
+  String translatedDefault = "NULL";
+
+  DumpColumn(String name) {
+    this.name = name;
+  }
+
+  /** Takes over the definition of a domain, an enum, or the column of a parent table. */
+  void inherit(DumpColumn from) {
+    type = from.type;
+    collation = from.collation;
+    isNotNull = from.isNotNull;
+    labels = from.labels;
+    domainChecks.addAll(from.domainChecks);
+    defaultValue = from.defaultValue;
+    generatedAs = from.generatedAs;
+    isStored = from.isStored;
+    sequence = from.sequence;
+  }
+
+  /** Makes the column an enum with the given labels. */
+  void setLabels(String literals) {
+    type = DumpType.ENUM;
+    labels = literals;
+  }
+
+  /** Turns a boolean column into an integer if it has another number, as TINYINT(1) may. */
+  void widenFor(DumpToken literal) {
+    if (type.kind() == ColumnKind.BOOLEAN && NO_BOOLEAN.matcher(literal.text()).matches()) {
+      type = DumpType.of("INTEGER");
+    }
+  }
+}

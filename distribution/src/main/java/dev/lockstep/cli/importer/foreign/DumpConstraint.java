@@ -1,0 +1,58 @@
+package dev.lockstep.cli.importer.foreign;
+
+import dev.lockstep.cli.importer.dialect.DumpTokens;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.List;
+
+/**
+ * A constraint or an index, in the dump's dialect.
+ *
+ * @param name empty if it has none
+ * @param content what its parentheses hold: the columns, or the condition of a CHECK
+ * @param options what follows the parentheses, such as REFERENCES or WHERE
+ */
+record DumpConstraint(Kind kind, String name, DumpTokens content, DumpTokens options) {
+  enum Kind {
+    PRIMARY_KEY,
+    UNIQUE,
+    FOREIGN_KEY,
+    CHECK,
+    INDEX,
+    UNIQUE_INDEX;
+
+    String sql() {
+      return name().replace('_', ' ');
+    }
+  }
+
+  /** A new cursor for each caller. */
+  @Override
+  public DumpTokens content() {
+    return content.copy();
+  }
+
+  /** A new cursor for each caller. */
+  @Override
+  public DumpTokens options() {
+    return options.copy();
+  }
+
+  boolean isIndex() {
+    return kind == Kind.INDEX || kind == Kind.UNIQUE_INDEX;
+  }
+
+  /** The columns of a key, in lower case. */
+  List<String> columnNames() {
+    return content().items().stream().map(item -> SqlNames.lower(item.take().text())).toList();
+  }
+
+  /** The definition without the name, so that equal constraints of two tables have equal texts. */
+  String definition() {
+    return (kind.sql() + " (" + content + ") " + options).strip();
+  }
+
+  /** What the report calls it. */
+  String description() {
+    return isIndex() && !name.isEmpty() ? SqlNames.lower(kind.sql()) + " " + name : definition();
+  }
+}

@@ -1,0 +1,194 @@
+package dev.lockstep.cli.importer.foreign;
+
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.ImportReport;
+import dev.lockstep.cli.importer.dialect.DumpName;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The tables, sequences and types of a dump, and the tables that the target database has. */
+final class DumpSchema {
+  private static final String EXISTING_COLUMNS =
+      "SELECT s.name, c.name, c.type, c.hidden > 1, coalesce(c.dflt_value, 'NULL'),"
+          + " c.pk = 1 AND s.sql LIKE '%AUTOINCREMENT%'"
+          + " FROM sqlite_schema AS s, pragma_table_xinfo(s.name) AS c"
+          + " WHERE s.type = 'table' AND c.hidden <> 1 ORDER BY s.name, c.cid";
+
+  /** Domains and enums. */
+  final Map<DumpName, DumpColumn> types = new HashMap<>();
+
+  /** The names of the collations of PostgreSQL that ignore case. */
+  final Set<String> caseInsensitiveCollations = new HashSet<>();
+
+  private final Map<DumpName, DumpRelation> relations = new LinkedHashMap<>();
+
+  /** The tables of the target database. */
+  private final Map<String, DumpTable> existing = new TreeMap<>(SqlNames.ORDER);
+
+  /** Existing tables with an identity column, by the name that PostgreSQL gives its sequence. */
+  private final Map<String, DumpTable> existingIdentities = new TreeMap<>(SqlNames.ORDER);
+
+  /** The names that are given to tables and indexes of the dump. */
+  private final Set<String> takenNames = new TreeSet<>(SqlNames.ORDER);
+
+  DumpSchema(Connection target) throws SQLException {
+    try (Statement statement = target.createStatement();
+        ResultSet rows = statement.executeQuery(EXISTING_COLUMNS)) {
+      while (rows.next()) {
+        DumpTable table =
+            existing.computeIfAbsent(
+                rows.getString(1), name -> new DumpTable(new DumpName("", name)));
+        table.isExisting = true;
+        DumpColumn column = new DumpColumn(rows.getString(2));
+        // SQLite declares an identity as INTEGER, although it has 64 bits.
+        column.type = DumpType.of(rows.getBoolean(6) ? "BIGINT" : rows.getString(3));
+        column.isComputed = rows.getBoolean(4);
+        column.translatedDefault = rows.getString(5);
+        table.put(column);
+        if (rows.getBoolean(6)) {
+          existingIdentities.put(table.targetName + "_" + column.name + "_seq", table);
+        }
+      }
+    }
+  }
+
+  void add(DumpRelation relation) throws ImportException {
+    DumpRelation former = relations.put(relation.name, relation);
+    if (former != null && !former.isExisting) {
+      throw new ImportException(
+          "the file creates " + relation.name + " twice; dump one database at a time");
+    }
+  }
+
+  List<DumpTable> tables() {
+    return all(DumpTable.class);
+  }
+
+  List<DumpSequence> sequences() {
+    return all(DumpSequence.class).stream().filter(sequence -> !sequence.isDropped).toList();
+  }
+
+  private <T> List<T> all(Class<T> type) {
+    return relations.values().stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
+  /** The relation that the dump has created or used under this name, or null. */
+  DumpRelation find(DumpName name) {
+    DumpRelation exact = relations.get(name);
+    if (exact != null) {
+      return exact;
+    }
+    for (Map.Entry<DumpName, DumpRelation> other : relations.entrySet()) {
+      if (SqlNames.same(other.getKey().name(), name.name())
+          && SqlNames.same(other.getKey().schema(), name.schema())) {
+        return other.getValue();
+      }
+    }
+    return null;
+  }
+
+  /** The table of the dump with this name, or else that of the target database, or null. */
+  DumpTable findTable(DumpName name) {
+    if (find(name) instanceof DumpTable table) {
+      return table;
+    }
+    DumpTable table = withOrWithoutSchema(existing, name);
+    // An existing table must not receive the rows of two schemas.
+    if (table == null || relations.containsValue(table)) {
+      return null;
+    }
+    relations.put(name, table);
+    return table;
+  }
+
+  DumpTable table(DumpName name) throws ImportException {
+    DumpTable table = findTable(name);
+    if (table == null) {
+      String advice =
+          existing.containsKey(name.name())
+              ? "two schemas have such a table; create one of them as SCHEMA_" + name.name()
+              : "if it is a partition, use 'pg_dump --load-via-partition-root'";
+      throw new ImportException("no such table: " + name + " (" + advice + ")");
+    }
+    return table;
+  }
+
+  /** The name of the target's table that a name means, or null if there is no such table. */
+  String existingName(DumpName name) {
+    DumpTable table = withOrWithoutSchema(existing, name);
+    return table == null || isTaken(table.targetName) ? null : table.targetName;
+  }
+
+  void drop(DumpName name) {
+    DumpRelation relation = find(name);
+    if (relation != null) {
+      relation.isDropped = true;
+    }
+  }
+
+  /** The sequence of the dump with this name, or else that of the target database, or null. */
+  DumpSequence findSequence(DumpName name) {
+    if (find(name) instanceof DumpSequence sequence) {
+      return sequence;
+    }
+    DumpSequence sequence = new DumpSequence(name);
+    sequence.isExisting = true;
+    DumpTable table = withOrWithoutSchema(existing, name);
+    if (table != null && table.findColumn("increment_by") != null) {
+      sequence.targetName = table.targetName;
+      return sequence;
+    }
+    sequence.identityOf = withOrWithoutSchema(existingIdentities, name);
+    return sequence.identityOf == null ? null : sequence;
+  }
+
+  private static DumpTable withOrWithoutSchema(Map<String, DumpTable> tables, DumpName name) {
+    return tables.getOrDefault(name.schema() + "_" + name.name(), tables.get(name.name()));
+  }
+
+  /** Names the new relations. Those whose names collide get their schema as a prefix. */
+  void assignTargetNames(ImportReport report) {
+    Map<String, Integer> uses = new TreeMap<>(SqlNames.ORDER);
+    relations.values().forEach(relation -> uses.merge(relation.targetName, 1, Integer::sum));
+    List<DumpRelation> colliding = new ArrayList<>();
+    for (DumpRelation relation : relations.values()) {
+      boolean mayKeepName = uses.get(relation.targetName) == 1 || relation.name.isInDefaultSchema();
+      if (!(mayKeepName && takenNames.add(relation.targetName)) && !relation.isExisting) {
+        colliding.add(relation);
+      }
+    }
+    for (DumpRelation relation : colliding) {
+      relation.targetName = freeName(relation.name.toString().replace('.', '_'));
+      if (!(relation instanceof DumpSequence sequence && sequence.identityOf != null)) {
+        report.changed(
+            "renamed, because names have no schema and ignore case",
+            relation.name + " to " + relation.targetName);
+      }
+    }
+  }
+
+  boolean isTaken(String targetName) {
+    return takenNames.contains(targetName);
+  }
+
+  /** Reserves a name for a table or an index. A name that is taken gets a number. */
+  String freeName(String wanted) {
+    String name = wanted;
+    for (int number = 2; !takenNames.add(name); number++) {
+      name = wanted + "_" + number;
+    }
+    return name;
+  }
+}

@@ -1,0 +1,81 @@
+package dev.lockstep.cli.importer.foreign;
+
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.dialect.DumpName;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A table of a dump, collected from all statements that define it. */
+final class DumpTable extends DumpRelation {
+  final List<DumpConstraint> constraints = new ArrayList<>();
+
+  /** The tables that INHERITS names. */
+  final List<DumpTable> inheritsFrom = new ArrayList<>();
+
+  /** The table of which this one is a partition, or null. */
+  DumpTable partitionOf;
+
+  /** Whether the table has PARTITION BY, so that all its rows are in partitions. */
+  boolean isPartitioned;
+
+  /** MySQL's collation for the text columns that name none; empty for the server's default. */
+  String defaultCollation = "";
+
+  /** In their order, by their names in lower case. */
+  private final Map<String, DumpColumn> columns = new LinkedHashMap<>();
+
+  DumpTable(DumpName name) {
+    super(name);
+  }
+
+  /** Adds a column, or replaces the column of that name in its position. */
+  void put(DumpColumn column) {
+    columns.put(SqlNames.lower(column.name), column);
+  }
+
+  List<DumpColumn> columns() {
+    return List.copyOf(columns.values());
+  }
+
+  /** The column of that name, or null. */
+  DumpColumn findColumn(String columnName) {
+    return columns.get(SqlNames.lower(columnName));
+  }
+
+  DumpColumn column(String columnName) throws ImportException {
+    DumpColumn column = findColumn(columnName);
+    if (column == null) {
+      throw new ImportException("table " + name + " has no column " + columnName);
+    }
+    return column;
+  }
+
+  /** The columns of the primary key, in lower case. */
+  List<String> primaryKey() {
+    return constraints.stream()
+        .filter(constraint -> constraint.kind() == DumpConstraint.Kind.PRIMARY_KEY)
+        .flatMap(key -> key.columnNames().stream())
+        .toList();
+  }
+
+  boolean isWholePrimaryKey(DumpColumn column) {
+    return primaryKey().equals(List.of(SqlNames.lower(column.name)));
+  }
+
+  /** The table that receives this table's rows: itself, unless it is a partition. */
+  DumpTable root() {
+    DumpTable root = this;
+    while (root.partitionOf != null) {
+      root = root.partitionOf;
+    }
+    return root;
+  }
+
+  /** What the report calls a column. */
+  String nameOf(DumpColumn column) {
+    return targetName + "." + column.name;
+  }
+}

@@ -1,0 +1,71 @@
+package dev.lockstep.cli.importer.foreign;
+
+import dev.lockstep.cli.importer.core.ColumnKind;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.value.ColumnType;
+
+/**
+ * The type that a column of a dump gets.
+ *
+ * @param declaration the type in the new table
+ * @param standardType what the declaration means in the standard mode
+ * @param caveat how the new type behaves differently, for the report; empty if it does not
+ */
+record DumpType(
+    String declaration,
+    ColumnKind kind,
+    ColumnType standardType,
+    Notation notation,
+    String caveat) {
+  static final DumpType TEXT = of("TEXT");
+  static final DumpType ENUM =
+      TEXT.withCaveat("enum became TEXT with a CHECK, and is sorted alphabetically");
+
+  /** How the dump writes the values, where the kind alone does not say. */
+  enum Notation {
+    PLAIN,
+    /** MySQL's BIT: a string whose bytes are a number. */
+    BITS,
+
+    /** The number of a large object of PostgreSQL. */
+    LARGE_OBJECT,
+    /** An instant, which is in the dump's time zone unless it has an offset. */
+    INSTANT
+  }
+
+  static DumpType of(String declaration) {
+    boolean isBinary = SqlNames.upper(declaration).matches("(?:(?:VAR)?BINARY|BYTEA)\\b.*");
+    return new DumpType(
+        declaration,
+        isBinary ? ColumnKind.BLOB : ColumnKind.of(declaration),
+        ColumnType.of(declaration),
+        Notation.PLAIN,
+        "");
+  }
+
+  /** The type for values that Lockstep can only keep in their written form. */
+  static DumpType textInPlaceOf(String original) {
+    return TEXT.withCaveat(original + " became TEXT, and is compared and sorted as text");
+  }
+
+  DumpType written(Notation other) {
+    return new DumpType(declaration, kind, standardType, other, caveat);
+  }
+
+  DumpType withCaveat(String other) {
+    return new DumpType(declaration, kind, standardType, notation, other);
+  }
+
+  /** Rounds an expression to the scale of this type, which SQLite would ignore. */
+  String rounded(String expression) {
+    if (kind == ColumnKind.WHOLE && expression.contains("1.0 /")) {
+      return "round(" + expression + ")";
+    }
+    if (kind != ColumnKind.NUMBER || standardType.scale() == ColumnType.UNLIMITED) {
+      return expression;
+    }
+    // SQLite's round(0.075, 2) is 0.07. The inner round removes the error of floating point first.
+    String unit = "1" + "0".repeat(standardType.scale()) + ".0";
+    return "(round(round((" + expression + ") * " + unit + ", 6)) / " + unit + ")";
+  }
+}

@@ -1,0 +1,130 @@
+package dev.lockstep.cli.importer.foreign;
+
+import dev.lockstep.cli.importer.dialect.DumpName;
+import dev.lockstep.cli.importer.dialect.DumpTokens;
+import dev.lockstep.cli.importer.foreign.DumpType.Notation;
+import dev.lockstep.sql.text.SqlNames;
+import java.util.function.Function;
+
+/** Maps the built-in types of PostgreSQL and MySQL to those of Lockstep. */
+final class DumpTypes {
+  private DumpTypes() {}
+
+  /**
+   * Reads a type of PostgreSQL into a column.
+   *
+   * @param userTypes finds a domain or an enum; returns null for other names
+   */
+  static void readPostgres(
+      DumpTokens in, DumpColumn column, Function<DumpName, DumpColumn> userTypes) {
+    DumpName name = in.name();
+    String type = SqlNames.lower(name.name()) + (in.skip("VARYING") ? " varying" : "");
+    in.skip("PRECISION");
+    while (type.equals("interval")
+        && in.isAt("YEAR", "MONTH", "DAY", "HOUR", "MINUTE", "SECOND", "TO")) {
+      in.take();
+    }
+    String size = size(in);
+    in.skip("WITHOUT", "TIME", "ZONE");
+    type += in.skip("WITH", "TIME", "ZONE") ? "tz" : "";
+    boolean isArray = in.skip("ARRAY") || in.isAt("[");
+    while (in.isAt("[")) {
+      in.group();
+    }
+    DumpColumn userType = userTypes.apply(name);
+    if (isArray) {
+      column.type = DumpType.textInPlaceOf(type + "[]");
+    } else if (userType != null) {
+      column.inherit(userType);
+    } else {
+      column.type = postgres(type, size);
+      column.collation =
+          switch (type) {
+            case "citext" -> "NOCASE";
+            // PostgreSQL pads these values with spaces, and ignores the spaces in comparisons.
+            case "character", "char", "bpchar" -> "RTRIM";
+            default -> "";
+          };
+    }
+  }
+
+  private static DumpType postgres(String type, String size) {
+    return switch (type) {
+      case "smallint", "int2", "smallserial", "serial2" -> DumpType.of("SMALLINT");
+      case "integer", "int", "int4", "serial", "serial4" -> DumpType.of("INTEGER");
+      case "bigint", "int8", "bigserial", "serial8" -> DumpType.of("BIGINT");
+      case "numeric", "decimal" -> DumpType.of("NUMERIC" + size);
+      case "money" -> DumpType.of("NUMERIC(19,2)");
+      case "real", "float4" -> DumpType.of("REAL");
+      case "double", "float8", "float" -> DumpType.of("DOUBLE");
+      case "boolean", "bool" -> DumpType.of("BOOLEAN");
+      case "date", "time", "timestamp", "uuid" -> DumpType.of(SqlNames.upper(type) + size);
+      case "timestamptz" -> DumpType.of("TIMESTAMP" + size).written(Notation.INSTANT);
+      case "character varying", "char varying", "varchar" -> DumpType.of("VARCHAR" + size);
+      case "character", "char" -> DumpType.of("CHAR" + size);
+      case "text", "citext", "name", "bpchar" -> DumpType.TEXT;
+      case "bytea" -> DumpType.of("BLOB");
+      case "oid", "lo" -> DumpType.of("BLOB").written(Notation.LARGE_OBJECT);
+      default -> DumpType.textInPlaceOf(type);
+    };
+  }
+
+  /** Reads a type of MySQL into a column. */
+  static void readMySql(DumpTokens in, DumpColumn column) {
+    in.skip("NATIONAL");
+    String type = in.keyword();
+    type = in.skip("VARYING") ? "VARCHAR" : type;
+    in.skip("PRECISION");
+    if (type.equals("ENUM")) {
+      // MySQL stores the empty string in place of an invalid label.
+      column.setLabels("'', " + in.group());
+      return;
+    }
+    String size = size(in);
+    in.skip("SIGNED");
+    column.isUnsigned = in.skip("UNSIGNED");
+    column.type = mySql(type, size, column.isUnsigned);
+  }
+
+  private static DumpType mySql(String type, String size, boolean isUnsigned) {
+    return switch (type) {
+      case "BOOL", "BOOLEAN" -> DumpType.of("BOOLEAN");
+      case "BIT" ->
+          DumpType.of(size.isEmpty() || size.equals("(1)") ? "BOOLEAN" : "BIGINT")
+              .written(Notation.BITS);
+      case "TINYINT" -> DumpType.of(size.equals("(1)") ? "BOOLEAN" : "INTEGER");
+      case "SMALLINT", "YEAR" -> DumpType.of(isUnsigned ? "INTEGER" : "SMALLINT");
+      case "MEDIUMINT" -> DumpType.of("INT");
+      case "INT", "INTEGER" -> DumpType.of(isUnsigned ? "BIGINT" : "INT");
+      case "BIGINT", "SERIAL" -> DumpType.of("BIGINT");
+      case "DEC", "FIXED" -> DumpType.of("DECIMAL" + size);
+      case "DECIMAL",
+          "NUMERIC",
+          "FLOAT",
+          "DOUBLE",
+          "REAL",
+          "DATE",
+          "TIME",
+          "DATETIME",
+          "UUID",
+          "CHAR",
+          "CHARACTER",
+          "VARCHAR",
+          "NCHAR",
+          "NVARCHAR" ->
+          DumpType.of(type + size);
+      case "TIMESTAMP" -> DumpType.of(type + size).written(Notation.INSTANT);
+      case "TINYTEXT", "TEXT", "MEDIUMTEXT", "LONGTEXT" -> DumpType.TEXT;
+      case "BINARY", "VARBINARY", "TINYBLOB", "BLOB", "MEDIUMBLOB", "LONGBLOB" ->
+          DumpType.of("BLOB");
+      default ->
+          type.matches("GEOM.*|(?:MULTI)?(?:POINT|LINESTRING|POLYGON)|VECTOR")
+              ? DumpType.of("BLOB").withCaveat(SqlNames.lower(type) + " became BLOB")
+              : DumpType.textInPlaceOf(SqlNames.lower(type));
+    };
+  }
+
+  private static String size(DumpTokens in) {
+    return in.isAt("(") ? "(" + in.group().toString().replace(" ", "") + ")" : "";
+  }
+}

@@ -1,0 +1,122 @@
+package dev.lockstep.cli.importer.foreign;
+
+import dev.lockstep.cli.importer.core.ColumnKind;
+import dev.lockstep.cli.importer.core.Import;
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.ImportReport;
+import dev.lockstep.cli.importer.core.StatementSource;
+import dev.lockstep.cli.importer.core.TargetSettings;
+import dev.lockstep.cli.importer.dialect.DumpDialect;
+import dev.lockstep.cli.importer.dialect.DumpName;
+import dev.lockstep.cli.importer.dialect.DumpSplitter;
+import dev.lockstep.cli.importer.dialect.DumpTokens;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A dump of PostgreSQL or MySQL, seen as statements in SQLite's dialect. The file is read three
+ * times, by one thread:
+ *
+ * <ol>
+ *   <li>{@link #readSchema} collects the definitions. A dump adds keys after the rows, but SQLite
+ *       needs them in CREATE TABLE.
+ *   <li>The first reader from {@link #open} is a dry run, which completes the report.
+ *   <li>The second reader yields the statements to execute.
+ * </ol>
+ */
+public final class ForeignDump implements AutoCloseable {
+  private final Path file;
+  private final Charset charset;
+  private final Connection target;
+  private final DumpContext context;
+  private final Map<DumpTable, TableWriter> tables = new LinkedHashMap<>();
+
+  /**
+   * @param target the database to import into, which this class does not change
+   * @param report receives everything that is not carried over with its meaning
+   */
+  public ForeignDump(
+      Path file, Charset charset, DumpDialect dialect, Connection target, ImportReport report)
+      throws SQLException {
+    this.file = file;
+    this.charset = charset;
+    this.target = target;
+    this.context =
+        new DumpContext(
+            dialect, TargetSettings.of(target), new DumpSchema(target), new LargeObjects(), report);
+  }
+
+  /**
+   * Reads and translates all definitions.
+   *
+   * @param largeObjectColumns columns, as TABLE.COLUMN, that hold numbers of large objects although
+   *     their type is not oid
+   */
+  public void readSchema(List<String> largeObjectColumns, Import.Progress progress)
+      throws IOException, SQLException, ImportException {
+    collect(progress);
+    DumpSchema schema = context.schema();
+    Partitions.merge(schema.tables(), context.report());
+    Identities.assign(context);
+    schema.assignTargetNames(context.report());
+    for (String column : largeObjectColumns) {
+      markLargeObjects(column);
+    }
+    try (DefinitionProbe probe = new DefinitionProbe(target)) {
+      for (DumpTable table : schema.tables()) {
+        if (table.partitionOf == null) {
+          tables.put(table, new TableWriter(context, table, probe));
+        }
+      }
+    }
+  }
+
+  private void collect(Import.Progress progress) throws IOException, ImportException {
+    SchemaCollector collector = new SchemaCollector(context);
+    long size = Files.size(file);
+    try (DumpSplitter in = new DumpSplitter(file, charset, context.dialect())) {
+      for (DumpTokens next = in.nextStatement(); next != null; next = in.nextStatement()) {
+        context.report().setLine(in.place().line());
+        try {
+          collector.read(next);
+        } catch (ImportException e) {
+          throw e.at(in.place());
+        }
+        progress.at("checking " + file.getFileName(), in.chars(), size);
+      }
+      context.report().setLine(0);
+      if (in.lacksClosingComment()) {
+        context.report().lost("the end of the dump: its closing comment is missing");
+      }
+    }
+  }
+
+  private void markLargeObjects(String name) throws ImportException {
+    int dot = name.lastIndexOf('.');
+    DumpName tableName = DumpName.parse(name.substring(0, Math.max(0, dot)));
+    DumpTable table = context.schema().findTable(tableName.withDefaultSchema("public"));
+    DumpColumn column = table == null ? null : table.root().findColumn(name.substring(dot + 1));
+    if (column == null) {
+      throw new ImportException("--large-objects: there is no column " + name);
+    }
+    String type = column.type.kind() == ColumnKind.TEXT ? "TEXT" : "BLOB";
+    column.type = DumpType.of(type).written(DumpType.Notation.LARGE_OBJECT);
+  }
+
+  /** Begins a pass over the translated statements. */
+  public StatementSource open() throws IOException, ImportException {
+    return new DumpTranslator(new DumpSplitter(file, charset, context.dialect()), context, tables);
+  }
+
+  @Override
+  public void close() throws IOException {
+    context.largeObjects().close();
+  }
+}

@@ -1,0 +1,62 @@
+package dev.lockstep.cli.importer.foreign;
+
+import dev.lockstep.cli.importer.core.ColumnKind;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which sequences become identity columns. SQLite numbers only the primary key of one
+ * table, in steps of one. Any other sequence stays a sequence, which the columns' defaults call.
+ */
+final class Identities {
+  private Identities() {}
+
+  static void assign(DumpContext context) {
+    List<DumpTable> tables =
+        context.schema().tables().stream().filter(table -> table.partitionOf == null).toList();
+    Map<DumpSequence, Long> users =
+        tables.stream()
+            .flatMap(table -> table.columns().stream())
+            .filter(column -> column.sequence != null)
+            .collect(Collectors.groupingBy(column -> column.sequence, Collectors.counting()));
+    for (DumpTable table : tables) {
+      for (DumpColumn column : table.columns()) {
+        if (column.sequence != null) {
+          assign(context, table, column, users.get(column.sequence) > 1);
+        }
+      }
+    }
+  }
+
+  private static void assign(
+      DumpContext context, DumpTable table, DumpColumn column, boolean isShared) {
+    DumpSequence sequence = column.sequence;
+    boolean isKey = table.isWholePrimaryKey(column) && column.type.kind() == ColumnKind.WHOLE;
+    if (isKey
+        && !isShared
+        && !sequence.isExisting
+        && sequence.increment == 1
+        && sequence.next > 0) {
+      sequence.identityOf = table;
+      if (sequence.isDeclared) {
+        context
+            .report()
+            .changed(
+                "sequences became identity columns, so nextval() no longer knows them",
+                sequence.name.toString());
+      }
+    } else if (sequence.identityOf != null || context.isMySql() && !sequence.isDeclared) {
+      // The sequence is another table's identity already. Or it is an AUTO_INCREMENT, which unlike
+      // a default also replaces NULL and follows explicit values.
+      context.report().leftOut("the numbering of " + table.nameOf(column));
+      sequence.isDropped = !sequence.isExisting;
+      column.sequence = null;
+      return;
+    }
+    if (isKey) {
+      // An identity has 64 bits, and SQLite would ignore the default of an INTEGER PRIMARY KEY.
+      column.type = DumpType.of("BIGINT");
+    }
+  }
+}

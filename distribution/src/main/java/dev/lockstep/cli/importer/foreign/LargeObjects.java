@@ -1,0 +1,107 @@
+package dev.lockstep.cli.importer.foreign;
+
+import dev.lockstep.cli.importer.core.Counts;
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.ImportReport;
+import dev.lockstep.protocol.Limits;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The large objects of a PostgreSQL dump. They follow the rows that refer to them, and need not fit
+ * into memory together, so the first pass copies them into a temporary file. For one thread.
+ */
+final class LargeObjects implements AutoCloseable {
+  /** An object becomes one value, which has to fit into one request. */
+  private static final int OBJECT_BYTES_MAX = Limits.ROW_BYTES_MAX;
+
+  private record Extent(long start, int length) {}
+
+  private final Map<Long, Extent> extents = new HashMap<>();
+  private final Set<Long> unused = new TreeSet<>();
+
+  /** Null until the first object is opened. */
+  private FileChannel file;
+
+  private long openId;
+
+  /** Begins an object, to which {@link #append} then writes. */
+  void open(long id) throws IOException {
+    if (file == null) {
+      file =
+          FileChannel.open(
+              Files.createTempFile("lockstep-import", ".objects"),
+              StandardOpenOption.READ,
+              StandardOpenOption.WRITE,
+              StandardOpenOption.DELETE_ON_CLOSE);
+    }
+    openId = id;
+    extents.put(id, new Extent(file.position(), 0));
+    unused.add(id);
+  }
+
+  void append(byte[] bytes) throws IOException, ImportException {
+    Extent extent = extents.get(openId);
+    if (extent == null) {
+      throw new ImportException("lowrite comes before any lo_open");
+    }
+    if (bytes.length > OBJECT_BYTES_MAX - extent.length) {
+      throw new ImportException(
+          "large object " + openId + " has more than " + (OBJECT_BYTES_MAX >> 20) + " MiB");
+    }
+    ByteBuffer buffer = ByteBuffer.wrap(bytes);
+    while (buffer.hasRemaining()) {
+      file.write(buffer);
+    }
+    extents.put(openId, new Extent(extent.start, extent.length + bytes.length));
+  }
+
+  /** Whether a value is the number of an object in the dump. */
+  boolean contains(String value) {
+    return !extents.isEmpty()
+        && value.matches("\\d{1,10}")
+        && extents.containsKey(Long.valueOf(value));
+  }
+
+  /** The content of an object that the dump {@link #contains}, which counts as used from now on. */
+  byte[] use(String number) throws ImportException {
+    Extent extent = extents.get(Long.valueOf(number));
+    unused.remove(Long.valueOf(number));
+    ByteBuffer content = ByteBuffer.allocate(extent.length);
+    try {
+      while (content.hasRemaining()) {
+        if (file.read(content, extent.start + content.position()) < 0) {
+          throw new EOFException();
+        }
+      }
+    } catch (IOException e) {
+      throw new ImportException("cannot read the copy of large object " + number + ": " + e, e);
+    }
+    return content.array();
+  }
+
+  void reportUnused(ImportReport report) {
+    if (!unused.isEmpty()) {
+      report.lost(
+          Counts.of(unused.size(), "large object")
+              + " to which no oid column refers; if another column has their numbers, name it"
+              + " with --large-objects TABLE.COLUMN",
+          unused.iterator().next().toString());
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (file != null) {
+      file.close();
+    }
+  }
+}

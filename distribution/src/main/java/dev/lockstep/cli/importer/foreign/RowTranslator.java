@@ -1,0 +1,112 @@
+package dev.lockstep.cli.importer.foreign;
+
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.ImportSql;
+import dev.lockstep.cli.importer.dialect.DumpToken;
+import dev.lockstep.cli.importer.dialect.DumpTokens;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** Translates the rows of one INSERT or COPY. The rows of a partition go to its root table. */
+final class RowTranslator {
+  private final DumpContext context;
+  private final ValueTranslator literals;
+  private final DumpTable table;
+
+  /** The column of each value in a row. */
+  private final List<DumpColumn> columns = new ArrayList<>();
+
+  private final String into;
+
+  /**
+   * @param source the table that the statement names
+   * @param columnList the columns that the statement names; empty for all
+   */
+  RowTranslator(
+      DumpContext context, ValueTranslator literals, DumpTable source, DumpTokens columnList)
+      throws ImportException {
+    this.context = context;
+    this.literals = literals;
+    this.table = source.root();
+    // A partition may have its columns in another order than its parent.
+    List<String> names =
+        columnList.isEnd()
+            ? source.columns().stream().map(column -> column.name).toList()
+            : columnList.items().stream().map(item -> item.take().text()).toList();
+    for (String name : names) {
+      columns.add(table.column(name));
+    }
+    this.into =
+        columns.stream()
+            .filter(column -> !column.isComputed)
+            .map(column -> ImportSql.quoted(column.name))
+            .collect(Collectors.joining(", ", " INTO " + table.quotedName() + " (", ") VALUES "));
+  }
+
+  /** The part of an INSERT from INTO to VALUES. */
+  String into() {
+    return into;
+  }
+
+  /** One row, in parentheses. */
+  String row(List<DumpTokens> values) throws ImportException {
+    if (values.size() != columns.size()) {
+      throw new ImportException(
+          values.size() + " values for the " + columns.size() + " columns of " + table.name);
+    }
+    for (DumpColumn column : table.columns()) {
+      if (column.translatedDefault == null && !columns.contains(column)) {
+        loseDefault(column);
+      }
+    }
+    List<String> row = new ArrayList<>(values.size());
+    for (int i = 0; i < values.size(); i++) {
+      if (!columns.get(i).isComputed) {
+        row.add(value(values.get(i), columns.get(i)));
+      }
+    }
+    return "(" + String.join(",", row) + ")";
+  }
+
+  private String value(DumpTokens value, DumpColumn column) throws ImportException {
+    DumpToken literal = ValueTranslator.literalOf(value);
+    if (literal != null) {
+      if (!table.isExisting) {
+        // The dry run comes here before the table is created.
+        column.widenFor(literal);
+      }
+      return literals.translate(literal, column.type, table.nameOf(column));
+    }
+    if (value.isAt("DEFAULT")) {
+      if (column.translatedDefault == null) {
+        loseDefault(column);
+      }
+      return Objects.requireNonNullElse(column.translatedDefault, "NULL");
+    }
+    if (value.contains("SELECT")) {
+      context.report().changed(DumpTranslator.UNTRANSLATED, table.targetName);
+      return value.toString();
+    }
+    String expression = ExpressionTranslator.translate(value, table, context);
+    if (expression == null) {
+      context
+          .report()
+          .lost(
+              "expressions for " + table.nameOf(column) + " have no translation, and become NULL",
+              value.toString());
+      return "NULL";
+    }
+    return expression;
+  }
+
+  private void loseDefault(DumpColumn column) {
+    context
+        .report()
+        .lost(
+            "values of "
+                + table.nameOf(column)
+                + " become NULL: the dump omits them, and their expression has no translation");
+  }
+}

@@ -1,0 +1,158 @@
+package dev.lockstep.cli.importer.foreign;
+
+import dev.lockstep.cli.importer.core.ImportSql;
+import dev.lockstep.cli.importer.dialect.DumpToken;
+import dev.lockstep.cli.importer.dialect.DumpTokens;
+import dev.lockstep.sql.text.SqlNames;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Writes the definition of a table in SQLite's dialect, and reports what it cannot carry over. */
+final class TableWriter {
+  private final DumpContext context;
+  private final DumpTable table;
+
+  /** What follows the type of each column. */
+  private final Map<DumpColumn, List<String>> clauses = new LinkedHashMap<>();
+
+  private final List<String> constraints = new ArrayList<>();
+  private final List<String> indexes = new ArrayList<>();
+
+  TableWriter(DumpContext context, DumpTable table, DefinitionProbe probe) throws SQLException {
+    this.context = context;
+    this.table = table;
+    ConstraintWriter writer = new ConstraintWriter(context, table, probe);
+    List<DumpConstraint> all = new ArrayList<>(table.constraints);
+    for (DumpColumn column : table.isExisting ? List.<DumpColumn>of() : table.columns()) {
+      clauses.put(column, clauses(column, probe));
+      for (DumpTokens check : column.domainChecks) {
+        DumpTokens condition = check.replacing("VALUE", DumpToken.quotedName(column.name));
+        all.add(new DumpConstraint(DumpConstraint.Kind.CHECK, "", condition, DumpTokens.of()));
+      }
+    }
+    if (table.columns().stream().anyMatch(this::isIdentity)) {
+      all.removeIf(constraint -> constraint.kind() == DumpConstraint.Kind.PRIMARY_KEY);
+    }
+    for (DumpConstraint constraint : all) {
+      String sql = writer.write(constraint);
+      if (sql == null) {
+        context.report().leftOut(constraint.description() + " of " + table.targetName);
+      } else {
+        (constraint.isIndex() ? indexes : constraints).add(sql);
+      }
+    }
+  }
+
+  String createTable() {
+    List<String> elements = new ArrayList<>();
+    clauses.forEach(
+        (column, rest) -> {
+          String type = isIdentity(column) ? "INTEGER" : column.type.declaration();
+          elements.add(
+              (ImportSql.quoted(column.name) + " " + type + " " + String.join(" ", rest)).strip());
+        });
+    elements.addAll(constraints);
+    return "CREATE TABLE " + table.quotedName() + " (\n  " + String.join(",\n  ", elements) + ")";
+  }
+
+  List<String> createIndexes() {
+    return table.isDropped ? List.of() : indexes;
+  }
+
+  private boolean isIdentity(DumpColumn column) {
+    return column.sequence != null && table.equals(column.sequence.identityOf);
+  }
+
+  private List<String> clauses(DumpColumn column, DefinitionProbe probe) throws SQLException {
+    if (isIdentity(column)) {
+      return List.of("PRIMARY KEY AUTOINCREMENT");
+    }
+    reportCaveats(column);
+    String value = valueClause(column, probe);
+    boolean lacksValues = column.generatedAs != null && !column.isComputed;
+    boolean isRequired =
+        column.isNotNull || table.primaryKey().contains(SqlNames.lower(column.name));
+    String name = ImportSql.quoted(column.name);
+    return Stream.of(
+            column.collation.isEmpty() ? "" : "COLLATE " + column.collation,
+            isRequired && !lacksValues ? "NOT NULL" : "",
+            value,
+            column.isUnsigned ? "CHECK (" + name + " >= 0)" : "",
+            column.labels.isEmpty() ? "" : "CHECK (" + name + " IN (" + column.labels + "))")
+        .filter(clause -> !clause.isEmpty())
+        .toList();
+  }
+
+  private void reportCaveats(DumpColumn column) {
+    if (!column.type.caveat().isEmpty()) {
+      context.report().changed(column.type.caveat(), table.nameOf(column));
+    }
+    if (column.collation.equals("NOCASE")) {
+      // In MySQL nearly all text columns are case-insensitive, so the tables stand for them.
+      context
+          .report()
+          .changed(
+              "case-insensitive text became COLLATE NOCASE, which ignores only the case of A to Z",
+              context.isMySql() ? table.targetName : table.nameOf(column));
+    }
+  }
+
+  /** The DEFAULT or AS clause of a column; empty if it has none, or if it has no translation. */
+  private String valueClause(DumpColumn column, DefinitionProbe probe) throws SQLException {
+    if (column.generatedAs != null) {
+      return generated(column, probe);
+    }
+    if (column.sequence != null) {
+      String name = column.sequence.targetName;
+      String argument = name.matches("\\w+") ? name : column.sequence.quotedName();
+      column.translatedDefault = "(nextval(" + ImportSql.literal(argument) + "))";
+    } else if (column.defaultValue != null) {
+      column.translatedDefault = defaultValue(column, probe);
+    }
+    if (column.translatedDefault == null) {
+      context.report().leftOut("DEFAULT " + column.defaultValue + " of " + table.nameOf(column));
+      return "";
+    }
+    return column.translatedDefault.equals("NULL") ? "" : "DEFAULT " + column.translatedDefault;
+  }
+
+  private String generated(DumpColumn column, DefinitionProbe probe) throws SQLException {
+    String expression = ExpressionTranslator.translate(column.generatedAs, table, context);
+    if (expression != null) {
+      String clause =
+          "AS (" + column.type.rounded(expression) + ")" + (column.isStored ? " STORED" : "");
+      column.isComputed = probe.acceptsGenerated(table, column.type, clause);
+      if (column.isComputed) {
+        return clause;
+      }
+    }
+    column.translatedDefault = null;
+    context
+        .report()
+        .leftOut("GENERATED AS (" + column.generatedAs + ") of " + table.nameOf(column));
+    return "";
+  }
+
+  private String defaultValue(DumpColumn column, DefinitionProbe probe) throws SQLException {
+    DumpToken literal = ValueTranslator.literalOf(column.defaultValue);
+    if (literal != null) {
+      column.widenFor(literal);
+      return literal.type() == DumpToken.Type.WORD && !literal.is("NULL")
+          ? literal.text()
+          : ValueTranslator.constant(literal, column.type, context);
+    }
+    String expression = ExpressionTranslator.translate(column.defaultValue, table, context);
+    if (expression == null) {
+      return null;
+    }
+    if (expression.matches("\\(?CURRENT_TIMESTAMP\\)?")) {
+      return "CURRENT_" + (column.type.kind().isTemporal() ? column.type.kind() : "TIMESTAMP");
+    }
+    String sql = "(" + expression + ")";
+    return probe.acceptsDefault(column.type, sql) ? sql : null;
+  }
+}

@@ -1,0 +1,235 @@
+package dev.lockstep.cli.importer.foreign;
+
+import dev.lockstep.cli.importer.core.ColumnKind;
+import dev.lockstep.cli.importer.core.DateTimes;
+import dev.lockstep.cli.importer.core.ImportException;
+import dev.lockstep.cli.importer.core.ImportReport;
+import dev.lockstep.cli.importer.core.ImportSql;
+import dev.lockstep.cli.importer.core.StandardValues;
+import dev.lockstep.cli.importer.dialect.BackslashEscapes;
+import dev.lockstep.cli.importer.dialect.DumpToken;
+import dev.lockstep.cli.importer.dialect.DumpToken.Type;
+import dev.lockstep.cli.importer.dialect.DumpTokens;
+import dev.lockstep.cli.importer.foreign.DumpType.Notation;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.value.Coercion;
+import dev.lockstep.sql.value.ColumnType;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.temporal.Temporal;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Translates the literals of a dump. Only the column's type says what a literal is: both databases
+ * write bytes, bits and dates as strings, and COPY writes numbers so, too.
+ */
+final class ValueTranslator {
+  private static final Pattern NUMBER =
+      Pattern.compile("[-+]?+(?:\\d++(?:\\.\\d*+)?+|\\.\\d++)(?:[eE][-+]?+\\d{1,3}+)?+");
+
+  /** An amount with two decimals in any locale. The groups are the units and the cents. */
+  private static final Pattern MONEY = Pattern.compile("\\D*+(\\d.{0,30})[.,](\\d\\d)\\D*+");
+
+  private static final Set<String> TRUE = Set.of("t", "true", "y", "yes", "on");
+  private static final Set<String> FALSE = Set.of("f", "false", "n", "no", "off");
+
+  /** The work of parsing a number grows with the square of its length. */
+  private static final int NUMBER_CHARS_MAX = 1_000;
+
+  private final DumpContext context;
+  private final DumpSession session;
+  private final Charset byteCharset;
+  private final ImportReport report;
+
+  /**
+   * @param byteCharset turns a string of the file back into the bytes that it stands for
+   */
+  ValueTranslator(
+      DumpContext context, DumpSession session, Charset byteCharset, ImportReport report) {
+    this.context = context;
+    this.session = session;
+    this.byteCharset = byteCharset;
+    this.report = report;
+  }
+
+  /** A literal of a definition as SQL, or null if its value cannot be kept. */
+  static String constant(DumpToken literal, DumpType type, DumpContext context) {
+    if (type.kind().isTemporal() && literal.text().matches("(?i)now|today")) {
+      return null;
+    }
+    ImportReport losses = new ImportReport();
+    DumpSession session = new DumpSession(context.dialect());
+    try {
+      String sql =
+          new ValueTranslator(context, session, StandardCharsets.UTF_8, losses)
+              .translate(literal, type, "");
+      return losses.hasLosses() ? null : sql;
+    } catch (ImportException e) {
+      return null;
+    }
+  }
+
+  /** The literal of which a value consists, without a cast. Null if the value is an expression. */
+  static DumpToken literalOf(DumpTokens value) {
+    DumpTokens in = value.copy();
+    DumpToken token = in.take();
+    if (token.is("-") && in.peek().type() == Type.NUMBER) {
+      token = new DumpToken(Type.NUMBER, "-" + in.take().text(), false);
+    } else if (value.isAt("DATE", "TIME", "TIMESTAMP") && in.peek().type() == Type.STRING) {
+      token = in.take();
+    }
+    if (token.type() != Type.NUMBER && in.skip("::")) {
+      DumpTypes.readPostgres(in, new DumpColumn(""), name -> null);
+    }
+    boolean isLiteral =
+        token.type() == Type.WORD
+            ? value.isAt("NULL", "TRUE", "FALSE")
+            : token.type() != Type.SYMBOL;
+    return isLiteral && in.isEnd() ? token : null;
+  }
+
+  /**
+   * A literal as SQL. If the value changes, the loss is reported.
+   *
+   * @param column what the report calls the column
+   */
+  String translate(DumpToken literal, DumpType type, String column) throws ImportException {
+    if (literal.is("NULL")) {
+      return "NULL";
+    }
+    Object value = value(literal, type, column);
+    if (context.target().isStandardMode()) {
+      value = StandardValues.convert(value, type.standardType(), column, report);
+    } else if (value instanceof BigDecimal number && !type.kind().keeps(number.toString())) {
+      report.lost(
+          "values of " + column + " are rounded to 15 digits; a TEXT column would keep them",
+          literal.text());
+    }
+    return value instanceof String text ? ImportSql.literal(text) : Coercion.literal(value);
+  }
+
+  private Object value(DumpToken literal, DumpType type, String column) throws ImportException {
+    ColumnKind kind = type.kind();
+    String text = literal.text();
+    if (type.notation() == Notation.LARGE_OBJECT
+        || kind == ColumnKind.BLOB && context.largeObjects().contains(text)) {
+      return largeObject(text, type, column);
+    }
+    if (kind.isNumber() || kind == ColumnKind.BOOLEAN) {
+      return number(literal, type, column);
+    }
+    if (literal.type() == Type.BYTES) {
+      return textOrBytes(HexFormat.of().parseHex(text), type);
+    }
+    if (kind == ColumnKind.BLOB) {
+      return context.isMySql() ? text.getBytes(byteCharset) : bytea(text);
+    }
+    if (kind.isTemporal()) {
+      return dateOrTime(text, type, column);
+    }
+    boolean isUntyped = type.standardType().kind() == ColumnType.Kind.ANY;
+    return isUntyped && (literal.type() == Type.NUMBER || literal.type() == Type.WORD)
+        ? number(literal, type, column)
+        : text;
+  }
+
+  private Object largeObject(String number, DumpType type, String column) throws ImportException {
+    if (context.largeObjects().contains(number)) {
+      return textOrBytes(context.largeObjects().use(number), type);
+    }
+    report.lost(
+        column + " refers to large objects that the dump lacks; 'pg_dump --blobs' includes them",
+        number);
+    return number;
+  }
+
+  /** Bytes for a text column become text, if they are UTF-8. */
+  private static Object textOrBytes(byte[] bytes, DumpType type) {
+    if (type.standardType().kind() != ColumnType.Kind.TEXT) {
+      return bytes;
+    }
+    String text = new String(bytes, StandardCharsets.UTF_8);
+    return Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes) ? text : bytes;
+  }
+
+  private Object number(DumpToken literal, DumpType type, String column) {
+    BigInteger bits = bits(literal, type);
+    String text = bits == null ? literal.text().strip() : bits.toString();
+    if (text.length() <= NUMBER_CHARS_MAX && NUMBER.matcher(text).matches()) {
+      // SQLite reads a whole number exactly only if it is written without a point.
+      BigDecimal number = new BigDecimal(text).stripTrailingZeros();
+      return number.scale() < 0 ? number.setScale(0) : number;
+    }
+    if (type.kind() == ColumnKind.REAL && text.matches("-?Infinity")) {
+      return Double.valueOf(text);
+    }
+    if (TRUE.contains(SqlNames.lower(text))) {
+      return 1L;
+    }
+    if (FALSE.contains(SqlNames.lower(text))) {
+      return 0L;
+    }
+    Matcher money = MONEY.matcher(text);
+    if (type.kind() == ColumnKind.NUMBER && !context.isMySql() && money.matches()) {
+      String sign = text.contains("-") || text.contains("(") ? "-" : "";
+      return new BigDecimal(sign + money.group(1).replaceAll("\\D", "") + "." + money.group(2));
+    }
+    report.lost(
+        "values of " + column + " do not fit " + type.declaration() + ", and become NULL",
+        literal.sql());
+    return null;
+  }
+
+  /** The number that a string of bits or bytes stands for, or null for other literals. */
+  private BigInteger bits(DumpToken literal, DumpType type) {
+    String text = literal.text();
+    if (text.isEmpty() || text.length() > NUMBER_CHARS_MAX) {
+      return null;
+    }
+    return switch (literal.type()) {
+      case BITS -> new BigInteger(text, 2);
+      case BYTES -> new BigInteger(text, 16);
+      // If the dump has only rows, a control character is the only sign of a BIT column.
+      case STRING ->
+          type.notation() == Notation.BITS || context.isMySql() && text.charAt(0) < ' '
+              ? new BigInteger(1, text.getBytes(byteCharset))
+              : null;
+      default -> null;
+    };
+  }
+
+  private String dateOrTime(String text, DumpType type, String column) {
+    Temporal value = DateTimes.parse(text, type.kind());
+    ZoneId dumpZone = type.notation() == Notation.INSTANT ? session.zone() : null;
+    if (dumpZone != null && value instanceof LocalDateTime local) {
+      value = local.atZone(dumpZone).toInstant();
+    }
+    String stored = value == null ? null : DateTimes.storedText(value, context.target().zone());
+    if (stored == null && !context.target().isStandardMode()) {
+      report.changed(
+          "values that are no dates or times here, such as infinity or 0000-00-00, stay text",
+          column);
+    }
+    return stored == null ? text : stored;
+  }
+
+  /** Decodes PostgreSQL's {@code bytea} from its hex format or its escape format. */
+  static byte[] bytea(String text) throws ImportException {
+    if (!text.startsWith("\\x")) {
+      return BackslashEscapes.postgresBytes(text);
+    }
+    try {
+      return HexFormat.of().parseHex(text, 2, text.length());
+    } catch (IllegalArgumentException e) {
+      throw new ImportException("'" + ImportReport.shortened(text) + "' is not hexadecimal", e);
+    }
+  }
+}

@@ -1,0 +1,228 @@
+package dev.lockstep.cli.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.cli.importer.ImportCluster.Run;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * After an import, a node gives the answers that the source database gave. The dumps in the
+ * resources are what pg_dump 15 wrote for {@code shop.sql}.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ImportedValuesIT {
+  ImportCluster cluster;
+  Path directory;
+
+  @BeforeAll
+  void start(@TempDir Path shared) throws Exception {
+    directory = shared;
+    cluster = new ImportCluster(shared.resolve("cluster"));
+  }
+
+  @AfterAll
+  void stop() {
+    cluster.close();
+  }
+
+  @AfterEach
+  void dropAll() throws Exception {
+    cluster.dropAll();
+  }
+
+  boolean isStandardMode() {
+    return false;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"shop-copy.sql", "shop-clean-inserts.sql"})
+  void dumpOfPostgresqlKeepsItsMeaning(String name) throws Exception {
+    String report = succeeded(cluster.load(Path.of(getClass().getResource(name).toURI())));
+
+    assertRowsOfShop();
+    assertRulesOfShop();
+    assertThat(report)
+        .contains("merged into one table: reading, visit", "audit.bill to audit_bill")
+        .contains("interval became TEXT", "DEFAULT (CURRENT_DATE + 7) of bill.due", "zip ~")
+        .contains("EXCLUDE", "ROW LEVEL SECURITY", "view open_bill", "function one", "rule keep")
+        .doesNotContain("Lost", "numbering");
+    assertThat(report.contains("sqlMode=standard")).isEqualTo(!isStandardMode());
+  }
+
+  private void assertRowsOfShop() throws SQLException {
+    assertAnswer("SELECT kwh FROM reading ORDER BY id", "10|20");
+    assertAnswer("SELECT sum(guests) FROM visit", "3");
+    assertAnswer("SELECT quote(body) FROM letter ORDER BY id", "X'48656C6C6F'|X''");
+    assertAnswer("SELECT max(pieces) FROM bill", "100");
+    assertAnswer("SELECT id FROM bill WHERE share IN (2.5, 0.08) ORDER BY id", "100|101");
+    assertAnswer("SELECT note FROM credit", "first");
+    assertAnswer("SELECT bill FROM audit_bill", "100");
+    assertAnswer("SELECT id FROM customer WHERE country = 'de' AND nick = 'ANN' AND active", "1");
+    assertAnswer("SELECT t FROM sample WHERE m = -1234.5", "a\tb\nc\\N \\. it's; Zoë");
+    assertAnswer("SELECT hex(b) || bits || typeof(j) FROM sample WHERE f > 1e200", "00FF010text");
+    assertFound("customer", "since", Instant.parse("2026-06-30T23:30:00.120Z"));
+    assertFound("sample", "at", LocalDateTime.parse("2026-03-01T10:00:00.1234"));
+    assertFound("sample", "clock", LocalTime.parse("10:00:00.5"));
+    assertFound("sample", "u", UUID.fromString("7c9e6679-7425-40de-944b-e07fc1f90ae7"));
+  }
+
+  private void assertRulesOfShop() throws SQLException {
+    assertAnswer("INSERT INTO bill (total) VALUES (1) RETURNING id || '/' || number", "103/3");
+    assertAnswer("INSERT INTO credit (note) VALUES ('') RETURNING id", "104");
+    assertAnswer("INSERT INTO customer (nick) VALUES ('Bo') RETURNING id", "2");
+    assertRefused("INSERT INTO customer (email) VALUES ('ANN@example.org')", "UNIQUE");
+    assertRefused("UPDATE customer SET mood = 'angry'", "CHECK");
+    assertRefused("UPDATE customer SET state = 'old'", "CHECK");
+    assertRefused("UPDATE bill SET pieces = -1", "CHECK");
+    assertRefused("UPDATE bill SET pieces = NULL", "NOT NULL");
+    assertRefused("UPDATE audit_bill SET bill = 1", "FOREIGN KEY");
+  }
+
+  @Test
+  void exportOfMySqlKeepsItsMeaning() throws Exception {
+    succeeded(
+        load(
+            "a.sql",
+            """
+            SET NAMES utf8mb4;
+            /*!40103 SET TIME_ZONE='+02:00' */;
+            CREATE TABLE `t` (`mail` varchar(9), `code` varchar(9) COLLATE utf8mb4_bin,
+              `level` tinyint(1), `n` int unsigned, `seen` timestamp(6), `due` datetime,
+              UNIQUE KEY (`mail`), UNIQUE KEY (`code`));
+            INSERT INTO `t` VALUES ('a', 'a', 3, 4000000000, '2026-03-01 10:00:00.000000',
+              '2026-03-01 10:00:00');
+            """));
+
+    assertAnswer("SELECT n + level FROM t", "4000000003");
+    assertFound("t", "seen", Instant.parse("2026-03-01T08:00:00Z"));
+    assertFound("t", "due", LocalDateTime.parse("2026-03-01T10:00:00"));
+    assertAnswer("INSERT INTO t (code) VALUES ('A') RETURNING code", "A");
+    assertRefused("INSERT INTO t (code) VALUES ('A')", "UNIQUE");
+    assertRefused("INSERT INTO t (mail) VALUES ('A')", "UNIQUE");
+    assertRefused("UPDATE t SET n = -1", "CHECK");
+  }
+
+  @Test
+  void lossStopsTheImportUnlessItIsAccepted() throws Exception {
+    cluster.execute("CREATE TABLE t (n NUMERIC)");
+    String dump = "COPY public.t (n) FROM stdin;\r\n1\r\nNaN\r\n\\.\r\n";
+
+    assertThat(failed(load("a.sql", dump)))
+        .contains("t.n", "'NaN' in line 3", "--accept-data-loss");
+    assertAnswer("SELECT count(*) FROM t", "0");
+    assertThat(succeeded(load("a.sql", dump, "--accept-data-loss"))).contains("Lost:", "t.n");
+    assertAnswer("SELECT n FROM t", "1|null");
+  }
+
+  @Test
+  void textColumnMayReferToLargeObjects() throws Exception {
+    String dump =
+        "CREATE TABLE public.t (body text); INSERT INTO t VALUES ('7'); SELECT lo_open('7',"
+            + " 131072);"
+            + ("SELECT lowrite(0, '\\x" + "c3a4".repeat(8_000) + "');").repeat(70);
+
+    assertThat(failed(load("a.sql", dump))).contains("1 large object", "--large-objects");
+    succeeded(load("a.sql", dump, "--large-objects", "t.body"));
+    assertAnswer("SELECT length(body) || substr(body, -1) FROM t", "560000ä");
+  }
+
+  @Test
+  void dumpWithoutTablesAdvancesExistingSequences() throws Exception {
+    cluster.execute(
+        "CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT)",
+        "CREATE SEQUENCE s INCREMENT BY 50");
+
+    succeeded(
+        load("a.sql", "SELECT pg_catalog.setval('public.t_id_seq', 8); SELECT setval('s', 51);"));
+
+    assertAnswer("INSERT INTO t DEFAULT VALUES RETURNING id", "9");
+    assertAnswer("SELECT nextval('s')", "101");
+  }
+
+  @Test
+  void optionNamesTheDialect() throws Exception {
+    String script =
+        "CREATE DATABASE shop; CREATE TABLE t (a text); INSERT INTO t VALUES ('a\\tb');";
+
+    assertThat(failed(load("a.sql", script))).contains("a.sql:1:1", "--dialect");
+    succeeded(load("a.sql", script, "--dialect", "mysql"));
+    assertAnswer("SELECT a FROM t", "a\tb");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "2026-07-01 01:30:00.12+02",
+        "2026-06-30T23:30:00.120000Z",
+        "01/07/26 05:00:00.12 +05:30"
+      })
+  void timestampOfACsvFileIsFoundByItsValue(String text) throws Exception {
+    cluster.execute("CREATE TABLE t (sold TIMESTAMP WITH TIME ZONE)");
+
+    succeeded(load("t.csv", "sold\n" + text, "--date-format", "dd/MM/yy HH:mm:ss.SS XXX"));
+
+    assertFound("t", "sold", Instant.parse("2026-06-30T23:30:00.120Z"));
+  }
+
+  @Test
+  void infinityFitsOnlyAFloatingPointColumn() throws Exception {
+    cluster.execute("CREATE TABLE t (price DECIMAL(10,2), ratio REAL)");
+
+    assertThat(failed(load("t.csv", "price,ratio\ninf,1\n"))).contains("t.csv:2:1", "not a finite");
+    succeeded(load("t.csv", "price,ratio\n1,inf\n"));
+    assertAnswer("SELECT count(*) FROM t WHERE ratio > 1e200", "1");
+  }
+
+  Run load(String name, String text, String... options) throws IOException {
+    return cluster.load(Files.writeString(directory.resolve(name), text), options);
+  }
+
+  static String succeeded(Run run) {
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    return run.out();
+  }
+
+  static String failed(Run run) {
+    assertThat(run.exitCode()).as(run.out()).isEqualTo(1);
+    return run.err();
+  }
+
+  void assertAnswer(String sql, String expected) throws SQLException {
+    assertThat(cluster.query(sql)).as(sql).isEqualTo(expected);
+  }
+
+  private void assertRefused(String sql, String cause) {
+    assertThatThrownBy(() -> cluster.execute(sql), sql).hasMessageContaining(cause);
+  }
+
+  private void assertFound(String table, String column, Object value) throws SQLException {
+    String sql = "SELECT 1 FROM " + table + " WHERE " + column + " = ?";
+    try (Connection connection = DriverManager.getConnection(cluster.jdbcUrl());
+        PreparedStatement query = connection.prepareStatement(sql)) {
+      query.setObject(1, value);
+      try (ResultSet rows = query.executeQuery()) {
+        assertThat(rows.next()).as("%s with %s", sql, value).isTrue();
+      }
+    }
+  }
+}
