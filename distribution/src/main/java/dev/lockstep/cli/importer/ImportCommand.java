@@ -40,7 +40,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Takes in data that exists. */
+/** The command {@code lockstep import}, which chooses the kind of import from the file. */
 @Command(
     name = "import",
     description = {
@@ -128,7 +128,7 @@ public final class ImportCommand implements Callable<Integer> {
               + " --address");
     }
     if (!Files.exists(file) && file.toString().matches("(?is)jdbc:.*|.*[?&;]password=.*")) {
-      // Not repeated: there may be a password in it.
+      // The message omits the argument, which may contain a password.
       throw wrong("the file comes first, then the URL");
     }
     if (url == null) {
@@ -219,12 +219,12 @@ public final class ImportCommand implements Callable<Integer> {
     Import source = source();
     Properties properties = login.properties();
     if (csv.rawValues) {
-      // Otherwise the driver refuses numbers of which SQLite keeps a part.
+      // Otherwise the driver refuses numbers that SQLite would round.
       properties.setProperty("decimals", "rounded");
     }
     try (Connection connection =
         DriverManager.getConnection(DatabaseUrl.resolve(url, properties), properties)) {
-      // What is done at once needs no line that tells how far it is.
+      // A short import shows no progress line.
       long begin = System.nanoTime();
       return source.run(
           connection,

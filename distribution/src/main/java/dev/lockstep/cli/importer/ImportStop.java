@@ -4,8 +4,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ctrl-C ends an import between two batches: the thread that imports is interrupted, and the
- * process waits until it has said how far it came.
+ * Lets Ctrl-C end an import between two batches. A shutdown hook interrupts the importing thread,
+ * and waits until that thread has reported how far it came.
  */
 final class ImportStop implements AutoCloseable {
   private static final int WAIT_SECONDS = 5;
@@ -13,7 +13,7 @@ final class ImportStop implements AutoCloseable {
   private final CountDownLatch said = new CountDownLatch(1);
   private final Thread hook;
 
-  /** For the thread that calls it. */
+  /** Installs the hook for the calling thread. */
   ImportStop() {
     Thread importing = Thread.currentThread();
     this.hook =
@@ -36,7 +36,7 @@ final class ImportStop implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException e) {
-      // The process ends already, and this thread was why it waited.
+      // The JVM is already shutting down, and the hook is running.
     }
   }
 }

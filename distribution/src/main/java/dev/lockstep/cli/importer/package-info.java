@@ -1,2 +1,2 @@
-/** Takes in data that exists: {@code lockstep import}. */
+/** The command {@code lockstep import}; each kind of file has its own subpackage. */
 package dev.lockstep.cli.importer;

@@ -4,19 +4,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** What the declared type of a column says of the texts in a file. */
+/** The kind of values that a column's declared type expects from a file. */
 public enum ColumnKind {
-  /** Also fractions, which SQLite stores there as well. */
+  /** Integers. SQLite also stores fractions in such columns. */
   WHOLE("number"),
   NUMBER("number"),
-  /** Always the nearest number of 64 bits, as in the program that wrote it. */
+  /** Floating point, where rounding to the nearest double is no loss. */
   REAL("number"),
   BOOLEAN("truth value"),
   DATE("date"),
   TIMESTAMP("date with a time"),
   TIME("time"),
   BLOB("blob in hexadecimal"),
-  /** Whatever has no type of these, too: SQLite decides what becomes of it. */
+  /** Text, and all unknown types, whose values SQLite converts by its own rules. */
   TEXT("text");
 
   private static final List<String> NUMBERS = List.of("NUMERIC", "DEC", "NUMBER", "MONEY", "FIXED");
@@ -56,7 +56,7 @@ public enum ColumnKind {
     };
   }
 
-  /** What a value is called. */
+  /** What messages call a value of this kind. */
   public String noun() {
     return noun;
   }
@@ -66,9 +66,9 @@ public enum ColumnKind {
   }
 
   /**
-   * Whether SQLite has the same number afterwards.
+   * Whether such a column stores a number without losing digits.
    *
-   * @param number as SQLite writes it
+   * @param number an SQL literal
    */
   public boolean keeps(String number) {
     return this != WHOLE && this != NUMBER || ExactNumber.isKept(number);

@@ -2,13 +2,9 @@ package dev.lockstep.cli.importer.core;
 
 import java.util.List;
 
-/**
- * The last number that an AUTOINCREMENT table has given.
- *
- * @param table its name
- */
+/** The last key that an AUTOINCREMENT table has handed out. */
 public record Counter(String table, long last) {
-  /** Statements that let the table count on from there. No counter ever goes back. */
+  /** Statements that raise the table's counter to this value. They never lower it. */
   public List<String> statements() {
     String name = "'" + table.replace("'", "''") + "'";
     return List.of(

@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Shows how a file's first line that is not in the expected encoding looks in others. Which one is
- * right only a reader can tell: in each of them every byte is some letter.
+ * Helps to find a file's encoding, by showing its first undecodable line in several encodings. Only
+ * a person can choose, because any bytes are valid in these encodings.
  */
 final class EncodingAdvice {
   private static final List<String> CODE_PAGES =

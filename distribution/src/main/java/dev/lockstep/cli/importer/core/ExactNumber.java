@@ -4,22 +4,22 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 
 /**
- * Numbers that SQLite keeps: integers of 64 bits, and what programs write of a REAL, with however
- * many digits.
+ * Decides whether SQLite stores a number without loss: as a 64-bit integer, or as a double that
+ * rounds back to the same digits.
  */
 public final class ExactNumber {
-  /** Each decimal of so many digits comes back from the REAL that is nearest to it. */
+  /** Every decimal with this many digits survives the conversion to a double. */
   private static final int DIGITS = 15;
 
-  /** Nobody means a number by more; the work grows with the square. */
+  /** Limits parsing, whose time grows with the square of the length. */
   private static final int CHARACTERS_MAX = 1_000;
 
   private ExactNumber() {}
 
   /**
-   * Whether the number is the same afterwards.
+   * Whether SQLite keeps all digits of a number.
    *
-   * @param text as SQLite writes numbers
+   * @param text an SQL literal
    */
   public static boolean isKept(String text) {
     if (text.length() <= DIGITS && text.indexOf('e') < 0 && text.indexOf('E') < 0) {
@@ -32,7 +32,7 @@ public final class ExactNumber {
     try {
       value = new BigDecimal(text).stripTrailingZeros();
     } catch (NumberFormatException e) {
-      // Its exponent is beyond all numbers.
+      // The exponent is out of range.
       return false;
     }
     double real = value.doubleValue();
@@ -48,9 +48,10 @@ public final class ExactNumber {
   }
 
   /**
-   * What is given to the driver, which keeps all digits of a long text or refuses it.
+   * The parameter to bind for a number. A long fraction is bound as a double, because the driver
+   * may refuse its text.
    *
-   * @param text of a number that is kept, or may be rounded
+   * @param text a number that SQLite keeps, or that may be rounded
    */
   public static Object given(String text) {
     if (text.length() <= DIGITS) {

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Answers of short queries. */
+/** Runs small queries whose result has one column. */
 public final class FirstColumn {
   private FirstColumn() {}
 

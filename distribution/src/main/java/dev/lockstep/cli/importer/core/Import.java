@@ -6,26 +6,28 @@ import java.sql.SQLException;
 
 /** Puts the content of a file into a running cluster's database. */
 public interface Import {
-  /** Hears how far it is. */
+  /** Receives the progress of an import. */
   interface Progress {
     /**
-     * @param doing the same until something else is done
-     * @param how far that is
+     * Reports progress.
+     *
+     * @param doing the current phase
+     * @param how how far the phase has come
      */
     void at(String doing, String how);
 
-    /** As {@link #at}, in per cent. */
+    /** Reports progress as a percentage. */
     default void at(String doing, long done, long total) {
       at(doing, ": " + 100 * Math.min(done, total) / Math.max(1, total) + " %");
     }
   }
 
   /**
-   * Imports everything.
+   * Runs the import.
    *
    * @param connection in autocommit mode
-   * @return what was imported, in words
-   * @throws ImportException if it ended early
+   * @return the report for the user
+   * @throws ImportException if the import stopped early
    */
   String run(Connection connection, Progress progress)
       throws IOException, SQLException, ImportException;

@@ -10,23 +10,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Sends what is imported in large batches, each of which is one command: it takes effect whole or
- * not at all, also if the leader is lost. For one thread.
+ * Sends rows or statements in large JDBC batches, and tracks which lines of the file have taken
+ * effect, so that a failed import can be resumed. For one thread.
  */
 public final class ImportBatch {
   private static final int ENTRIES_MAX = 5_000;
   private static final long CHARS_MAX = 1 << 20;
 
-  /** What the driver says of a batch that failed. */
+  /** Finds the number of the failed entry in the driver's message. */
   private static final Pattern ENTRY = Pattern.compile("because of its entry (\\d+)");
 
   private static final String OUTCOME_UNKNOWN = "08007";
 
   /** What becomes of an import that fails. */
   public enum After {
-    /** What was sent stays, and the rest can follow from its line on. */
+    /** Earlier batches stay, and the user can resume at a line. */
     GOES_ON,
-    /** The importer takes back everything, and says so. */
+    /** The caller removes everything, and reports that itself. */
     TAKEN_BACK
   }
 
@@ -35,7 +35,7 @@ public final class ImportBatch {
   private final List<SourcePlace> places = new ArrayList<>();
   private Statement statement;
 
-  /** The last line with an entry that has taken effect, and the first one without. */
+  /** The line of the last entry that has taken effect. */
   private long doneLine;
 
   private long nextLine;
@@ -44,7 +44,7 @@ public final class ImportBatch {
   private long done;
 
   /**
-   * @param what the entries are: rows or statements
+   * @param what the plural noun for the entries, such as "rows"
    */
   public ImportBatch(String what, After after) {
     this.what = what;
@@ -69,7 +69,7 @@ public final class ImportBatch {
     }
   }
 
-  /** Sends what is there. An interrupted thread goes on no further. */
+  /** Executes the pending batch. Fails afterwards if the thread was interrupted. */
   public void send() throws ImportException {
     if (places.isEmpty()) {
       return;
@@ -92,7 +92,7 @@ public final class ImportBatch {
     }
   }
 
-  /** Entries that have taken effect though the batch failed: it can be several commands. */
+  /** How many entries of a failed batch took effect. The driver splits large batches. */
   private static int stored(SQLException failure) {
     return failure instanceof BatchUpdateException batch
         ? (int)
@@ -110,24 +110,24 @@ public final class ImportBatch {
     }
   }
 
-  /** Whether everything was sent that was added. */
+  /** Whether no entry is pending. */
   public boolean isSent() {
     return places.isEmpty();
   }
 
-  /** Counts what was executed alone. */
+  /** Counts a statement that was executed outside of a batch. */
   public void executed(SourcePlace place) {
     done++;
     doneLine = place.line();
     nextLine = doneLine + 1;
   }
 
-  /** Entries that have taken effect. */
+  /** The number of entries that have taken effect. */
   public long done() {
     return done;
   }
 
-  /** Says why an entry that is in no batch could not be imported, and what was. */
+  /** The error for an entry that failed outside of a batch, with the line to resume at. */
   public ImportException failed(SourcePlace place, Exception cause) {
     if (places.isEmpty()) {
       nextLine = place.line();
@@ -142,7 +142,7 @@ public final class ImportBatch {
         place + ": " + cause.getMessage() + (isUnknown ? doubt(place) : rest()), cause);
   }
 
-  /** To go on behind entries that are there, or to repeat them, would both be wrong. */
+  /** Advice for a batch whose outcome is unknown: the user has to look before resuming. */
   private String doubt(SourcePlace place) {
     if (after == After.TAKEN_BACK) {
       return "";

@@ -24,7 +24,7 @@ public final class SourceText implements AutoCloseable {
   private long chars;
 
   /**
-   * @param otherwise the encoding of a file that does not show that it is in UTF-16
+   * @param otherwise the encoding, unless the file's first bytes reveal UTF-8 or UTF-16
    */
   public SourceText(Path file, Charset otherwise) throws IOException, ImportException {
     this.file = file;
@@ -51,7 +51,7 @@ public final class SourceText implements AutoCloseable {
       case 0xFEFF -> StandardCharsets.UTF_16BE;
       case 0xFFFE -> StandardCharsets.UTF_16LE;
       case 0xEFBB -> StandardCharsets.UTF_8;
-      // Without a mark every other byte of a text in UTF-16 is 0, as long as its letters are Latin.
+      // UTF-16 without a byte order mark has a zero byte in each Latin letter.
       default ->
           first == 0
               ? otherwise
@@ -69,7 +69,7 @@ public final class SourceText implements AutoCloseable {
     }
   }
 
-  /** The next character, or -1 at the end; {@link #take} goes on. */
+  /** Returns the next character without consuming it, or -1 at the end. */
   public int ahead() {
     return ahead;
   }
@@ -86,7 +86,7 @@ public final class SourceText implements AutoCloseable {
     return taken;
   }
 
-  /** Where {@link #ahead} stands. */
+  /** The place of the next character. */
   public SourcePlace place() {
     return new SourcePlace(file, line, column);
   }
@@ -96,7 +96,7 @@ public final class SourceText implements AutoCloseable {
     return charset.name().startsWith("UTF-") ? StandardCharsets.UTF_8 : charset;
   }
 
-  /** Characters read so far: about the bytes. */
+  /** The number of characters read so far, for the progress line. */
   public long chars() {
     return chars;
   }

@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** Truth values as programs and spreadsheets of many languages write them. */
 final class BooleanSpelling implements Spelling {
-  /** -1 is how Access writes it; it is kept, as any number but 0 is true. */
+  /** Access writes true as -1. The number is kept, because SQLite takes all but 0 as true. */
   private static final Set<String> NUMBERS = Set.of("0", "1", "-1", "0.0", "1.0");
 
   private static final Set<String> TRUE =

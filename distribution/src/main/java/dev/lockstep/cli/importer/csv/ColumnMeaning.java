@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds out what the values of a column mean: it first sees all of them, then decides how they are
- * written, and then reads them. Nothing is guessed: what could mean two things is refused.
+ * Infers the format of one column, and then parses its values. Call {@link #see} for all values,
+ * then {@link #decide}, then {@link #value}. Ambiguous values are refused.
  */
 final class ColumnMeaning {
   /** What people and programs write where a number, a date or a truth value is missing. */
@@ -25,13 +25,13 @@ final class ColumnMeaning {
   private final ColumnKind kind;
   private final CsvFlags flags;
 
-  /** Those that can read all values so far; the first one reads them from {@link #decide} on. */
+  /** The spellings that fit all values so far. After {@link #decide}, the first is used. */
   private List<Spelling> possible;
 
-  /** The first value that those read in different ways; null if there is none. */
+  /** The first value on which the possible spellings disagree, or null. */
   private CsvField doubtful;
 
-  /** The value that left one of them; null if none did. */
+  /** The last value that ruled out a spelling, or null. */
   private CsvField decisive;
 
   /** The first value with a currency; null if none has one. */
@@ -51,7 +51,7 @@ final class ColumnMeaning {
     return kind;
   }
 
-  /** Takes note of a value. */
+  /** Checks a value, and rules out the spellings that cannot read it. */
   void see(CsvField field) throws ImportException {
     String text = content(field);
     if (text == null || kind == ColumnKind.TEXT) {
@@ -101,16 +101,16 @@ final class ColumnMeaning {
     }
   }
 
-  /** Takes note of a value that is not imported, and may be none of the column's. */
+  /** Like {@link #see}, for a skipped row, whose value may be invalid. */
   void seeIfReadable(CsvField field) {
     try {
       see(field);
     } catch (ImportException unreadable) {
-      // It shows nothing of how the others are written.
+      // An invalid value says nothing about the column's format.
     }
   }
 
-  /** A sum of euros and dollars would be none of anything. */
+  /** Refuses a second currency, because only the amounts are stored. */
   private void seeCurrency(CsvField field, String text) throws ImportException {
     String unit = NumberSpelling.unit(text);
     if (unit.isEmpty()) {
@@ -130,20 +130,16 @@ final class ColumnMeaning {
     }
   }
 
-  /**
-   * The options that say what this column's values show, if they show it.
-   *
-   * @return empty if they do not
-   */
+  /** The option for the format that the values prove, or empty if they prove none. */
   String shows() {
     return decisive != null && possible.size() == 1 ? possible.get(0).option() : "";
   }
 
   /**
-   * Decides how the values are written, after all of them were seen.
+   * Chooses the spelling, after all values were seen.
    *
-   * @param shown what other columns of the file show
-   * @param delimiter what stands between its fields
+   * @param shown the formats that the file's columns prove, from {@link #shows}
+   * @param delimiter the file's field separator
    */
   void decide(Set<String> shown, char delimiter) throws ImportException {
     if (possible.size() == 1 || doubtful == null) {
@@ -163,9 +159,8 @@ final class ColumnMeaning {
   }
 
   /**
-   * Whether the first spelling is meant though another one could be. Programs write 1.234 into
-   * files with commas; spreadsheets that write 1.234 for a thousand put semicolons or tabs between
-   * fields, and programs write no currency.
+   * Whether an ambiguous number can safely be read with a decimal point. Spreadsheets that write
+   * 1.234 for a thousand separate fields by semicolons or tabs, or add a currency.
    */
   private boolean isUsual(String text, char delimiter) {
     boolean hasComma = text.indexOf(',') >= 0;
@@ -196,7 +191,7 @@ final class ColumnMeaning {
     return value;
   }
 
-  /** Whether a cell has nothing but a currency, as a row of units below the names may have. */
+  /** Whether a field holds only a unit, as in a row of currencies below the header. */
   boolean isUnit(CsvField field) {
     return kind.isNumber() && NumberSpelling.isUnitAlone(field.text().strip());
   }
@@ -207,12 +202,12 @@ final class ColumnMeaning {
     return value == null ? null : new BigDecimal(value);
   }
 
-  /** Values such as n/a that became NULL. */
+  /** How many values such as n/a became NULL. */
   long missing() {
     return missing;
   }
 
-  /** What a field has; null for NULL. */
+  /** The text of a field, trimmed as its kind requires, or null if it stands for NULL. */
   private String content(CsvField field) {
     String text = field.text();
     if (text == null || text.equals(flags.nullText)) {
@@ -274,7 +269,7 @@ final class ColumnMeaning {
             + why);
   }
 
-  /** All ways in which its values may be written; the usual one of programs first. */
+  /** The candidate spellings for the column, with the most common one first. */
   private List<Spelling> spellings() {
     return switch (kind) {
       case WHOLE, NUMBER, REAL ->

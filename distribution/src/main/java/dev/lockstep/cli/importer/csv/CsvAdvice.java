@@ -13,10 +13,10 @@ final class CsvAdvice {
   private CsvAdvice() {}
 
   /**
-   * No row names columns of the table only.
+   * The error for a file without a header that matches the table.
    *
-   * @param nearest the row that comes nearest; null if the file is empty
-   * @param columns the table's; empty if there is none
+   * @param nearest the most likely header; null if the file is empty
+   * @param columns the table's columns; empty if the table does not exist
    */
   static ImportException noNames(
       Path file, CsvLayout nearest, String table, List<TableColumn> columns) {
@@ -54,7 +54,7 @@ final class CsvAdvice {
     return new ImportException(
         unknown.isEmpty()
             ? place
-                + ": these names stand twice, or below rows of the table; --header-line "
+                + ": this header repeats a name, or has data rows above it; --header-line "
                 + place.line()
                 + " accepts this line anyway"
             : place
@@ -66,6 +66,6 @@ final class CsvAdvice {
                 + there
                 + "; --skip-columns '"
                 + String.join(",", unknown)
-                + "' leaves out what it does not have");
+                + "' skips the unknown columns");
   }
 }

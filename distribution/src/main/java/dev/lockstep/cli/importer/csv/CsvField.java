@@ -3,13 +3,12 @@ package dev.lockstep.cli.importer.csv;
 import dev.lockstep.cli.importer.core.SourcePlace;
 
 /**
- * A field of a CSV file as it stands there.
+ * A field of a CSV file, before its value is parsed.
  *
- * @param text null if nothing stands between the delimiters, not even quotes
- * @param isQuoted whether quotes enclose it
+ * @param text null if the field is empty and has no quotes
  */
 record CsvField(String text, boolean isQuoted, SourcePlace place) {
-  /** Whether a person sees nothing in it. */
+  /** Whether the field is empty or white space, and has no quotes. */
   boolean isBlank() {
     return text == null || !isQuoted && text.isBlank();
   }

@@ -3,7 +3,7 @@ package dev.lockstep.cli.importer.csv;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** How a CSV file is to be read where it does not say so itself. */
+/** The options for CSV files, which override what the import detects. */
 public final class CsvFlags {
   /** What becomes of rows that have nothing but delimiters. */
   enum EmptyRows {
@@ -86,9 +86,9 @@ public final class CsvFlags {
   public boolean rawValues;
 
   /**
-   * Looks at what can be wrong before the file is read.
+   * Validates the options.
    *
-   * @throws IllegalArgumentException if an option is; the message names it
+   * @throws IllegalArgumentException naming the invalid option
    */
   public void check() {
     if (delimiter != null && !delimiter.equals("tab") && delimiter.length() != 1) {
@@ -109,7 +109,7 @@ public final class CsvFlags {
     }
   }
 
-  /** The character between fields; null if the file shows it. */
+  /** The field separator, or null if it is to be detected. */
   Character delimiterChar() {
     return delimiter == null ? null : delimiter.equals("tab") ? '\t' : delimiter.charAt(0);
   }

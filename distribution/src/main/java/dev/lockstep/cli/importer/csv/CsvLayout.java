@@ -12,14 +12,14 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Where the names of a CSV file's columns stand, and what is between them. Spreadsheets write
- * titles above them, and semicolons where a comma begins a fraction.
+ * The header row and the field separator of a CSV file. Spreadsheets put titles above the header,
+ * and use semicolons in locales with a decimal comma.
  *
  * @param isSpaced whether a space follows each delimiter
  * @param header the row that names the columns
- * @param names its names; null for a column without one. The last one has a name
- * @param above rows above it that are not empty
- * @param isFenced whether lines of three backquotes enclose the table, as in a text of Markdown
+ * @param names the header's names; null for an unnamed column, which is never the last
+ * @param above the number of non-empty rows above the header
+ * @param isFenced whether the table is enclosed in a Markdown code fence
  */
 record CsvLayout(
     char delimiter,
@@ -32,14 +32,14 @@ record CsvLayout(
   private static final String DELIMITER_MARK = "sep=";
   static final String FENCE = "```";
 
-  /** Rows among which the names are looked for. */
+  /** How many rows are searched for the header. */
   private static final int ROWS_MAX = 30;
 
   /**
-   * Finds the names of a table's columns.
+   * Finds the header.
    *
    * @param known the table's columns, in lower case; empty if there is no table
-   * @return null if no row names columns of the table only
+   * @return null if no row consists of the table's column names
    */
   static CsvLayout find(Path file, Charset charset, CsvFlags flags, Set<String> known)
       throws IOException, ImportException {
@@ -60,9 +60,9 @@ record CsvLayout(
   }
 
   /**
-   * Finds the row that looks most like names, to say what is wrong with it.
+   * Finds the row that looks most like a header, for an error message.
    *
-   * @return null if the file has nothing
+   * @return null if the file is empty
    */
   static CsvLayout nearest(Path file, Charset charset, CsvFlags flags, Set<String> known)
       throws IOException, ImportException {
@@ -83,7 +83,7 @@ record CsvLayout(
           new CsvReader(file, charset, delimiters(file, charset, flags).get(0), false)) {
         CsvRow row = csv.next();
         while (row != null) {
-          // Where no separator lets the names be read, this says why.
+          // If no separator can parse the header, this call throws the reason.
           row = csv.next();
         }
       }
@@ -100,7 +100,7 @@ record CsvLayout(
     return names.stream().filter(n -> n != null && known.contains(folded(n))).count();
   }
 
-  /** As names of columns are compared. */
+  /** Normalises a column name for comparison. */
   static String folded(String name) {
     return name.toLowerCase(Locale.ROOT);
   }
@@ -142,7 +142,7 @@ record CsvLayout(
     return isColumn;
   }
 
-  /** A title has fewer fields than the table; rows without names above them would be lost. */
+  /** Whether the rows above the header are titles, with fewer fields, and not data. */
   private boolean isBelowTitles(List<CsvRow> rows) {
     return rows.stream()
         .takeWhile(row -> !row.equals(header))
@@ -165,7 +165,7 @@ record CsvLayout(
         }
       }
     } catch (ImportException e) {
-      // With another delimiter a quote may stand where none can; what was read before it counts.
+      // A wrong delimiter can make a quote invalid. The rows before that still count.
       if (e.getCause() != null) {
         throw e;
       }
@@ -191,7 +191,7 @@ record CsvLayout(
     return delimiters;
   }
 
-  /** What a first line like {@code sep=;} says, which spreadsheets write; null if it does not. */
+  /** The separator that a first line such as {@code sep=;} names, or null. */
   private static Character mark(Path file, Charset charset) throws IOException, ImportException {
     StringBuilder line = new StringBuilder();
     try (SourceText text = new SourceText(file, charset)) {

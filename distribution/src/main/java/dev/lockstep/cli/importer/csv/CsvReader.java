@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads comma-separated values as RFC 4180 has them, with the place of each. An empty line is a row
- * of its own, since it is one in a file of one column. For one thread.
+ * Parses CSV by RFC 4180, and records the place of each field. An empty line is returned as a row,
+ * because it is a NULL in a file with one column. For one thread.
  */
 final class CsvReader implements AutoCloseable {
   /** A quote that is never closed would otherwise read the whole file. */
@@ -22,7 +22,7 @@ final class CsvReader implements AutoCloseable {
   private final boolean spaced;
 
   /**
-   * @param spaced whether spaces behind a delimiter belong to it
+   * @param spaced whether to skip spaces after a delimiter
    */
   CsvReader(Path file, Charset charset, char delimiter, boolean spaced)
       throws IOException, ImportException {
@@ -104,7 +104,7 @@ final class CsvReader implements AutoCloseable {
     return ahead < 0 || ahead == delimiter || ahead == '\n' || ahead == '\r';
   }
 
-  /** Characters read so far: about the bytes. */
+  /** The number of characters read so far, for the progress line. */
   long chars() {
     return in.chars();
   }

@@ -4,21 +4,21 @@ import dev.lockstep.cli.importer.core.SourcePlace;
 import java.util.List;
 
 /**
- * A row of a CSV file as it stands there.
+ * A row of a CSV file, before its values are parsed.
  *
- * @param fields at least one; an empty line has one without a text
+ * @param fields never empty; an empty line has one field without text
  */
 record CsvRow(List<CsvField> fields) {
   SourcePlace place() {
     return fields.get(0).place();
   }
 
-  /** Whether a person sees nothing but delimiters in it. */
+  /** Whether all fields are blank. */
   boolean isBlank() {
     return fields.stream().allMatch(CsvField::isBlank);
   }
 
-  /** Fields in which a person sees something. */
+  /** The number of fields that are not blank. */
   long filled() {
     return fields.stream().filter(field -> !field.isBlank()).count();
   }

@@ -6,8 +6,8 @@ import java.nio.charset.Charset;
 import java.nio.file.Path;
 
 /**
- * Reads the rows below the names of a CSV file's columns. Each has a field for each name; lines
- * that are no rows, as spreadsheets and people leave them, are passed over. For one thread.
+ * Reads the data rows below the header, each with one field for each column. Skips lines that hold
+ * no data. For one thread.
  */
 final class CsvRows implements AutoCloseable {
   private final CsvReader csv;
@@ -17,7 +17,7 @@ final class CsvRows implements AutoCloseable {
   private final int width;
 
   /**
-   * @param hasKey whether a column of the file takes no NULL, so that an empty row is none
+   * @param hasKey whether a column refuses NULL, so that an empty row cannot be data
    */
   CsvRows(Path file, Charset charset, CsvLayout layout, CsvFlags flags, boolean hasKey)
       throws IOException, ImportException {
@@ -67,7 +67,7 @@ final class CsvRows implements AutoCloseable {
     return hasKey;
   }
 
-  /** A delimiter too many at the end is usual. */
+  /** Fits a row to the width of the header. Trailing delimiters are tolerated. */
   private CsvRow fitted(CsvRow row) throws ImportException {
     int size = row.fields().size();
     if (size < width) {
@@ -97,7 +97,7 @@ final class CsvRows implements AutoCloseable {
     return size == width ? row : new CsvRow(row.fields().subList(0, width));
   }
 
-  /** Characters read so far: about the bytes. */
+  /** The number of characters read so far, for the progress line. */
   long chars() {
     return csv.chars();
   }

@@ -18,11 +18,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The rows of a CSV file with the values that a table's columns take. The file is read twice: what
- * a value means may show only in a later row, and nothing is stored of a file that has a fault.
+ * The rows of a CSV file, parsed for the columns of a table. A first pass infers the formats and
+ * finds invalid values, before any row is stored.
  */
 final class CsvTable {
-  /** Takes the rows. */
+  /** Receives the parsed rows. */
   interface Rows {
     /**
      * Takes a row.
@@ -50,7 +50,7 @@ final class CsvTable {
   private final List<Position> positions = new ArrayList<>();
   private final boolean hasKey;
 
-  /** Lines below the names that are no rows of the table, and what they have. */
+  /** Lines below the header that are not data, mapped to "units" or "totals". */
   private final Map<Long, String> noRows = new TreeMap<>();
 
   private CsvTable(
@@ -74,12 +74,12 @@ final class CsvTable {
   }
 
   /**
-   * Reads a whole file to find out what its values mean.
+   * Reads the whole file to infer its layout and formats.
    *
-   * @param charset encoding of a file that does not show it
-   * @param table the name of the table that takes the rows
-   * @param columns its columns; empty if it does not exist
-   * @throws ImportException if a value fits none, or could mean two things
+   * @param charset the encoding, unless the file is recognised as UTF-16
+   * @param table the name of the target table
+   * @param columns the table's columns; empty if it does not exist
+   * @throws ImportException if a value is invalid or ambiguous
    */
   static CsvTable examine(
       Path file, Charset charset, CsvFlags flags, String table, List<TableColumn> columns)
@@ -120,7 +120,7 @@ final class CsvTable {
       position.meaning.decide(shown, layout.delimiter());
     }
     if (fault != null) {
-      // It is not among the rows whose sum it may have.
+      // Exclude the last row before checking whether it holds the sums of the others.
       noRows.put(last.place().line(), "totals");
       if (!hasTotals(last)) {
         throw fault;
@@ -128,7 +128,7 @@ final class CsvTable {
     }
   }
 
-  /** The options that the rows before {@code --from-line} show, so that a restart reads alike. */
+  /** The formats that rows before {@code --from-line} prove, which a resumed import must keep. */
   private Set<String> shownBySkippedRows() throws IOException, ImportException {
     List<ColumnMeaning> meanings =
         positions.stream().map(position -> new ColumnMeaning(position.column, flags)).toList();
@@ -161,7 +161,7 @@ final class CsvTable {
     }
   }
 
-  /** Whether a row says in what its numbers are, and nothing else. */
+  /** Whether a row holds only units, such as currencies. */
   private boolean hasUnits(CsvRow row) {
     List<Position> filled =
         positions.stream().filter(p -> !row.fields().get(p.index).isBlank()).toList();
@@ -209,7 +209,7 @@ final class CsvTable {
     return new CsvRows(file, charset, layout, flags, hasKey);
   }
 
-  /** The table's columns that the file has, in its order. */
+  /** The names of the imported columns, in the file's order. */
   List<String> columns() {
     return positions.stream().map(position -> position.column.name()).toList();
   }
@@ -219,7 +219,7 @@ final class CsvTable {
     return positions.stream().map(position -> position.meaning.kind()).toList();
   }
 
-  /** Hands over all rows. */
+  /** Parses the file, and passes each row to the receiver. */
   void read(Rows taker) throws IOException, ImportException {
     try (CsvRows rows = open()) {
       for (CsvRow row = next(rows); row != null; row = next(rows)) {
@@ -232,7 +232,7 @@ final class CsvTable {
     }
   }
 
-  /** What was read in a way that a person may want to know; empty if nothing was. */
+  /** Notes for the user about skipped lines and missing values; empty if there are none. */
   String remarks() {
     List<String> remarks = new ArrayList<>();
     if (layout.above() > 0) {

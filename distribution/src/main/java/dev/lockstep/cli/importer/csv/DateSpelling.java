@@ -6,15 +6,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Dates as people write them, by what comes first in one such as 02/03/2026. Those with the year
- * first, with points or with a month's name mean the same to everybody.
+ * Parses dates in the forms that people write.
  *
- * @param isDay whether the column is of days, so that midnight is no part of a value
+ * @param isMonthFirst whether 02/03/2026 is in February. Other forms are unambiguous
+ * @param isDay whether the column holds dates, so that a time of midnight is dropped
  */
 record DateSpelling(boolean isMonthFirst, boolean isDay) implements Spelling {
   private static final int CHARS_MAX = 64;
 
-  /** What SQLite and Lockstep's driver read; it stays as it is. */
+  /** The ISO form, which is passed on unchanged. */
   private static final Pattern STORED =
       Pattern.compile(
           "([0-9]{4})-([0-9]{2})-([0-9]{2})"
@@ -106,10 +106,10 @@ record DateSpelling(boolean isMonthFirst, boolean isDay) implements Spelling {
   }
 
   /**
-   * A date and what stands behind it, as they are stored.
+   * Joins a date and a time in the ISO form. Returns null if either is invalid.
    *
-   * @param date null if there is none
-   * @param time null or empty if there is none
+   * @param date null if it is invalid
+   * @param time null or empty if the value has no time
    */
   static String joined(LocalDate date, String time, boolean isDay) {
     if (date == null || time == null || time.isBlank()) {

@@ -12,7 +12,7 @@ import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalQueries;
 import java.util.Locale;
 
-/** Dates in the form that {@code --date-format} names; what is certain is read besides. */
+/** Parses dates in the form that {@code --date-format} names, or in any unambiguous form. */
 final class GivenDates implements Spelling {
   /** Days since 1899-12-30, as spreadsheets count them. */
   static final String SERIAL = "serial";
@@ -22,7 +22,7 @@ final class GivenDates implements Spelling {
 
   private static final LocalDate DAY_ZERO = LocalDate.of(1899, 12, 30);
 
-  /** Before March 1900 spreadsheets disagree, since one of them counts a day that never was. */
+  /** Spreadsheets disagree before March 1900, because Excel takes 1900 for a leap year. */
   private static final double SERIAL_MIN = 61;
 
   private static final double SERIAL_MAX = 2_958_466;
@@ -43,7 +43,7 @@ final class GivenDates implements Spelling {
             ? null
             : new DateTimeFormatterBuilder()
                 .parseCaseInsensitive()
-                // The year of an era would be no date without its era.
+                // Strict parsing resolves 'y' only together with an era; 'u' needs none.
                 .appendPattern(format.replace('y', 'u'))
                 .toFormatter(Locale.ENGLISH)
                 .withResolverStyle(ResolverStyle.STRICT);

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Names of months in the languages whose spreadsheets write them with letters of Europe. */
+/** The names of the months in European languages. */
 final class MonthNames {
   private static final List<String> LANGUAGES =
       List.of(
@@ -20,7 +20,7 @@ final class MonthNames {
 
   private MonthNames() {}
 
-  /** The month, from 1; 0 if it is none, or another one in another language. */
+  /** The month, from 1. Returns 0 if the name is unknown, or ambiguous between languages. */
   static int month(String name) {
     return MONTHS.getOrDefault(folded(name), 0);
   }

@@ -6,20 +6,20 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Numbers as people and spreadsheets write them, by the character before the fraction. */
+/** Parses numbers as people and spreadsheets write them, with a decimal point or comma. */
 enum NumberSpelling implements Spelling {
   /** 1,234.56 */
   POINT,
   /** 1.234,56 */
   COMMA;
 
-  /** Longer ones are numbers only if they have nothing but digits. */
+  /** The longest number that may have separators or a currency. */
   private static final int CHARS_MAX = 100;
 
   private static final Pattern PLAIN =
       Pattern.compile("[-+]?+(?:[0-9]++(?:\\.[0-9]*+)?+|\\.[0-9]++)(?:[eE][-+]?+[0-9]++)?+");
 
-  /** Groups of three, alike separated; and lakhs and crores: 12,34,567. */
+  /** Groups of three digits with one kind of separator, or Indian groups: 12,34,567. */
   private static final Pattern GROUPED =
       Pattern.compile(
           "[1-9][0-9]{0,2}(?:(?:,[0-9]{3})+|(?: [0-9]{3})+|(?:'[0-9]{3})+)(?:\\.[0-9]*)?"
@@ -36,7 +36,7 @@ enum NumberSpelling implements Spelling {
   private static final Set<String> SHORT_NAMES =
       Set.of("kr", "kr.", "zł", "kč", "ft", "fr", "fr.", "sfr.", "лв", "лв.", "руб.", "lei");
 
-  /** A number's parts; the digits with what separates them. */
+  /** A number split into its sign, its digits with their separators, and its currency. */
   private record Parts(boolean isNegative, String digits, String unit) {}
 
   @Override
@@ -122,7 +122,7 @@ enum NumberSpelling implements Spelling {
     return text.charAt(index) >= '0' && text.charAt(index) <= '9';
   }
 
-  /** With the digits, spaces and signs of ASCII. */
+  /** Replaces Unicode digits, spaces and signs with those of ASCII. */
   private static String plain(String text) {
     StringBuilder plain = new StringBuilder(text.length());
     for (int i = 0; i < text.length(); i++) {

@@ -29,7 +29,7 @@ public final class RowImport implements Import {
   private final CsvFlags flags;
   private final String table;
 
-  /** Of a file in UTF-8, or one that shows that it is in UTF-16. */
+  /** An import with the default options. */
   public RowImport(Path file, String table) {
     this(file, new ImportOptions(StandardCharsets.UTF_8, false, false), new CsvFlags(), table);
   }

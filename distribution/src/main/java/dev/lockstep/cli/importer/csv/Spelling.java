@@ -1,15 +1,15 @@
 package dev.lockstep.cli.importer.csv;
 
-/** One way to read what people write into the cells of a column. Has no state. */
+/** A stateless parser for one format of a column's values. */
 interface Spelling {
   /** Texts that are stored as they are. */
   Spelling AS_WRITTEN = text -> text;
 
   /**
-   * What a cell means.
+   * Parses a field.
    *
-   * @param text without spaces around it
-   * @return the text from which SQLite makes the value; null if it means nothing in this spelling
+   * @param text without surrounding spaces
+   * @return the value in the form that SQLite reads, or null if it is not in this format
    */
   String read(String text);
 

@@ -1,9 +1,9 @@
 package dev.lockstep.cli.importer.csv;
 
 /**
- * A column of the table that takes the rows of a file.
+ * A column of the target table.
  *
  * @param type as declared; may be empty
- * @param isRequired whether it takes no NULL, or makes a key of it
+ * @param isRequired whether the column is NOT NULL or part of the primary key
  */
 record TableColumn(String name, String type, boolean isRequired) {}

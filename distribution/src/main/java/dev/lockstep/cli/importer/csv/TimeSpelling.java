@@ -1,6 +1,6 @@
 package dev.lockstep.cli.importer.csv;
 
-/** Times of day; one that is complete stays as it is. */
+/** Parses times of day. A time in the ISO form is passed on unchanged. */
 final class TimeSpelling implements Spelling {
   @Override
   public String read(String text) {

@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What an SQL file does to tables that are there, found before any of it is executed. One that is
- * cut off, or makes what is there already, changes nothing.
+ * The result of a dry run over an SQL file: which existing tables it touches. The dry run refuses a
+ * file that is cut off or creates an existing name, before anything is executed.
  */
 final class DumpPlan {
-  /** All that is looked at of rows, which can be long. */
+  /** How much of a statement is examined, since an INSERT can be very long. */
   private static final int HEAD_CHARS = 500;
 
-  /** The names that the database has, with their tables; without what the file has dropped. */
+  /** Maps each existing schema object to its table, until the file drops the object. */
   private final Map<String, String> present = new HashMap<>();
 
   private final Set<String> changed = new LinkedHashSet<>();
@@ -28,7 +28,7 @@ final class DumpPlan {
   /** Whether foreign keys of the new tables change or delete rows. */
   private boolean hasActions;
 
-  /** Whether rows are changed or deleted. */
+  /** Whether the file updates, replaces or deletes rows. */
   private boolean changesRows;
 
   private boolean readsRows;
@@ -86,7 +86,7 @@ final class DumpPlan {
     return plan;
   }
 
-  /** Whether it only makes new tables and fills them. */
+  /** Whether the file only creates new tables and fills them. */
   boolean isNew() {
     return makesTables && !needsCluster;
   }
@@ -97,8 +97,8 @@ final class DumpPlan {
   }
 
   /**
-   * Whether its rows depend on foreign keys that delete or change others. A cluster enforces them
-   * unless a file says otherwise.
+   * Whether the result depends on actions such as ON DELETE CASCADE. A cluster enforces foreign
+   * keys unless the file switches them off.
    */
   boolean needsForeignKeys() {
     return hasActions && changesRows && !choosesForeignKeys;
@@ -109,7 +109,7 @@ final class DumpPlan {
     return changesRows || readsRows;
   }
 
-  /** The tables that were there and that it changes, in lower case. */
+  /** The existing tables that the file uses, in lower case. */
   Set<String> changed() {
     return changed;
   }
@@ -134,7 +134,7 @@ final class DumpPlan {
         words.skip("IF", "EXISTS");
         String name = SqlNames.lower(words.name());
         use(name);
-        // With a table go its indexes and triggers.
+        // Dropping a table also drops its indexes and triggers.
         present.remove(name);
         present.values().removeIf(name::equals);
       }
@@ -216,7 +216,7 @@ final class DumpPlan {
     }
   }
 
-  /** What a query in the statement reads may be there, too. */
+  /** Notes the tables that the queries in a statement read. */
   private void useRead(DumpWords words) {
     while (words.skipTo("FROM", "JOIN")) {
       String table = words.name();

@@ -27,7 +27,7 @@ final class DumpReader implements StatementSource {
   /** Where the statement begins; null before its first character. */
   private SourcePlace place;
 
-  /** The first quote behind a backslash; null if there was none. */
+  /** The place of the first quote after a backslash, a sign of MySQL's dialect; or null. */
   private SourcePlace backslash;
 
   DumpReader(Path file, Charset charset) throws IOException, ImportException {

@@ -5,7 +5,7 @@ import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
 import java.util.List;
 
-/** The words of a statement, or of a part of one, read one after another. */
+/** A cursor over the tokens of a statement in SQLite's dialect. */
 final class DumpWords {
   private final String sql;
   private final List<SqlToken> tokens;
@@ -30,7 +30,7 @@ final class DumpWords {
     return SqlNames.upper(take());
   }
 
-  /** Passes over words, if all of them come next. */
+  /** Skips a sequence of keywords, if the whole sequence comes next. */
   boolean skip(String... words) {
     for (int i = 0; i < words.length; i++) {
       if (next + i >= tokens.size() || !tokens.get(next + i).isWord(sql, words[i])) {
@@ -41,7 +41,7 @@ final class DumpWords {
     return true;
   }
 
-  /** Passes over everything up to one of these words, and over it; false if none comes. */
+  /** Moves past the next of these keywords. Returns false if none follows. */
   boolean skipTo(String... words) {
     while (!isEnd()) {
       for (String word : words) {
@@ -54,7 +54,7 @@ final class DumpWords {
     return false;
   }
 
-  /** The name that comes next, without that of its schema. */
+  /** Takes a name, and drops its schema. */
   String name() {
     while (next + 2 < tokens.size() && tokens.get(next + 1).isSymbol(sql, '.')) {
       next += 2;

@@ -18,9 +18,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A database of this process alone, into which an SQL file is read before anything of it is sent:
- * SQLite itself says what the file means, whatever it writes into SQLite's own tables. It is in
- * memory as long as it is small, and then in a temporary file that ends with the process.
+ * A temporary local database in which an SQL file is executed before anything is sent. So errors
+ * show early, and statements that write SQLite's internal tables work.
  */
 final class ScratchDatabase implements AutoCloseable {
 
@@ -43,12 +42,7 @@ final class ScratchDatabase implements AutoCloseable {
     }
   }
 
-  /**
-   * The table that a statement would have needed.
-   *
-   * @param failure of {@link #read}
-   * @return null if it failed for another reason
-   */
+  /** The name of the missing table that made {@link #read} fail, or null for other failures. */
   static String missingTable(ImportException failure) {
     if (!(failure.getCause() instanceof SQLException cause)) {
       return null;
@@ -86,7 +80,7 @@ final class ScratchDatabase implements AutoCloseable {
         }
         progress.at("reading " + file.path().getFileName(), dump.chars(), size);
       }
-      // Only now it sees the virtual tables that a dump has written into its schema.
+      // Reload the schema, to see the virtual tables that the dump wrote into it.
       statement.execute("PRAGMA writable_schema = RESET");
     }
   }
@@ -98,7 +92,8 @@ final class ScratchDatabase implements AutoCloseable {
       SqlError error = SqlErrors.classify(e).error();
       List<String> translation =
           error.sqlState().startsWith("42") ? StandardSql.translate(sql, error, connection) : null;
-      // What takes several statements may write the schema, as the dump does itself.
+      // A translation into several statements may edit sqlite_schema, and so interfere with the
+      // dump.
       if (translation == null || translation.size() > 1 || translation.get(0).equals(sql)) {
         throw e;
       }

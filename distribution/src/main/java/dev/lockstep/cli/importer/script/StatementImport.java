@@ -32,14 +32,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Imports an SQL file, such as sqlite3's {@code .dump} writes. One that only makes new tables takes
- * effect whole or not at all. Statements that change what is there are executed one after another;
- * their transactions are not kept, since no log entry takes one of any size.
+ * Imports an SQL file. A file that only creates new tables takes effect as a whole or not at all.
+ * Other files run statement by statement, without their transactions, which could exceed the size
+ * of a log entry.
  */
 public final class StatementImport implements Import {
   private static final int FLAGS = Pattern.CASE_INSENSITIVE | Pattern.DOTALL;
 
-  /** What means nothing in a running cluster. */
+  /** Transaction control, statistics and the reset of all counters, which are not executed. */
   private static final Pattern SKIPPED =
       Pattern.compile(
           "(?:BEGIN|COMMIT|END|ROLLBACK)\\b[A-Z ]*"
@@ -56,7 +56,7 @@ public final class StatementImport implements Import {
 
   private static final Pattern FOREIGN_KEYS = Pattern.compile("PRAGMA\\s+foreign_keys\\b.*", FLAGS);
 
-  /** Statements that change rows can follow each other in one command; others stand alone. */
+  /** The statements that are sent in batches. All others are executed one by one. */
   private static final Set<String> TOGETHER = Set.of("INSERT", "REPLACE", "UPDATE", "DELETE");
 
   private static final int HEAD_CHARS = 100;
@@ -134,9 +134,9 @@ public final class StatementImport implements Import {
   }
 
   /**
-   * Reads the file into a database of its own.
+   * Executes the file in the scratch database.
    *
-   * @return false if that takes a table of the cluster, such as one that a new trigger writes
+   * @return false if the file needs a table of the cluster, for example in a trigger
    */
   private boolean isRead(ScratchDatabase scratch, DumpFile dump, DumpPlan plan, Progress progress)
       throws IOException, SQLException, ImportException {
@@ -181,7 +181,7 @@ public final class StatementImport implements Import {
     return batch.done() + " statements were executed";
   }
 
-  /** What has the same effect beside other tables, whose numbers count on. */
+  /** Adapts a statement of sqlite3's dump to a database that has other tables and counters. */
   private static List<String> translated(String sql) {
     if (SKIPPED.matcher(sql).matches()) {
       return List.of();
@@ -214,7 +214,7 @@ public final class StatementImport implements Import {
     return FirstColumn.of(connection, "PRAGMA foreign_keys").equals(List.of("0"));
   }
 
-  /** Rows that refer to others which are not there now; empty if there are none. */
+  /** Describes the foreign key violations around the changed tables; empty if there are none. */
   private static String dangling(Connection connection, Set<String> changed) throws SQLException {
     Set<String> checked = new LinkedHashSet<>();
     for (String table : changed) {

@@ -7,16 +7,16 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rows that refer to others which are not there. */
+/** Finds rows that violate foreign keys. */
 public final class DanglingRows {
   private static final int SENTENCES_MAX = 10;
 
   private DanglingRows() {}
 
   /**
-   * Looks for them.
+   * Describes the violations.
    *
-   * @param checked what stands behind FROM: the table of SQLite's that names them, and which
+   * @param checked a call of {@code pragma_foreign_key_check}, optionally with a WHERE clause
    * @return a sentence for each pair of tables
    */
   public static List<String> in(Statement statement, String checked) throws SQLException {
@@ -46,7 +46,7 @@ public final class DanglingRows {
     return sentences;
   }
 
-  /** Refuses them. */
+  /** The error for a source with violations. */
   static ImportException refused(String source, List<String> sentences) {
     return new ImportException(
         source

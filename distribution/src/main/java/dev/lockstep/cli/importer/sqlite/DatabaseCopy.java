@@ -24,9 +24,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Copies everything in a SQLite database into a cluster's that has none of its tables. It takes
- * effect whole or not at all. Rows may refer to later ones: foreign keys are off until all are
- * there.
+ * Copies a SQLite database into a cluster that has none of its tables, as a whole or not at all.
+ * Foreign keys are off during the copy, so rows may come in any order.
  */
 public final class DatabaseCopy {
   private static final String DEFINITIONS =
@@ -45,8 +44,8 @@ public final class DatabaseCopy {
   private final List<Definition> definitions = new ArrayList<>();
 
   /**
-   * @param source of which nobody changes anything meanwhile
-   * @param sourceName for messages
+   * @param source must show the same content throughout the copy
+   * @param sourceName what messages call the source
    * @param report receives the values that the standard mode cannot keep
    */
   public DatabaseCopy(
@@ -67,7 +66,7 @@ public final class DatabaseCopy {
     Definition.sortForCreation(definitions);
   }
 
-  /** Copies everything; what that was, in words. */
+  /** Copies everything, and returns a summary for the user. */
   public String into(Connection target, Import.Progress progress)
       throws SQLException, ImportException {
     checkMode(target);
@@ -128,7 +127,7 @@ public final class DatabaseCopy {
     }
     if (!options.acceptDanglingRows()) {
       try (Statement statement = source.createStatement()) {
-        // What refers to tables that only the cluster has is checked there.
+        // References to tables of the cluster are checked there, after the copy.
         List<String> dangling =
             DanglingRows.in(
                 statement,
@@ -162,7 +161,7 @@ public final class DatabaseCopy {
     return new SourceRows(source, sourceName, table, new StoredText(options.charset()), conversion);
   }
 
-  /** The table of each table, index, view and trigger that is there, by its name in lower case. */
+  /** Maps the lower-case name of each table, index, view and trigger to its table. */
   public static Map<String, String> present(Connection connection) throws SQLException {
     Map<String, String> present = new HashMap<>();
     try (Statement statement = connection.createStatement();
@@ -174,7 +173,7 @@ public final class DatabaseCopy {
     return present;
   }
 
-  /** Looks for what is in the way, and whether the cluster takes all definitions. */
+  /** Refuses names that exist already, and tries all definitions in a transaction. */
   private void checkTarget(Connection target) throws SQLException, ImportException {
     Map<String, String> present = present(target);
     for (Definition definition : definitions) {
@@ -247,7 +246,7 @@ public final class DatabaseCopy {
         + " imported";
   }
 
-  /** Makes what has no rows of its own, and moves on what SQLite itself counts. */
+  /** Creates views, triggers and dependent virtual tables, and restores the counters. */
   private void finish(Statement statement, List<Definition> tables)
       throws SQLException, ImportException {
     List<Definition> others =
@@ -303,7 +302,7 @@ public final class DatabaseCopy {
     return counters;
   }
 
-  /** Tables that refer to some which the source does not have. */
+  /** The tables with a foreign key to a table that is not in the source. */
   private List<String> childrenOfOthers() throws SQLException {
     return FirstColumn.of(
         source,

@@ -12,16 +12,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a SQLite database keeps of a table, index, view or trigger.
+ * A row of {@code sqlite_schema}.
  *
- * @param type one of these words
- * @param table the table to which it belongs; itself if it is one
- * @param sql as SQLite keeps it: without IF NOT EXISTS, and without the name of a schema
+ * @param type table, index, view or trigger
+ * @param table the table to which the object belongs, or the table's own name
+ * @param sql the definition, without IF NOT EXISTS and without a schema name
  */
 record Definition(String type, String name, String table, String sql) {
   private static final Set<String> SEARCHES = Set.of("fts3", "fts4", "fts5");
 
-  /** Modules whose tables show what others have. */
+  /** Modules of virtual tables that have no data of their own. */
   private static final Set<String> MIRRORS =
       Set.of("fts5vocab", "fts4aux", "fts3tokenize", "dbstat");
 
@@ -87,12 +87,12 @@ record Definition(String type, String name, String table, String sql) {
     return isTable() && !MIRRORS.contains(module()) && !(isSearch() && content() != null);
   }
 
-  /** Whether it is a full-text table that finds texts which it does not keep. */
+  /** Whether this is a contentless full-text table, whose rows cannot be read back. */
   boolean isWithoutTexts() {
     return isSearch() && "".equals(content());
   }
 
-  /** The table whose texts a full-text table finds; null if it keeps its own, empty if none has. */
+  /** The {@code content} option of a full-text table, or null if it has none. */
   private String content() {
     List<SqlToken> tokens = SqlTokens.of(sql);
     for (int i = 0; i + 2 < tokens.size(); i++) {
@@ -109,9 +109,9 @@ record Definition(String type, String name, String table, String sql) {
   }
 
   /**
-   * The same table or index while tables have other names.
+   * The SQL of this table or index, with the temporary names of the staged tables.
    *
-   * @param names the present ones, by the right ones in lower case
+   * @param names the temporary names, by the final names in lower case
    */
   String with(Map<String, String> names) {
     List<SqlToken> tokens = SqlTokens.of(sql);
@@ -124,7 +124,7 @@ record Definition(String type, String name, String table, String sql) {
     int end = 0;
     for (int i = own; i < tokens.size(); i++) {
       SqlToken token = tokens.get(i);
-      // A CHECK may say which table its columns are of.
+      // A CHECK may qualify its columns with the table's name.
       boolean isTable =
           i == own
               || token.isName()

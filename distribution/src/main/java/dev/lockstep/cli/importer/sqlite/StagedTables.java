@@ -19,9 +19,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Tables that are being imported. They have names of their own until one transaction gives them
- * theirs, so that nobody meets a part of an import, whatever ends it. For one thread and one
- * import.
+ * Holds imported tables under temporary names, and renames all of them in one transaction. So
+ * clients never see a partial import. For one thread and one import.
  */
 final class StagedTables implements AutoCloseable {
   static final String PREFIX = "lockstep_import_";
@@ -29,7 +28,7 @@ final class StagedTables implements AutoCloseable {
   private static final Pattern STAGED =
       Pattern.compile("(" + PREFIX + "[0-9a-f]{" + ID_CHARS + "})_.*", Pattern.DOTALL);
 
-  /** SQLite renames nothing while another definition has a fault, such as a missing table. */
+  /** SQLite's error for a broken view or trigger, which prevents any renaming. */
   private static final Pattern IN_THE_WAY =
       Pattern.compile("error in (?:view|trigger) (.+?)(?: after rename)?: ", Pattern.DOTALL);
 
@@ -37,25 +36,25 @@ final class StagedTables implements AutoCloseable {
   private static final String TRY_AGAIN = "40001";
   private static final int TRIES = 5;
 
-  /** What remains to be done when the tables have their names. */
+  /** Work that follows the renaming, in the same transaction. */
   interface End {
     void run(Statement statement) throws SQLException, ImportException;
   }
 
   private final Connection connection;
 
-  /** Begins the names, and names the lock that tells others that this import lives. */
+  /** The prefix of the temporary names, and the named lock that shows this import is alive. */
   private final String id =
       PREFIX + UUID.randomUUID().toString().replace("-", "").substring(0, ID_CHARS);
 
-  /** The names that the tables have now, by those that they will have, in lower case. */
+  /** The temporary names, by the final names in lower case. */
   private final Map<String, String> names = new HashMap<>();
 
-  /** The tables that were made, with the names that they will have. */
+  /** The final names of the tables that are staged. */
   private final List<String> made = new ArrayList<>();
 
   /**
-   * @param tables the names that they will have
+   * @param tables the final names
    */
   StagedTables(Connection connection, List<String> tables) throws SQLException {
     this.connection = connection;
@@ -81,7 +80,7 @@ final class StagedTables implements AutoCloseable {
     if (tables.isEmpty()) {
       return;
     }
-    // They may refer to each other, so that none could be dropped before the others.
+    // The tables may refer to each other in a cycle.
     DatabaseCopy.switchForeignKeys(connection, "OFF");
     try {
       for (Map.Entry<String, List<String>> abandoned : tables.entrySet()) {
@@ -95,7 +94,7 @@ final class StagedTables implements AutoCloseable {
     }
   }
 
-  /** Makes a table, or an index of one that was made. */
+  /** Creates a table under its temporary name, or an index on such a table. */
   void create(Definition definition) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
@@ -106,12 +105,12 @@ final class StagedTables implements AutoCloseable {
     }
   }
 
-  /** The name that a table has now. */
+  /** The temporary name of a table. */
   String name(String table) {
     return names.get(SqlNames.lower(table));
   }
 
-  /** Gives the tables their names, and does the rest, in one transaction. */
+  /** Renames the tables and runs the final work, in one transaction. */
   void finish(End end) throws SQLException, ImportException {
     Set<String> inTheWay = new LinkedHashSet<>();
     int tries = 1;
@@ -152,7 +151,7 @@ final class StagedTables implements AutoCloseable {
       end.run(statement);
       connection.commit();
     } catch (SQLException | ImportException | RuntimeException e) {
-      // What is open would be committed by the change to autocommit mode.
+      // Switching to autocommit would commit the open transaction.
       connection.rollback();
       connection.setAutoCommit(true);
       throw e;
@@ -160,7 +159,7 @@ final class StagedTables implements AutoCloseable {
     connection.setAutoCommit(true);
   }
 
-  /** Drops a view or a trigger; how to make it again, with the triggers of a view. */
+  /** Drops a view or trigger. Returns the SQL that recreates it, with a view's triggers. */
   private List<String> takeAway(Statement statement, String name) throws SQLException {
     List<String> again =
         FirstColumn.of(
@@ -176,16 +175,16 @@ final class StagedTables implements AutoCloseable {
     return again;
   }
 
-  /** Whether the transaction has taken effect, though nobody could say so. */
+  /** Checks whether a commit with an unknown outcome has taken effect. */
   private boolean isRenamed() throws SQLException {
     return FirstColumn.of(
             connection, "SELECT 1 FROM sqlite_schema WHERE name = ?1", name(made.get(0)))
         .isEmpty();
   }
 
-  /** Removes everything; the failure with what is there now. */
+  /** Drops the staged tables, and returns an error that says what state the database is in. */
   ImportException takenBack(Exception failure) {
-    // Whoever stops an import waits until it has cleaned up.
+    // The cleanup must also run after Ctrl-C.
     boolean interrupted = Thread.interrupted();
     try {
       drop(made.stream().map(this::name).toList());
@@ -226,7 +225,7 @@ final class StagedTables implements AutoCloseable {
     try {
       unlock(id);
     } catch (SQLException e) {
-      // It ends with the connection.
+      // The lock is released with the connection.
     }
   }
 }

@@ -11,13 +11,13 @@ import java.sql.SQLException;
 
 /** Reads values of a SQLite file. Old programs stored texts there that are not in UTF-8. */
 final class StoredText {
-  /** What stands for letters that could not be read. */
+  /** The replacement character, which a decoder puts in place of invalid bytes. */
   private static final char LOST = '\uFFFD';
 
   private final Charset charset;
 
   /**
-   * @param charset of texts that are not in UTF-8; UTF-8 if nobody named one
+   * @param charset the encoding of texts that are not valid UTF-8
    */
   StoredText(Charset charset) {
     this.charset = charset;
@@ -26,7 +26,7 @@ final class StoredText {
   /**
    * The value of a column.
    *
-   * @throws ImportException if letters of it would be lost
+   * @throws ImportException if a text is valid in neither encoding
    */
   Object value(ResultSet row, int column, SourcePlace place) throws SQLException, ImportException {
     Object value = row.getObject(column);
@@ -38,7 +38,7 @@ final class StoredText {
       try {
         return one.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
       } catch (CharacterCodingException e) {
-        // The next one, or none, can read it.
+        // Try the next encoding.
       }
     }
     throw new ImportException(

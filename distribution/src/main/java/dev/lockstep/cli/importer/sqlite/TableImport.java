@@ -22,7 +22,7 @@ public final class TableImport implements Import {
   @Override
   public String run(Connection connection, Progress progress) throws SQLException, ImportException {
     try (Connection source = DriverManager.getConnection("jdbc:sqlite:" + file)) {
-      // What others write into the file meanwhile is not seen.
+      // One read transaction gives a snapshot, even while an application writes the file.
       source.setAutoCommit(false);
       ImportReport report = new ImportReport();
       return new DatabaseCopy(source, file.toString(), options, report).into(connection, progress)
