@@ -125,6 +125,8 @@ final class Cluster {
         throw new IOException(
             address + " belongs to cluster " + welcome.clusterId() + ", not to " + clusterId);
       }
+      // Only after the check: the term of another cluster could make our leader look deposed.
+      observe(welcome.topology());
       backOffs.remove(address);
       reachedAt.put(welcome.nodeId(), address);
     } finally {

@@ -96,7 +96,6 @@ final class Link implements Closeable {
                     + " of the protocol, which this driver does not speak: use a newer driver"));
       }
       welcome = greeting;
-      topologyListener.accept(greeting.topology());
     } catch (EOFException e) {
       close();
       throw new IOException(

@@ -85,6 +85,14 @@ final class ClusterTest {
   }
 
   @Test
+  void onlyGreetingsOfTheOwnClusterTellWhoLeads() throws IOException {
+    cluster.greeted(A, new Welcome(1, "na", "one", "0", "3", 1, 1, topology(2, "na")));
+    Welcome foreign = new Welcome(1, "nb", "two", "0", "3", 1, 1, topology(9, "nb"));
+    assertThatThrownBy(() -> cluster.greeted(B, foreign)).isInstanceOf(IOException.class);
+    assertThat(cluster.leader()).contains(A);
+  }
+
+  @Test
   void aNodeOfAnotherClusterIsRefused() throws IOException {
     cluster.greeted(A, welcome("na", "one"));
     assertThatThrownBy(() -> cluster.greeted(B, welcome("nb", "two")))
