@@ -174,7 +174,7 @@ final class Conversions {
     if (Math.abs((long) scale) > SCALE_MAX || value.scale() < -NUMBER_CHARACTERS_MAX) {
       throw outOfRange(cell, "a number of " + scale + " digits after the point");
     }
-    return value.setScale(scale, RoundingMode.HALF_UP);
+    return ManyDigits.round(value, scale, RoundingMode.HALF_UP);
   }
 
   static BigInteger toBigInteger(Cell cell) throws SQLException {
@@ -185,7 +185,7 @@ final class Conversions {
     if (value.scale() < -NUMBER_CHARACTERS_MAX) {
       throw outOfRange(cell, "BigInteger");
     }
-    return value.toBigInteger();
+    return ManyDigits.round(value, 0, RoundingMode.DOWN).toBigInteger();
   }
 
   static boolean toBoolean(Cell cell) throws SQLException {

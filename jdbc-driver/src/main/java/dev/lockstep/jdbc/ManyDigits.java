@@ -2,6 +2,7 @@ package dev.lockstep.jdbc;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.RoundingMode;
 
 /**
  * Fast operations on numbers with thousands of digits, which applications pass by mistake. {@link
@@ -81,5 +82,11 @@ final class ManyDigits {
     BigInteger unscaled =
         digits.length() == 0 ? BigInteger.ZERO : new BigInteger(digits.toString());
     return new BigDecimal(text.charAt(0) == '-' ? unscaled.negate() : unscaled, (int) -exponent);
+  }
+
+  /** Rounds down or to nearest, without computing the huge divisor of a value like 1e-999999999. */
+  static BigDecimal round(BigDecimal value, int scale, RoundingMode mode) {
+    boolean vanishes = (long) value.scale() - value.precision() > scale;
+    return (vanishes ? BigDecimal.ZERO : value).setScale(scale, mode);
   }
 }

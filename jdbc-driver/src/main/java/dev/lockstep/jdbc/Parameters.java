@@ -284,6 +284,10 @@ final class Parameters {
    */
   private static Object ofText(Object value, MomentFormat moments) throws SQLException {
     if (value instanceof BigDecimal decimal) {
+      if ((long) decimal.scale() - decimal.precision() > DIGITS_MAX) {
+        throw SqlState.NUMBER_OUT_OF_RANGE.exception(
+            "the parameter has more than " + DIGITS_MAX + " zeros after the point, as a VARCHAR");
+      }
       return checkedDigits(decimal, Types.VARCHAR).toPlainString();
     }
     if (value instanceof Double real && !real.isNaN()) {
@@ -352,7 +356,7 @@ final class Parameters {
     return ofDecimal(
         scale < 0 || decimal.scale() <= scale
             ? decimal
-            : checkedDigits(decimal, jdbcType).setScale(scale, RoundingMode.HALF_UP));
+            : ManyDigits.round(checkedDigits(decimal, jdbcType), scale, RoundingMode.HALF_UP));
   }
 
   private static SQLException notOfType(Object value, int jdbcType, Exception cause) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,14 @@ import org.junit.jupiter.api.Timeout;
 
 final class ManyDigitsTest {
   private static final int MANY = 10_000;
+
+  @Test
+  void tinyValuesRoundToZero() {
+    assertThat(ManyDigits.round(new BigDecimal("1e-999999999"), 2, RoundingMode.HALF_UP))
+        .isEqualTo("0.00");
+    assertThat(ManyDigits.round(new BigDecimal("0.005"), 2, RoundingMode.HALF_UP))
+        .isEqualTo("0.01");
+  }
 
   @Test
   void zerosAtTheEndGoAsJavaTakesThemAway() {
