@@ -6,14 +6,14 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Compares SQLite files row by row through plain sqlite-jdbc, independently of the code that wrote
- * them. Skips Lockstep's internal tables and the rows of WITHOUT ROWID tables.
+ * them. Skips Lockstep's internal tables.
  */
 public final class ContentComparison {
   private static final String TABLES =
@@ -30,9 +30,9 @@ public final class ContentComparison {
       if (schema.isPresent()) {
         return schema;
       }
-      for (String table : tables(left)) {
-        String all = "SELECT rowid, * FROM \"" + table.replace("\"", "\"\"") + "\" ORDER BY 1";
-        Optional<String> rows = difference("table " + table, left, right, all);
+      for (Map.Entry<String, String> query : rowQueries(left).entrySet()) {
+        Optional<String> rows =
+            difference("table " + query.getKey(), left, right, query.getValue());
         if (rows.isPresent()) {
           return rows;
         }
@@ -45,18 +45,25 @@ public final class ContentComparison {
     return DriverManager.getConnection("jdbc:sqlite:" + file);
   }
 
-  private static List<String> tables(Connection connection) throws SQLException {
-    String rowidTables =
-        "SELECT name FROM pragma_table_list WHERE schema = 'main' AND type = 'table' AND wr = 0"
+  /** Returns for each table the query that reads its rows in the order of their keys. */
+  private static Map<String, String> rowQueries(Connection connection) throws SQLException {
+    String tables =
+        "SELECT name, wr FROM pragma_table_list WHERE schema = 'main' AND type = 'table'"
             + " AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\' ORDER BY name";
-    List<String> tables = new ArrayList<>();
+    Map<String, String> queries = new LinkedHashMap<>();
     try (Statement statement = connection.createStatement();
-        ResultSet rows = statement.executeQuery(rowidTables)) {
+        ResultSet rows = statement.executeQuery(tables)) {
       while (rows.next()) {
-        tables.add(rows.getString(1));
+        String quoted = '"' + rows.getString("name").replace("\"", "\"\"") + '"';
+        boolean withoutRowid = rows.getBoolean("wr");
+        queries.put(
+            rows.getString("name"),
+            withoutRowid
+                ? "SELECT * FROM " + quoted + " NOT INDEXED"
+                : "SELECT rowid, * FROM " + quoted + " ORDER BY 1");
       }
     }
-    return tables;
+    return queries;
   }
 
   private static Optional<String> difference(
