@@ -102,7 +102,12 @@ final class NodeRegistry {
   private static Path directory(String place) throws SQLException {
     try {
       Path directory = Path.of(place).toAbsolutePath().normalize();
-      return Files.exists(directory) ? directory.toRealPath() : directory;
+      // The key must not change when the node creates the directory below a symbolic link.
+      Path existing = directory;
+      while (existing.getParent() != null && !Files.exists(existing)) {
+        existing = existing.getParent();
+      }
+      return existing.toRealPath().resolve(existing.relativize(directory));
     } catch (InvalidPathException | IOException e) {
       throw failed(place, e.getMessage(), e);
     }

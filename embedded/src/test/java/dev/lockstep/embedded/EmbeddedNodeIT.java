@@ -69,6 +69,16 @@ class EmbeddedNodeIT {
   }
 
   @Test
+  void newDirectoryBelowASymbolicLinkHasOneNode() throws Exception {
+    Path real = Files.createDirectory(directory.resolve("real"));
+    Path link = Files.createSymbolicLink(directory.resolve("link"), real);
+    String url = "jdbc:lockstep:embedded:" + link.resolve("data");
+    execute(url, "CREATE TABLE t (a)", "INSERT INTO t VALUES (1)");
+    assertThat(sum(url)).isEqualTo(1);
+    assertThat(NodeRegistry.INSTANCE.count()).isEqualTo(1);
+  }
+
+  @Test
   void dataOutlivesTheNode() throws Exception {
     execute(url(), "CREATE TABLE t (a)", "INSERT INTO t VALUES (1), (2)");
     NodeRegistry.INSTANCE.stopAll();
