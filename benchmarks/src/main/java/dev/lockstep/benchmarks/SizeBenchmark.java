@@ -41,7 +41,7 @@ public final class SizeBenchmark implements Callable<Integer> {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      defaultValue = "benchmarks/target/sizes",
+      defaultValue = "benchmarks/target",
       description =
           "Where everything is kept meanwhile: six times the largest size. Default:"
               + " ${DEFAULT-VALUE}.")
@@ -68,6 +68,8 @@ public final class SizeBenchmark implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    // A directory of its own, because the benchmark deletes it, and --data may hold other files.
+    directory = directory.resolve("lockstep-sizes");
     System.out.println(
         "| MiB | import | start | join | writers' longest pause | killed, and back | replaced |"
             + " memory of the leader, of the new node |");
