@@ -114,7 +114,7 @@ final class DateSql {
         + " printf('.%06d',n%1000000000/1000) else printf('.%09d',n%1000000000) end from (select"
         + " substr(v,1,"
         + (point - 1)
-        + ") as s,cast(a as integer)+cast(substr(substr(v,"
+        + ") as s,cast(trunc(a) as bigint)+cast(substr(substr(v,"
         + (point + 1)
         + ")||'000000000',1,9) as integer)+4000000000000000000 as n from (select ?3 as v,"
         + amount
@@ -137,19 +137,20 @@ final class DateSql {
               + seconds(from, to)
               + "*1000000000+cast(round("
               + fractions(from, to)
-              + "*1000000000) as integer))";
+              + "*1000000000) as bigint))";
       default -> throw new IllegalArgumentException("a duration in the unit " + unit);
     };
   }
 
   private static String units(int seconds, TemporalType from, TemporalType to) {
-    return "cast(("
+    // The standard mode rounds in a cast, and gives an integer 32 bits.
+    return "cast(trunc(("
         + seconds(from, to)
         + "+"
         + fractions(from, to)
         + ")/"
         + seconds
-        + " as integer)";
+        + ") as bigint)";
   }
 
   private static String seconds(TemporalType from, TemporalType to) {

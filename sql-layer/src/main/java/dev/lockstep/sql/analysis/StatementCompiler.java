@@ -49,6 +49,7 @@ public final class StatementCompiler {
   private final Set<Integer> internalRoots = new HashSet<>();
   private final Set<Integer> statisticsRoots = new HashSet<>();
   private final StatementCosts costs;
+  private final ModeCompiler mode;
   private final VirtualTables virtualTables;
   private final Set<Integer> shadowRoots = new HashSet<>();
   private final Set<String> shadowNames = new HashSet<>();
@@ -61,6 +62,7 @@ public final class StatementCompiler {
   public StatementCompiler(Connection connection) throws SQLException {
     this.connection = connection;
     this.costs = new StatementCosts(connection);
+    this.mode = new ModeCompiler(connection, this::compile);
     this.virtualTables = new VirtualTables(connection);
     try (Statement statement = connection.createStatement();
         ResultSet rows =
@@ -77,6 +79,10 @@ public final class StatementCompiler {
       }
     }
     readShadowTables();
+  }
+
+  ModeCompiler mode() {
+    return mode;
   }
 
   private void readShadowTables() throws SQLException {
@@ -123,17 +129,27 @@ public final class StatementCompiler {
    * @return the statement; for a definition that SQLite has only in several statements, all of them
    */
   List<AnalyzedStatement> analyze(String sql) throws StatementException, SQLException {
-    StatementShape shape = StatementShape.of(sql);
+    StatementShape shape = mode.prepare(StatementShape.of(sql));
+    try {
+      return analyzePrepared(shape);
+    } catch (StatementException e) {
+      throw shape.sql().equals(sql) ? e : e.withoutPlace();
+    }
+  }
+
+  private List<AnalyzedStatement> analyzePrepared(StatementShape shape)
+      throws StatementException, SQLException {
     if (ExplainLockstep.isMeantBy(shape)) {
       return List.of(new ExplainLockstep(connection, this, virtualTables).analyze(shape));
     }
     if (AccessStatements.isMeantBy(shape)) {
-      return List.of(AccessStatements.analyze(connection, shape));
+      return mode.withSwitch(AccessStatements.analyze(connection, shape));
     }
     TextRules.check(shape);
     TextRules.checkShadow(shape, shadowNames);
     try {
-      return withAlteration(compile(shape));
+      List<AnalyzedStatement> compiled = mode.finish(shape, compile(shape));
+      return compiled.size() == 1 ? withAlteration(compiled.get(0)) : compiled;
     } catch (SQLException failure) {
       SqlFailure classified = SqlErrors.classify(failure);
       if (classified.isStatementError()) {
@@ -153,7 +169,7 @@ public final class StatementCompiler {
           return shape.word(0).equals("TRUNCATE") ? List.of(guard(translated.get(0))) : translated;
         }
         throw new StatementException(
-            StandardSql.withAdvice(sql, classified.error()),
+            StandardSql.withAdvice(shape.sql(), classified.error()),
             probe(shape, classified.error()),
             place(shape, classified.error()));
       }
@@ -229,7 +245,10 @@ public final class StatementCompiler {
         throw SystemStatements.stored();
       }
       List<String> virtual = virtualTables.named(program.virtualTables());
-      return analyzed.withSystemRead(SystemStatements.read(program, connection, virtual));
+      SystemRead read = SystemStatements.read(program, connection, virtual);
+      // Tools read the system tables alike in both modes.
+      return (read.content().isEmpty() ? analyzed : mode.finish(shape, analyzed).get(0))
+          .withSystemRead(read);
     } catch (SQLException failure) {
       SqlFailure classified = SqlErrors.classify(failure);
       if (classified.isStatementError()) {
@@ -266,7 +285,7 @@ public final class StatementCompiler {
     }
     List<String> translation;
     try {
-      translation = StandardSql.translate(shape.sql(), error, connection);
+      translation = StandardSql.translate(shape.sql(), error, connection, mode.typing());
     } catch (StatementException e) {
       if (!hasSystem && SystemStatements.isMeantBy(e.error())) {
         return List.of(SystemStatements.analyze(connection, shape));
@@ -286,7 +305,8 @@ public final class StatementCompiler {
       }
       return analyzed;
     } catch (StatementException e) {
-      if (error.sqlState().equals(Refusal.SYNTAX)) {
+      if (error.sqlState().equals(Refusal.SYNTAX)
+          || (mode.isStandard() && !isMaybeStandard(e.error()))) {
         // Only now it is known what is wrong besides the words that SQLite has not.
         throw e.withoutPlace();
       }

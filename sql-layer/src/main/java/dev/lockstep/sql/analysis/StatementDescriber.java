@@ -54,7 +54,10 @@ final class StatementDescriber implements AutoCloseable {
         statements.subList(0, number).stream().anyMatch(s -> s.kind() == StatementKind.DDL);
     StatementTypes types =
         typed && !afterDefinition
-            ? inference.of(statement.sql(), columns, statement.parameterCount())
+            ? inference.of(
+                statement.mode().isRewritten() ? statement.mode().originalSql() : statement.sql(),
+                columns,
+                statement.parameterCount())
             : StatementTypes.unknown(columns, statement.parameterCount());
     return new DescribedStatement(statement, types);
   }

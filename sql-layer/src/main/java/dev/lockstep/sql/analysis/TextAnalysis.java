@@ -55,7 +55,8 @@ public final class TextAnalysis {
     } catch (StatementException e) {
       throw e.located(text, byPiece.size());
     }
-    return new Analysis(byPiece.stream().flatMap(List::stream).toList());
+    List<AnalyzedStatement> statements = byPiece.stream().flatMap(List::stream).toList();
+    return new Analysis(statements, Analysis.NO_VERSION, present.mode().schemaDigest(statements));
   }
 
   /** Analyses the definitions into which one statement was split. */
@@ -108,7 +109,9 @@ public final class TextAnalysis {
     boolean known = true;
     for (AnalyzedStatement statement : definition) {
       StatementShape shape = StatementShape.of(statement.sql());
-      execute(copy, shape);
+      if (statement.access() == null) {
+        execute(copy, shape);
+      }
       known &= compiler.knows(shape);
     }
     return known ? compiler : copy.compiler();
@@ -128,7 +131,8 @@ public final class TextAnalysis {
                   && !AccessStatements.isMeantBy(shape);
           default -> false;
         };
-    if (!ordinary) {
+    // The standard mode reads the definitions of views from the list.
+    if (!ordinary || compiler.mode().isStandard()) {
       copy.list();
     }
     try {

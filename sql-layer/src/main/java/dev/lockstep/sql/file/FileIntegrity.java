@@ -49,6 +49,12 @@ public final class FileIntegrity {
         }
       }
       return problems.equals(List.of("ok")) ? List.of() : problems;
+    } catch (SQLException e) {
+      if (functions != Functions.OF_SQLITE
+          || !e.getMessage().contains("unknown function: lockstep_")) {
+        throw e;
+      }
+      return List.of("an index needs a function of the standard mode");
     } finally {
       if (replaced != null) {
         replaced.close();

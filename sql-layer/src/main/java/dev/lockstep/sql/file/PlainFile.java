@@ -1,5 +1,6 @@
 package dev.lockstep.sql.file;
 
+import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.sql.rules.TextRules;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -31,6 +32,9 @@ public final class PlainFile {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
         Statement statement = connection.createStatement()) {
       statement.execute("PRAGMA foreign_keys = OFF");
+      if (SqlMode.isStandard(connection)) {
+        PlainFileMode.mark(connection);
+      }
       // Otherwise the pages would keep their content.
       statement.execute("PRAGMA secure_delete = ON");
       statement.execute("PRAGMA journal_mode = DELETE");

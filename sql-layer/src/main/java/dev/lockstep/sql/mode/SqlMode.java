@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -23,7 +24,11 @@ public final class SqlMode {
   static final String TABLE = "sqlite_lockstep_mode";
 
   /** The table has rows only during the switch, which collects the misfits there. */
-  static final String CREATE_TABLE = "CREATE TABLE " + TABLE + " (problem)";
+  static final List<String> CREATION =
+      List.of(
+          "PRAGMA writable_schema = ON",
+          "CREATE TABLE " + TABLE + " (problem)",
+          "PRAGMA writable_schema = OFF");
 
   private SqlMode() {}
 
@@ -34,11 +39,6 @@ public final class SqlMode {
   /** Whether a plain file comes from a database in the standard mode. */
   public static boolean hasMarkerView(Connection connection) throws SQLException {
     return exists(connection, MARKER_VIEW);
-  }
-
-  /** Whether this is the statement of the switch that records the mode. */
-  public static boolean isSwitch(String sql) {
-    return sql.equals(CREATE_TABLE);
   }
 
   private static boolean exists(Connection connection, String table) throws SQLException {

@@ -11,7 +11,7 @@ public final class InvalidStatementException extends UntranslatableException {
     this.sqlState = sqlState;
   }
 
-  String sqlState() {
+  public String sqlState() {
     return sqlState;
   }
 }

@@ -43,9 +43,19 @@ public final class SchemaReader {
   private static final int GENERATED_VIRTUAL = 2;
 
   private final Connection connection;
+  private final ColumnTyping typing;
 
-  SchemaReader(Connection connection) {
+  public SchemaReader(Connection connection) {
+    this(connection, ColumnTyping.NONE);
+  }
+
+  SchemaReader(Connection connection, ColumnTyping typing) {
     this.connection = connection;
+    this.typing = typing;
+  }
+
+  ColumnTyping typing() {
+    return typing;
   }
 
   /**
@@ -121,7 +131,7 @@ public final class SchemaReader {
   }
 
   /** The definition of an ordinary table, or null if there is none of this name. */
-  TableDefinition definition(String table) throws SQLException {
+  public TableDefinition definition(String table) throws SQLException {
     try (PreparedStatement statement =
         connection.prepareStatement(
             "SELECT name, sql FROM sqlite_schema WHERE type = 'table' AND rootpage > 0"
@@ -231,7 +241,7 @@ public final class SchemaReader {
    * Whether a table, a view or an index has this name. Asks for what SQLite has in memory, since
    * its list of them is not complete on a copy that a text is analysed with.
    */
-  boolean isUsed(String name) throws SQLException {
+  public boolean isUsed(String name) throws SQLException {
     return exists("SELECT 1 FROM pragma_table_list(?) WHERE schema = 'main'", name)
         || exists("SELECT 1 FROM pragma_index_xinfo(?)", name);
   }

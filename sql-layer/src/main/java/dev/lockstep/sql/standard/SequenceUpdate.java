@@ -32,6 +32,11 @@ public final class SequenceUpdate {
 
   private SequenceUpdate() {}
 
+  /** The test of {@link #IS_SEQUENCE} for the text of a CREATE TABLE. */
+  public static boolean isSequence(String createTable) {
+    return createTable.endsWith(" " + Sequences.COLUMNS);
+  }
+
   /**
    * A query for the next number.
    *

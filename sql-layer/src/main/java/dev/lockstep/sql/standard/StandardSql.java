@@ -41,10 +41,11 @@ public final class StandardSql {
    *     there may be more texts, which belong to it and are to be executed as they are
    * @throws StatementException if it is wrong by the standard's own rules, or has no translation
    */
-  public static List<String> translate(String sql, SqlError error, Connection connection)
+  public static List<String> translate(
+      String sql, SqlError error, Connection connection, ColumnTyping typing)
       throws StatementException, SQLException {
     try {
-      SchemaReader schema = new SchemaReader(connection);
+      SchemaReader schema = new SchemaReader(connection, typing);
       Words words = Words.of(withoutNationalPrefixes(Words.of(sql)));
       if (!words.sql().equals(sql) && schema.compiles(words.sql())) {
         return List.of(words.sql());
@@ -73,6 +74,12 @@ public final class StandardSql {
       LOG.debug("Calcite failed", e);
       return null;
     }
+  }
+
+  /** As {@link #translate(String, SqlError, Connection, ColumnTyping)}, in SQLite's mode. */
+  public static List<String> translate(String sql, SqlError error, Connection connection)
+      throws StatementException, SQLException {
+    return translate(sql, error, connection, ColumnTyping.NONE);
   }
 
   private static List<String> translate(Words words, SchemaReader schema)

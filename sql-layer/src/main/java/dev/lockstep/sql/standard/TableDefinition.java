@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param name as it was declared
  * @param sql the statement that makes the table as it is now
  */
-record TableDefinition(String name, String sql) {
+public record TableDefinition(String name, String sql) {
   /** What stands before the columns. */
   String beginning() {
     Words words = Words.of(sql);
@@ -45,7 +45,7 @@ record TableDefinition(String name, String sql) {
    * then SQLite's manual allows it (sqlite.org/lang_altertable.html, "Making Other Kinds Of Table
    * Schema Changes").
    */
-  List<String> replacedBy(String changed) {
+  public List<String> replacedBy(String changed) {
     return List.of(
         "PRAGMA writable_schema = ON",
         "UPDATE sqlite_schema SET sql = CASE sql WHEN "
@@ -86,7 +86,7 @@ record TableDefinition(String name, String sql) {
   }
 
   /** Compiles a new definition. One that SQLite cannot read would make the database unreadable. */
-  void checkSyntax(String changed, SchemaReader schema)
+  public void checkSyntax(String changed, SchemaReader schema)
       throws InvalidStatementException, SQLException {
     schema.check(new TableDefinition(name, changed).renamed(schema.unusedName(name + "_new")));
   }

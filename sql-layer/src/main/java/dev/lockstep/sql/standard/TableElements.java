@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The columns and constraints of a CREATE TABLE statement, with their places in its text. */
-final class TableElements {
+public final class TableElements {
   /** What a clause declares. */
-  enum Kind {
+  public enum Kind {
     PRIMARY_KEY,
     UNIQUE,
     FOREIGN_KEY,
@@ -22,7 +22,7 @@ final class TableElements {
    *
    * @param type empty if the column declares no type
    */
-  record Column(String name, Words.Range tokens, Words.Range type) {}
+  public record Column(String name, Words.Range tokens, Words.Range type) {}
 
   /**
    * A constraint, default or collation.
@@ -30,8 +30,8 @@ final class TableElements {
    * @param name null if the clause has no name
    * @param columns the column that the clause belongs to, or the columns of a table's key
    */
-  record Clause(Kind kind, String name, Words.Range tokens, List<String> columns) {
-    boolean covers(String column) {
+  public record Clause(Kind kind, String name, Words.Range tokens, List<String> columns) {
+    public boolean covers(String column) {
       return columns.stream().anyMatch(each -> SqlNames.same(each, column));
     }
   }
@@ -41,7 +41,7 @@ final class TableElements {
   private final List<Column> columns = new ArrayList<>();
   private final List<Clause> clauses = new ArrayList<>();
 
-  TableElements(String createTable) {
+  public TableElements(String createTable) {
     words = Words.of(createTable);
     int open = TableDefinition.open(words);
     close = words.close(open);
@@ -120,7 +120,7 @@ final class TableElements {
     return names;
   }
 
-  Words words() {
+  public Words words() {
     return words;
   }
 
@@ -131,20 +131,33 @@ final class TableElements {
         .orElseThrow(() -> new InvalidStatementException("42703", "no such column: " + name));
   }
 
-  List<Clause> clauses() {
+  public List<Clause> clauses() {
     return clauses;
   }
 
-  List<Clause> clauses(Kind kind) {
+  public List<Clause> clauses(Kind kind) {
     return clauses.stream().filter(clause -> clause.kind() == kind).toList();
   }
 
   /** The last clause of a kind that covers the column, or null. */
-  Clause clause(Kind kind, String column) {
+  public Clause clause(Kind kind, String column) {
     return clauses(kind).stream()
         .filter(clause -> clause.covers(column))
         .reduce((earlier, later) -> later)
         .orElse(null);
+  }
+
+  /** The name of the table. */
+  public String name() {
+    return words.unquoted(TableDefinition.open(words) - 1);
+  }
+
+  public List<Column> columns() {
+    return columns;
+  }
+
+  public boolean isStrict() {
+    return words.contains(new Words.Range(close, words.size()), "STRICT");
   }
 
   boolean hasRowid() {
@@ -156,12 +169,16 @@ final class TableElements {
   }
 
   /** The column that is an alias of the rowid, or null (sqlite.org/lang_createtable.html#rowid). */
-  String rowidAlias() throws InvalidStatementException {
+  public String rowidAlias() {
     List<Clause> keys = clauses(Kind.PRIMARY_KEY);
     if (!hasRowid() || keys.isEmpty() || keys.get(0).columns().size() != 1) {
       return null;
     }
-    Column key = column(keys.get(0).columns().get(0));
+    Column key =
+        columns.stream()
+            .filter(column -> keys.get(0).covers(column.name()))
+            .findFirst()
+            .orElseThrow();
     boolean isInteger =
         key.type().size() == 1 && SqlNames.same("INTEGER", words.unquoted(key.type().begin()));
     return isInteger && !words.contains(key.tokens(), "PRIMARY", "KEY", "DESC") ? key.name() : null;
@@ -179,7 +196,7 @@ final class TableElements {
   }
 
   /** The statement with one more column. */
-  String withColumn(String definition) {
+  public String withColumn(String definition) {
     int end = columns.get(columns.size() - 1).tokens().end();
     return words.replace(new Words.Range(end, end), ", " + definition);
   }

@@ -11,17 +11,17 @@ import java.util.stream.IntStream;
  * A statement as its tokens, for translations that go by words and leave the rest as it is written.
  * An index beyond the end is none of the words, symbols and names that are asked for.
  */
-record Words(String sql, List<SqlToken> tokens) {
-  static Words of(String sql) {
+public record Words(String sql, List<SqlToken> tokens) {
+  public static Words of(String sql) {
     return new Words(sql, SqlTokens.withCasts(sql));
   }
 
-  int size() {
+  public int size() {
     return tokens.size();
   }
 
   /** Whether these words stand one after the other from an index on. */
-  boolean are(int index, String... words) {
+  public boolean are(int index, String... words) {
     for (int i = 0; i < words.length; i++) {
       if (index + i >= tokens.size() || !tokens.get(index + i).isWord(sql, words[i])) {
         return false;
@@ -31,7 +31,7 @@ record Words(String sql, List<SqlToken> tokens) {
   }
 
   /** Whether one of these words stands at an index. */
-  boolean isOneOf(int index, String... words) {
+  public boolean isOneOf(int index, String... words) {
     for (String word : words) {
       if (are(index, word)) {
         return true;
@@ -40,7 +40,7 @@ record Words(String sql, List<SqlToken> tokens) {
     return false;
   }
 
-  boolean isSymbol(int index, char symbol) {
+  public boolean isSymbol(int index, char symbol) {
     return index < tokens.size() && tokens.get(index).isSymbol(sql, symbol);
   }
 
@@ -49,12 +49,12 @@ record Words(String sql, List<SqlToken> tokens) {
   }
 
   /** The name or string at an index, without its quotes. */
-  String unquoted(int index) {
+  public String unquoted(int index) {
     return tokens.get(index).unquoted(sql);
   }
 
   /** The index behind a name, with its schema if there is one; the same if there is no name. */
-  int afterName(int index) {
+  public int afterName(int index) {
     if (index >= tokens.size() || !tokens.get(index).isName()) {
       return index;
     }
@@ -64,7 +64,7 @@ record Words(String sql, List<SqlToken> tokens) {
   }
 
   /** The index of the parenthesis that closes the one at an index; the size if none does. */
-  int close(int open) {
+  public int close(int open) {
     int depth = 0;
     for (int i = open; i < tokens.size(); i++) {
       if (isSymbol(i, '(')) {
@@ -77,7 +77,7 @@ record Words(String sql, List<SqlToken> tokens) {
   }
 
   /** What stands between the commas from one index up to another. */
-  List<Range> items(int begin, int end) {
+  public List<Range> items(int begin, int end) {
     List<Range> items = new ArrayList<>();
     int first = begin;
     for (int i = begin; i < end; i++) {
@@ -98,8 +98,8 @@ record Words(String sql, List<SqlToken> tokens) {
    * @param begin index of the first
    * @param end index behind the last
    */
-  record Range(int begin, int end) {
-    int size() {
+  public record Range(int begin, int end) {
+    public int size() {
       return end - begin;
     }
 
@@ -108,12 +108,12 @@ record Words(String sql, List<SqlToken> tokens) {
     }
   }
 
-  String text(Range range) {
+  public String text(Range range) {
     return text(range.begin(), range.end());
   }
 
   /** The text as it is written from one token up to another. */
-  String text(int begin, int end) {
+  public String text(int begin, int end) {
     return begin >= end ? "" : sql.substring(tokens.get(begin).start(), tokens.get(end - 1).end());
   }
 
@@ -123,7 +123,7 @@ record Words(String sql, List<SqlToken> tokens) {
   }
 
   /** The whole text with a range replaced. An empty range lies directly behind the token before. */
-  String replace(Range range, String replacement) {
+  public String replace(Range range, String replacement) {
     int end = tokens.get(range.end() - 1).end();
     int begin = range.size() == 0 ? end : tokens.get(range.begin()).start();
     // A word may directly follow a parenthesis, as in "CHAR(3)NOT NULL".
@@ -136,7 +136,7 @@ record Words(String sql, List<SqlToken> tokens) {
    *
    * @param replacement gives the new text for a token's index, or null to keep the token
    */
-  String replaceEach(IntFunction<String> replacement) {
+  public String replaceEach(IntFunction<String> replacement) {
     StringBuilder out = new StringBuilder();
     int written = 0;
     for (int i = 0; i < size(); i++) {
@@ -150,11 +150,11 @@ record Words(String sql, List<SqlToken> tokens) {
   }
 
   /** A name in the quotes that SQLite never takes for those of a string. */
-  static String name(String name) {
+  public static String name(String name) {
     return "`" + name.replace("`", "``") + "`";
   }
 
-  static String string(String value) {
+  public static String string(String value) {
     return "'" + value.replace("'", "''") + "'";
   }
 }

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,6 +60,7 @@ public final class LockstepExtension
   private final List<Schema> schemas = new ArrayList<>();
   private final List<Connection> connections = new ArrayList<>();
   private boolean keepsData;
+  private boolean standardMode;
 
   /** The nesting depth of the test classes that are running. */
   private int depth;
@@ -96,6 +98,12 @@ public final class LockstepExtension
   /** Keeps the data between tests instead of emptying the database. */
   public LockstepExtension keepingData() {
     keepsData = true;
+    return this;
+  }
+
+  /** Switches the database to the standard SQL mode before it gets its schema. */
+  public LockstepExtension inStandardMode() {
+    standardMode = true;
     return this;
   }
 
@@ -162,6 +170,9 @@ public final class LockstepExtension
       cluster.awaitLeader(PATIENCE);
       dataSource = new LockstepDataSource();
       dataSource.setUrl(cluster.jdbcUrl());
+      if (standardMode) {
+        DriverManager.getConnection(cluster.jdbcUrl() + "?sqlMode=standard").close();
+      }
       if (keepsData) {
         createSchema();
       }

@@ -8,6 +8,8 @@ import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.server.state.StateException;
 import dev.lockstep.server.state.StateOptions;
 import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.file.PlainFileMode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
@@ -43,6 +45,11 @@ public final class NewState {
     if (isState(file)) {
       rename(file, options);
     } else {
+      try {
+        PlainFileMode.restore(file);
+      } catch (StatementException e) {
+        throw new StateException(e.error().message());
+      }
       StateConnection.create(file, options.clusterId(), options.database());
       try (StateConnection connection = StateConnection.open(file, options)) {
         String table = connection.referringToShadowTable();

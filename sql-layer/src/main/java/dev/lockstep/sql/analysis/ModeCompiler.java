@@ -1,0 +1,234 @@
+package dev.lockstep.sql.analysis;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.mode.ColumnDeclarations;
+import dev.lockstep.sql.mode.ModeSwitch;
+import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.sql.mode.TypedDefinitions;
+import dev.lockstep.sql.rewrite.RewrittenStatement;
+import dev.lockstep.sql.rewrite.StatementRewriter;
+import dev.lockstep.sql.rules.TextRules;
+import dev.lockstep.sql.standard.ColumnTyping;
+import dev.lockstep.sql.standard.SequenceUpdate;
+import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.statement.Analysis;
+import dev.lockstep.sql.statement.AnalyzedStatement;
+import dev.lockstep.sql.statement.ColumnInfo;
+import dev.lockstep.sql.statement.ModeEffects;
+import dev.lockstep.sql.syntax.StandardSyntax;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.StatementKind;
+import dev.lockstep.sql.text.StatementShape;
+import dev.lockstep.sql.types.SqlCatalog;
+import dev.lockstep.sql.value.ColumnType;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * The SQL mode's part in the analysis of a statement, before and after SQLite has compiled it. The
+ * standard mode rewrites the statement; SQLite's mode only warns. Valid for one state of the
+ * schema.
+ */
+final class ModeCompiler {
+  /** Compiles a text as it is. */
+  interface Sqlite {
+    AnalyzedStatement compile(StatementShape shape) throws StatementException, SQLException;
+  }
+
+  private final Connection connection;
+  private final Sqlite sqlite;
+  private final boolean standard;
+  private final StatementRewriter rewriter;
+  private final TypedDefinitions definitions;
+
+  /** 0 until it is needed. */
+  private int schemaDigest;
+
+  ModeCompiler(Connection connection, Sqlite sqlite) throws SQLException {
+    SqlCatalog catalog = new SqlCatalog(connection);
+    this.connection = connection;
+    this.sqlite = sqlite;
+    this.standard = SqlMode.isStandard(connection);
+    this.rewriter = new StatementRewriter(catalog);
+    this.definitions = new TypedDefinitions(connection, catalog, rewriter);
+  }
+
+  boolean isStandard() {
+    return standard;
+  }
+
+  ColumnTyping typing() {
+    return standard ? definitions : ColumnTyping.NONE;
+  }
+
+  /** See {@link Analysis#schemaDigest}. */
+  int schemaDigest(List<AnalyzedStatement> text) throws SQLException {
+    if (text.stream().noneMatch(this::reliesOnSchema)) {
+      return 0;
+    }
+    if (schemaDigest == 0) {
+      schemaDigest = SqlMode.schemaDigest(connection);
+    }
+    return schemaDigest;
+  }
+
+  private boolean reliesOnSchema(AnalyzedStatement statement) {
+    return standard
+        ? statement.kind() == StatementKind.DML || statement.kind() == StatementKind.DDL
+        : DatabaseSettings.isSwitch(statement.sql());
+  }
+
+  /** The statement as SQLite and the translation are to see it. */
+  StatementShape prepare(StatementShape shape) throws StatementException {
+    if (shape.word(1).equals("VIEW")
+        && SqlNames.same(SqlMode.MARKER_VIEW, TextRules.definedName(shape))) {
+      return StatementShape.of(SqlMode.SWITCH);
+    }
+    if (!standard || AccessStatements.isMeantBy(shape) || ExplainLockstep.isMeantBy(shape)) {
+      return shape;
+    }
+    String sql =
+        shape.kind() == StatementKind.DDL
+            ? ColumnDeclarations.normalized(shape.sql())
+            : shape.sql();
+    sql = StandardSyntax.desugar(sql);
+    return sql.equals(shape.sql()) ? shape : StatementShape.of(sql);
+  }
+
+  /** A change of users or settings, and before it the work of the switch if it asks for that. */
+  List<AnalyzedStatement> withSwitch(AnalyzedStatement change)
+      throws StatementException, SQLException {
+    if (standard || !DatabaseSettings.isSwitch(change.sql())) {
+      return List.of(change);
+    }
+    return Stream.concat(
+            ModeSwitch.statements(connection).stream().map(AnalyzedStatement::ofDefinition),
+            Stream.of(change))
+        .toList();
+  }
+
+  /** What runs in place of a statement that SQLite has compiled. */
+  List<AnalyzedStatement> finish(StatementShape shape, AnalyzedStatement compiled)
+      throws StatementException, SQLException {
+    if (!standard) {
+      return List.of(withWarning(shape, compiled));
+    }
+    try {
+      return switch (compiled.kind()) {
+        case DDL -> definition(shape, compiled);
+        // The leader recognises the query of a sequence's next number by its text.
+        case QUERY, DML, EXPLAIN ->
+            List.of(SequenceUpdate.queryOf(compiled.sql()) == null ? rewrite(compiled) : compiled);
+        default -> List.of(compiled);
+      };
+    } catch (SQLException e) {
+      throw new StatementException(statementError(e));
+    }
+  }
+
+  private List<AnalyzedStatement> definition(StatementShape shape, AnalyzedStatement compiled)
+      throws StatementException, SQLException {
+    definitions.checkDependents(shape.sql(), TextRules.definedName(shape));
+    List<String> parts = definitions.rewrite(shape.sql());
+    if (parts == null) {
+      return List.of(rewrite(compiled));
+    }
+    if (compiled.parameterCount() > 0) {
+      throw Refusal.unsupported(
+          "in the standard mode, CREATE TABLE … AS takes no parameters; use INSERT … SELECT");
+    }
+    return Stream.concat(
+            Stream.of(recompile(compiled, parts.get(0))),
+            parts.stream().skip(1).map(AnalyzedStatement::ofDefinition))
+        .toList();
+  }
+
+  private AnalyzedStatement rewrite(AnalyzedStatement original)
+      throws StatementException, SQLException {
+    RewrittenStatement rewritten = rewriter.rewrite(original.sql());
+    AnalyzedStatement compiled = recompile(original, rewritten.sql());
+    List<ColumnInfo> columns = new ArrayList<>(compiled.columns());
+    if (compiled.kind() != StatementKind.EXPLAIN
+        && rewritten.resultTypes().size() == columns.size()) {
+      for (int i = 0; i < columns.size(); i++) {
+        columns.set(i, typed(columns.get(i), rewritten.resultTypes().get(i)));
+      }
+    }
+    return compiled.withMode(
+        new ModeEffects(original.sql(), rewritten.parameters(), rewritten.warnings()), columns);
+  }
+
+  private AnalyzedStatement recompile(AnalyzedStatement original, String sql)
+      throws StatementException, SQLException {
+    return sql.equals(original.sql()) ? original : sqlite.compile(StatementShape.of(sql));
+  }
+
+  /** Declares the type of a computed column, if the client cannot tell it from the values. */
+  private static ColumnInfo typed(ColumnInfo column, ColumnType type) {
+    return switch (type.kind()) {
+      case BOOLEAN, DECIMAL, DATE, TIME, TIMESTAMP, UUID ->
+          column.declaredType().isEmpty()
+              ? new ColumnInfo(column.label(), column.table(), type.sql())
+              : column;
+      case INTEGER, REAL, TEXT, ANY -> column;
+    };
+  }
+
+  private AnalyzedStatement withWarning(StatementShape shape, AnalyzedStatement compiled)
+      throws SQLException {
+    String warning =
+        switch (shape.kind()) {
+          case DDL -> ColumnDeclarations.warning(shape.sql());
+          case QUERY, DML -> quotedNameWarning(shape);
+          default -> null;
+        };
+    return warning == null
+        ? compiled
+        : compiled.withMode(new ModeEffects(null, List.of(), List.of(warning)), compiled.columns());
+  }
+
+  /** SQLite takes an unknown name in double quotes for a text, but refuses it in backticks. */
+  private String quotedNameWarning(StatementShape shape) throws SQLException {
+    if (shape.sql().indexOf('"') < 0) {
+      return null;
+    }
+    Words words = new Words(shape.sql(), shape.tokens());
+    String strict =
+        words.replaceEach(i -> mayBecomeText(shape, i) ? Words.name(shape.text(i)) : null);
+    try {
+      if (!strict.equals(shape.sql())) {
+        connection.prepareStatement(strict).close();
+      }
+      return null;
+    } catch (SQLException e) {
+      return statementError(e).message()
+          + "; SQLite takes the name in double quotes for a text. After "
+          + SqlMode.SWITCH
+          + " this is an error";
+    }
+  }
+
+  private static boolean mayBecomeText(StatementShape shape, int index) {
+    return index > 0
+        && shape.sql().charAt(shape.tokens().get(index).start()) == '"'
+        && !shape.isSymbol(index - 1, '.')
+        && !shape.isSymbol(index + 1, '.');
+  }
+
+  /** SQLite's objection to a statement. A fault of the node is thrown again. */
+  private static SqlError statementError(SQLException e) throws SQLException {
+    SqlFailure failure = SqlErrors.classify(e);
+    if (!failure.isStatementError()) {
+      throw e;
+    }
+    return failure.error();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.lockstep.sql.file;
+
+import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.mode.ModeSwitch;
+import dev.lockstep.sql.mode.SqlMode;
+import dev.lockstep.sql.mode.StoredDefinition;
+import dev.lockstep.sql.standard.Words;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/**
+ * Carries the standard mode through a plain SQLite file, which has none of Lockstep's tables. A
+ * view marks the file instead, and a restore or import switches it again.
+ */
+public final class PlainFileMode {
+  private PlainFileMode() {}
+
+  /**
+   * Adds the marker, and gives indexes SQLite's own {@code upper} and {@code lower}, without which
+   * other programs could neither check nor change their tables.
+   */
+  static void mark(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("CREATE VIEW " + SqlMode.MARKER_VIEW + " AS SELECT 'standard' AS sql_mode");
+      for (StoredDefinition index : StoredDefinition.ofTypes(connection, "index")) {
+        Words words = Words.of(index.sql());
+        String plain =
+            words.replaceEach(
+                i ->
+                    words.are(i, "lockstep_lower")
+                        ? "lower"
+                        : words.are(i, "lockstep_upper") ? "upper" : null);
+        if (!plain.equals(index.sql())) {
+          replace(statement, index, plain);
+        }
+      }
+    }
+  }
+
+  /** An index that SQLite cannot build by itself stays as it is. */
+  private static void replace(Statement statement, StoredDefinition index, String plain)
+      throws SQLException {
+    statement.execute("BEGIN");
+    try {
+      statement.execute(index.drop());
+      statement.execute(plain);
+      statement.execute("COMMIT");
+    } catch (SQLException e) {
+      if (!SqlErrors.classify(e).isStatementError()) {
+        throw e;
+      }
+      statement.execute("ROLLBACK");
+    }
+  }
+
+  /**
+   * Switches a file that has the marker. Other programs may have changed the file, so all its
+   * values and definitions are examined.
+   *
+   * @param file a copy that nobody else uses
+   * @throws StatementException if something in the file does not fit the standard mode
+   */
+  public static void restore(Path file) throws StatementException, SQLException {
+    try (SqliteWriter writer = SqliteWriter.open(file)) {
+      if (!SqlMode.hasMarkerView(writer.connection())) {
+        return;
+      }
+      writer.offerSequences();
+      writer.offerValueFunctions();
+      writer.execute("BEGIN");
+      writer.execute("DROP VIEW " + SqlMode.MARKER_VIEW);
+      for (String sql : ModeSwitch.statements(writer.connection())) {
+        writer.execute(sql);
+      }
+      writer.execute("COMMIT");
+    } catch (SQLException e) {
+      SqlFailure failure = SqlErrors.classify(e);
+      if (failure.isStatementError()) {
+        throw new StatementException(failure.error());
+      }
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package dev.lockstep.sql.mode;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.standard.TableElements;
+import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.value.TypeCheck;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.BitSet;
+import java.util.stream.IntStream;
+
+/**
+ * Keeps stored expressions valid. Views, triggers, checks and indexes are stored as they were
+ * rewritten for the types of their columns. So those types must not change under them, whether by
+ * ALTER TABLE or because another table takes the name.
+ */
+final class Dependents {
+  private static final String STILL_EXIST = "2BP01";
+
+  private final Connection connection;
+
+  Dependents(Connection connection) {
+    this.connection = connection;
+  }
+
+  /** Refuses to drop a table that a view reads, as PostgreSQL does. */
+  void checkDrop(String table) throws StatementException, SQLException {
+    for (StoredDefinition view : StoredDefinition.ofTypes(connection, "view")) {
+      if (uses(view, table)) {
+        throw refusal("drop table " + table, view.label());
+      }
+    }
+  }
+
+  /**
+   * Refuses a new table or view whose name a view or trigger uses already. Because of this check,
+   * tools that empty a schema may drop views in any order, and then tables in any order.
+   */
+  void checkNewName(String name) throws StatementException, SQLException {
+    for (StoredDefinition user : StoredDefinition.ofTypes(connection, "view", "trigger")) {
+      if (uses(user, name)) {
+        throw refusal("define " + name + " anew", user.label());
+      }
+    }
+  }
+
+  /** Refuses to change the type of a column that a stored expression was rewritten for. */
+  void checkTypeChange(TableElements table, String column) throws StatementException, SQLException {
+    String change = "change the type of " + table.name() + "." + column;
+    for (StoredDefinition user : StoredDefinition.ofTypes(connection, "view", "trigger", "index")) {
+      boolean related = SqlNames.same(user.table(), table.name()) || uses(user, table.name());
+      if (related && dependsOn(user, column)) {
+        throw refusal(change, user.label());
+      }
+    }
+    for (TableElements.Clause clause : table.clauses()) {
+      Words words = Words.of(table.words().text(clause.tokens()));
+      boolean generated = clause.kind() == TableElements.Kind.GENERATED;
+      boolean computes = !TypeCheck.isTypeCheck(words.sql()) && isRewritten(words);
+      if (computes && (names(words, column) || (generated && clause.covers(column)))) {
+        throw refusal(
+            change,
+            generated
+                ? "the generated column " + clause.columns().get(0)
+                : "the constraint " + (clause.name() == null ? words.sql() : clause.name()));
+      }
+    }
+  }
+
+  private static boolean dependsOn(StoredDefinition user, String column) {
+    Words words = Words.of(user.sql());
+    if (user.type().equals("index")) {
+      return names(words, column) && isRewritten(words);
+    }
+    return names(words, column)
+        || IntStream.range(1, words.size()).anyMatch(i -> takesAllColumns(words, i));
+  }
+
+  /** {@code SELECT *}, or an INSERT without a list of columns. */
+  private static boolean takesAllColumns(Words words, int index) {
+    return (words.isSymbol(index, '*')
+            && (words.are(index + 1, "FROM") || words.isSymbol(index + 1, ',')))
+        || (words.are(index, "INTO") && !words.isSymbol(index + 2, '('));
+  }
+
+  private static boolean names(Words words, String name) {
+    return IntStream.range(0, words.size())
+        .anyMatch(i -> words.tokens().get(i).isName() && SqlNames.same(words.unquoted(i), name));
+  }
+
+  /** The rewriter computes with casts and with functions of its own. */
+  private static boolean isRewritten(Words words) {
+    return names(words, "CAST") || SqlNames.lower(words.sql()).contains("lockstep_");
+  }
+
+  /** Whether a view or trigger reads or writes a table of this name, which need not exist. */
+  private static boolean uses(StoredDefinition user, String table) {
+    Words words = Words.of(user.sql());
+    BitSet inFromAtDepth = new BitSet();
+    int depth = 0;
+    boolean expectsTable = false;
+    boolean used = false;
+    for (int i = 0; i < words.size(); i++) {
+      int nameEnd = Math.max(words.afterName(i), i + 1);
+      used |= expectsTable && SqlNames.same(words.unquoted(nameEnd - 1), table);
+      if (words.isSymbol(i, '(')) {
+        inFromAtDepth.set(++depth, expectsTable);
+        continue;
+      }
+      boolean from = words.are(i, "FROM") && !words.are(i - 1, "DISTINCT");
+      if (words.isSymbol(i, ')')) {
+        depth--;
+      } else if (from
+          || words.isSymbol(i, ';')
+          || words.isOneOf(i, "SELECT", "VALUES", "WHERE", "GROUP", "ORDER", "LIMIT")) {
+        inFromAtDepth.set(depth, from);
+      }
+      expectsTable =
+          from
+              || words.isOneOf(i, "JOIN", "INTO", "UPDATE")
+              || (i >= 2 && words.are(i - 2, "UPDATE", "OR"))
+              || (words.isSymbol(i, ',') && inFromAtDepth.get(depth));
+    }
+    return used;
+  }
+
+  private static StatementException refusal(String change, String dependent) {
+    return Refusal.of(
+        STILL_EXIST,
+        "cannot "
+            + change
+            + ", because "
+            + dependent
+            + " depends on it; drop that first, and create it again afterwards");
+  }
+}

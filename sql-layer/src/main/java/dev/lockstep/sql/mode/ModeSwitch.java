@@ -1,0 +1,159 @@
+package dev.lockstep.sql.mode;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.StatementRewriter;
+import dev.lockstep.sql.standard.InvalidStatementException;
+import dev.lockstep.sql.standard.SchemaReader;
+import dev.lockstep.sql.standard.TableDefinition;
+import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.syntax.StandardSyntax;
+import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.types.CatalogTable;
+import dev.lockstep.sql.types.SqlCatalog;
+import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.value.InvalidValueException;
+import dev.lockstep.sql.value.TypeCheck;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The statements that switch a database to the standard mode, as one write. They test all stored
+ * values, and then replace the definitions. No value is changed, and no table is copied.
+ */
+public final class ModeSwitch {
+  /** SQLite limits the depth of an expression, so a wide table is scanned several times. */
+  private static final int TESTS_PER_SCAN = 100;
+
+  private final Connection connection;
+  private final StatementRewriter rewriter;
+  private final List<String> tests = new ArrayList<>();
+  private final List<String> changes = new ArrayList<>();
+
+  private ModeSwitch(Connection connection) {
+    this.connection = connection;
+    this.rewriter = new StatementRewriter(new SqlCatalog(connection));
+  }
+
+  /**
+   * @throws StatementException if a definition has no equivalent in the standard mode
+   */
+  public static List<String> statements(Connection connection)
+      throws StatementException, SQLException {
+    return new ModeSwitch(connection).plan();
+  }
+
+  private List<String> plan() throws StatementException, SQLException {
+    List<StoredDefinition> triggers = StoredDefinition.ofTypes(connection, "trigger");
+    // All triggers are created again, because they fire in the order of their creation.
+    triggers.forEach(trigger -> changes.add(trigger.drop()));
+    List<StoredDefinition> definitions = new ArrayList<>(StoredDefinition.tables(connection));
+    definitions.addAll(StoredDefinition.ofTypes(connection, "index", "view"));
+    definitions.addAll(triggers);
+    for (StoredDefinition definition : definitions) {
+      try {
+        convert(definition);
+      } catch (StatementException e) {
+        throw refusal(definition, e.error().sqlState(), e.error().message());
+      } catch (InvalidStatementException e) {
+        throw refusal(definition, e.sqlState(), e.getMessage());
+      }
+    }
+    List<String> statements = new ArrayList<>(SqlMode.CREATION);
+    statements.addAll(tests);
+    statements.add(failureIfMisfits());
+    statements.addAll(changes);
+    return statements;
+  }
+
+  private void convert(StoredDefinition definition)
+      throws StatementException, InvalidStatementException, SQLException {
+    if (definition.type().equals("table")) {
+      convertTable(definition);
+      return;
+    }
+    String rewritten = rewriter.rewrite(StandardSyntax.desugar(definition.sql())).sql();
+    if (definition.type().equals("trigger")) {
+      changes.add(rewritten);
+    } else if (!TypedTable.isSameExpression(rewritten, definition.sql())) {
+      changes.add(definition.drop());
+      changes.add(rewritten);
+    }
+  }
+
+  private void convertTable(StoredDefinition stored)
+      throws StatementException, InvalidStatementException, SQLException {
+    TypedTable table = new TypedTable(StandardSyntax.desugar(stored.sql()), rewriter);
+    if (!table.changedGeneratedColumns().isEmpty()) {
+      throw Refusal.unsupported(
+          "the generated column "
+              + table.changedGeneratedColumns().get(0)
+              + " may get other values; drop it, and add it again after the switch");
+    }
+    if (table.sql().equals(stored.sql())) {
+      return;
+    }
+    TableDefinition present = new TableDefinition(stored.name(), stored.sql());
+    present.checkSyntax(table.sql(), new SchemaReader(connection));
+    changes.addAll(present.replacedBy(table.sql()));
+    List<String> reports = reports(stored.name(), table);
+    for (int first = 0; first < reports.size(); first += TESTS_PER_SCAN) {
+      List<String> part = reports.subList(first, Math.min(first + TESTS_PER_SCAN, reports.size()));
+      tests.add(
+          "INSERT INTO %s SELECT %s FROM %s"
+              .formatted(SqlMode.TABLE, String.join(" || ", part), Words.name(stored.name())));
+    }
+  }
+
+  /** Aggregates over a table, each of which gives a line about rows that do not fit. */
+  private static List<String> reports(String name, TypedTable table) {
+    List<String> reports = new ArrayList<>();
+    for (CatalogTable.Column column : table.columns()) {
+      String label = name + "." + column.name();
+      String quoted = SqlNames.quoted(column.name());
+      ColumnType type = ColumnType.of(column.declaration());
+      if (!column.rowid() && TypeCheck.constraint(column.name(), type) != null) {
+        String arguments = "(" + quoted + ", " + Words.string(type.sql()) + ")";
+        String repair =
+            "UPDATE " + SqlNames.quoted(name) + " SET " + quoted + " = lockstep_as" + arguments;
+        reports.add(
+            report(
+                "NOT lockstep_fits" + arguments,
+                label + " is no " + type.sql(),
+                "; try " + repair));
+      }
+      if (!column.rowid() && column.notNull()) {
+        reports.add(report(quoted + " IS NULL", "the primary key " + label + " is NULL", ""));
+      }
+    }
+    for (String check : table.changedChecks()) {
+      reports.add(report("NOT (" + check + ")", name + " violates CHECK (" + check + ")", ""));
+    }
+    return reports;
+  }
+
+  private static String report(String condition, String problem, String advice) {
+    return "coalesce(%s || nullif(count(*) FILTER (WHERE %s), 0) || ' of ' || count(*) || %s, '')"
+        .formatted(
+            Words.string("\n  " + problem + " in "), condition, Words.string(" rows" + advice));
+  }
+
+  /** Fails with all reports, or else deletes the empty ones. */
+  private static String failureIfMisfits() {
+    String heading =
+        new InvalidValueException(
+                "22000", "cannot switch to the standard mode, because values do not fit:")
+            .encoded();
+    return "DELETE FROM %1$s WHERE iif(problem = '', 1, lockstep_error(%2$s || (SELECT group_concat(problem, '' ORDER BY rowid) FROM %1$s)))"
+        .formatted(SqlMode.TABLE, Words.string(heading));
+  }
+
+  private static StatementException refusal(
+      StoredDefinition definition, String sqlState, String cause) {
+    return Refusal.of(
+        sqlState,
+        "cannot switch to the standard mode because of " + definition.label() + ": " + cause);
+  }
+}

@@ -1,0 +1,218 @@
+package dev.lockstep.sql.mode;
+
+import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.rewrite.RewrittenExpression;
+import dev.lockstep.sql.rewrite.StatementRewriter;
+import dev.lockstep.sql.standard.SequenceUpdate;
+import dev.lockstep.sql.standard.TableElements;
+import dev.lockstep.sql.standard.TableElements.Kind;
+import dev.lockstep.sql.standard.Words;
+import dev.lockstep.sql.syntax.EditedText;
+import dev.lockstep.sql.syntax.Span;
+import dev.lockstep.sql.types.CatalogTable;
+import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.value.TypeCheck;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The definition of a table as the standard mode stores it. Typed columns get a {@link TypeCheck},
+ * key columns become NOT NULL, and defaults, checks and generated columns are rewritten. A stored
+ * definition can pass through here again, for example after a column has got another type.
+ */
+final class TypedTable {
+  private final String name;
+  private final TableElements table;
+  private final Words words;
+  private final StatementRewriter rewriter;
+  private final CatalogTable catalogTable;
+
+  /** The edits, by the places of the original text. */
+  private final EditedText edited;
+
+  private final List<String> changedChecks = new ArrayList<>();
+  private final List<String> changedGeneratedColumns = new ArrayList<>();
+
+  /**
+   * @param createTable a statement that SQLite accepts, with a list of columns
+   */
+  TypedTable(String createTable, StatementRewriter rewriter)
+      throws StatementException, SQLException {
+    this.table = new TableElements(createTable);
+    this.words = table.words();
+    this.name = table.name();
+    this.rewriter = rewriter;
+    this.edited = new EditedText(createTable);
+    this.catalogTable = catalogTable();
+    // A sequence is recognised by the exact text of its columns.
+    if (!SequenceUpdate.isSequence(createTable)) {
+      for (TableElements.Clause clause : table.clauses()) {
+        rewrite(clause);
+      }
+      table.columns().forEach(this::constrain);
+    }
+  }
+
+  String sql() {
+    return edited.current();
+  }
+
+  List<CatalogTable.Column> columns() {
+    return catalogTable.columns();
+  }
+
+  /** The rewritten conditions of those CHECK constraints that the mode has changed. */
+  List<String> changedChecks() {
+    return changedChecks;
+  }
+
+  List<String> changedGeneratedColumns() {
+    return changedGeneratedColumns;
+  }
+
+  private CatalogTable catalogTable() {
+    String rowid = table.rowidAlias();
+    boolean strict = table.isStrict();
+    List<CatalogTable.Column> columns = new ArrayList<>();
+    for (TableElements.Column column : table.columns()) {
+      Words.Range type = column.type();
+      String declaration = type.size() == 1 ? words.unquoted(type.begin()) : words.text(type);
+      boolean isRowid = column.name().equals(rowid);
+      columns.add(
+          new CatalogTable.Column(
+              column.name(),
+              ColumnType.ofColumn(declaration, isRowid || strict).sql(),
+              table.clause(Kind.PRIMARY_KEY, column.name()) != null,
+              isRowid,
+              false,
+              table.clause(Kind.GENERATED, column.name()) != null));
+    }
+    return new CatalogTable(name, columns, null, strict, false);
+  }
+
+  /** Adds the constraints directly behind the type, where no constraint's name applies to them. */
+  private void constrain(TableElements.Column column) {
+    CatalogTable.Column facts = catalogTable.column(column.name());
+    if (facts.rowid()) {
+      return;
+    }
+    String check = TypeCheck.constraint(column.name(), ColumnType.of(facts.declaration()));
+    boolean lacksNotNull =
+        facts.notNull()
+            && table.clauses().stream()
+                .noneMatch(
+                    clause ->
+                        clause.covers(column.name()) && words.are(keyword(clause), "NOT", "NULL"));
+    Span last = span(column.type().end() - 1, column.type().end());
+    edited.replace(
+        last,
+        edited.original(last)
+            + (check == null ? "" : " " + check)
+            + (lacksNotNull ? " NOT NULL" : ""));
+  }
+
+  private void rewrite(TableElements.Clause clause) throws StatementException, SQLException {
+    Words.Range tokens = clause.tokens();
+    int keyword = keyword(clause);
+    if (TypeCheck.isTypeCheck(words.text(tokens))) {
+      int start = words.tokens().get(tokens.begin() - 1).end();
+      edited.replace(new Span(start, span(tokens.begin(), tokens.end()).end()), "");
+    } else if (words.are(keyword, "CHECK")) {
+      rewriteCheck(span(keyword + 2, words.close(keyword + 1)));
+    } else if (clause.kind() == Kind.DEFAULT) {
+      rewriteDefault(keyword + 1, tokens.end(), clause.columns().get(0));
+    } else if (clause.kind() == Kind.GENERATED) {
+      int open = keyword + (words.are(keyword, "AS") ? 1 : 3);
+      int close = words.close(open);
+      rewriteGenerated(
+          span(open + 1, close), words.are(close + 1, "STORED"), clause.columns().get(0));
+    }
+  }
+
+  private void rewriteCheck(Span condition) throws StatementException, SQLException {
+    String rewritten = condition(edited.original(condition));
+    if (!isSameExpression(rewritten, edited.original(condition))) {
+      changedChecks.add(rewritten);
+    }
+    edited.replace(condition, rewritten);
+  }
+
+  /** The rewritten condition of a CHECK constraint on this table. */
+  String condition(String original) throws StatementException, SQLException {
+    RewrittenExpression rewritten = rewriter.rewriteExpression(original, catalogTable, null);
+    if (rewritten.callsNodeFunctions()) {
+      throw notPortable("CHECK (" + original + ") of table " + name, "use a trigger");
+    }
+    return rewritten.sql();
+  }
+
+  private void rewriteDefault(int begin, int end, String column)
+      throws StatementException, SQLException {
+    boolean parenthesized = words.isSymbol(begin, '(');
+    // SQLite takes a name in this place for a text.
+    boolean isName =
+        words.tokens().get(begin).isName()
+            && !words.isOneOf(
+                begin,
+                "NULL",
+                "TRUE",
+                "FALSE",
+                "CURRENT_DATE",
+                "CURRENT_TIME",
+                "CURRENT_TIMESTAMP");
+    Span span = parenthesized ? span(begin + 1, words.close(begin)) : span(begin, end);
+    String original = isName ? Words.string(words.unquoted(begin)) : edited.original(span);
+    String value = rewriter.rewriteExpression(original, catalogTable, column).sql();
+    boolean standsAlone = parenthesized || value.equals(original) || Words.of(value).size() == 1;
+    edited.replace(span, standsAlone ? value : "(" + value + ")");
+  }
+
+  private void rewriteGenerated(Span expression, boolean stored, String column)
+      throws StatementException, SQLException {
+    String original = edited.original(expression);
+    RewrittenExpression unconverted = rewriter.rewriteExpression(original, catalogTable, null);
+    RewrittenExpression value = rewriter.rewriteExpression(original, catalogTable, column);
+    if (!stored && value.callsNodeFunctions()) {
+      if (unconverted.callsNodeFunctions()) {
+        throw notPortable("the generated column " + name + "." + column, "declare it STORED");
+      }
+      // Without the conversion, the column's check refuses the values that would need one.
+      value = unconverted;
+    }
+    if (!isSameExpression(unconverted.sql(), original)) {
+      changedGeneratedColumns.add(column);
+    }
+    edited.replace(expression, value.sql());
+  }
+
+  /** Whether two texts differ at most in the quotes around their names. */
+  static boolean isSameExpression(String one, String other) {
+    return withPlainNames(Words.of(one)).equals(withPlainNames(Words.of(other)));
+  }
+
+  private static List<String> withPlainNames(Words text) {
+    return IntStream.range(0, text.size())
+        .mapToObj(i -> text.tokens().get(i).isName() ? text.unquoted(i) : text.text(i, i + 1))
+        .toList();
+  }
+
+  private static StatementException notPortable(String what, String advice) {
+    return Refusal.unsupported(
+        "in the standard mode, "
+            + what
+            + " needs a function that only Lockstep has, so other programs could not use the file; "
+            + advice);
+  }
+
+  /** The index of a clause's first word behind its name. */
+  private static int keyword(TableElements.Clause clause) {
+    return clause.tokens().begin() + (clause.name() == null ? 0 : 2);
+  }
+
+  private Span span(int begin, int end) {
+    return new Span(words.tokens().get(begin).start(), words.tokens().get(end - 1).end());
+  }
+}

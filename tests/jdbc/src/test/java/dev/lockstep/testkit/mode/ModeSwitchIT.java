@@ -1,0 +1,189 @@
+package dev.lockstep.testkit.mode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.lockstep.server.backup.BackupFile;
+import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.server.state.snapshot.NewState;
+import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.sql.analysis.DatabaseSettings;
+import dev.lockstep.sql.file.FileIntegrity;
+import dev.lockstep.sql.file.ForeignFile;
+import dev.lockstep.sql.file.PlainFile;
+import dev.lockstep.testkit.LocalCluster;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Databases that begin in SQLite's mode, and get into the standard mode. */
+final class ModeSwitchIT {
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final String SWITCH = "ALTER DATABASE SET sql_mode = standard";
+  private static final String SHOP =
+      """
+      CREATE TABLE account (name VARCHAR(20) PRIMARY KEY, balance DECIMAL(10,2), due DATE);
+      CREATE TABLE audit (share DECIMAL(10,2));
+      CREATE INDEX by_name ON account (lower(name));
+      CREATE VIEW tripled AS SELECT sum(balance * 3) AS total FROM account;
+      CREATE TRIGGER audited AFTER DELETE ON account BEGIN INSERT INTO audit VALUES (old.balance / 3); END;
+      CREATE VIRTUAL TABLE notes USING fts5(text);
+      INSERT INTO account VALUES ('Ölmann', 0.3 - 0.1, '2026-03-15'), ('Zoe', 10, NULL)
+      """;
+
+  @TempDir Path directory;
+  private LocalCluster cluster;
+  private String url;
+  private SqlSession sql;
+
+  private void start(int nodes) throws Exception {
+    cluster = LocalCluster.start(directory, nodes);
+    cluster.awaitLeader(PATIENCE);
+    url = cluster.jdbcUrl() + "?failoverTimeout=5m&loginTimeout=5m";
+    sql = SqlSession.open(url);
+  }
+
+  @AfterEach
+  void stop() throws SQLException {
+    sql.close();
+    cluster.close();
+  }
+
+  @Test
+  void switchListsMisfitsAndRewritesTheSchemaOnceTheyAreRepaired() throws Exception {
+    start(1);
+    sql.run(SHOP + ", (NULL, 1, '2026-02-30')");
+    String repair =
+        "UPDATE \"account\" SET \"balance\" = lockstep_as(\"balance\", 'DECIMAL(10,2)')";
+
+    SqlSession.assertFails("55000", () -> SqlSession.open(url + "&sqlMode=standard"))
+        .hasMessageContaining(SWITCH);
+    sql.assertRefused("22000", SWITCH)
+        .hasMessageContainingAll(
+            "account.balance is no DECIMAL(10,2) in 1 of 3 rows; try " + repair,
+            "account.due is no DATE",
+            "account.name is NULL");
+    assertThat(sql.connection().getClientInfo("sqlMode")).isEqualTo("sqlite");
+
+    sql.run(repair + "; DELETE FROM account WHERE name IS NULL; DELETE FROM audit");
+    sql.connection().setAutoCommit(false);
+    sql.run(SWITCH);
+    sql.run("DELETE FROM account WHERE name = 'Zoe'");
+    sql.connection().commit();
+
+    assertThat(sql.connection().getClientInfo("sqlMode")).isEqualTo("standard");
+    assertThat(sql.run("SELECT total, share FROM tripled, audit")).containsExactly("0.60 3.33");
+    assertThat(sql.run("SELECT name FROM account INDEXED BY by_name WHERE lower(name) = 'ölmann'"))
+        .containsExactly("Ölmann");
+    sql.assertRefused("23502", "INSERT INTO account DEFAULT VALUES");
+    assertThat(cluster.status("n1").values()).containsEntry("setting.autoAnalyze", "on");
+  }
+
+  @Test
+  void sqliteModeWarnsAndNamesTheSwitch() throws Exception {
+    start(1);
+    try (Statement statement = sql.connection().createStatement()) {
+      statement.execute("CREATE TABLE t (price DECIMAL(6,2), half AS (price / 2))");
+      assertThat(statement.getWarnings().getMessage()).contains("column price", SWITCH);
+      sql.assertRefused("0AL01", SWITCH).hasMessageContaining("t.half");
+
+      for (boolean autoCommit : new boolean[] {true, true, false}) {
+        sql.connection().setAutoCommit(autoCommit);
+        statement.execute("DELETE FROM t WHERE \"prize\" IS NOT NULL");
+        assertThat(statement.getWarnings().getMessage()).contains("prize", SWITCH);
+        statement.execute("SELECT \"price\" FROM t");
+        assertThat((Throwable) statement.getWarnings()).isNull();
+      }
+    }
+  }
+
+  @Test
+  void clientsThatPredateTheSwitchCannotGetAroundIt() throws Exception {
+    start(1);
+    String berlin = url + "&timeZone=Europe/Berlin";
+    try (SqlSession zoned = SqlSession.open(berlin)) {
+      zoned.assertRefused("55000", SWITCH);
+      sql.connection().setAutoCommit(false);
+      sql.run("CREATE TABLE unchecked (price DECIMAL(6,2))");
+
+      SqlSession.open(url + "&sqlMode=standard").close();
+
+      SqlSession.assertFails("40001", sql.connection()::commit);
+      zoned.assertRefused("55000", "SELECT 1").hasMessageContaining("timeZone");
+      SqlSession.assertFails("55000", () -> SqlSession.open(berlin));
+    }
+  }
+
+  @Test
+  void plainBackupIsSoundForSqliteAndRestoresTheMode() throws Exception {
+    start(1);
+    sql.run("CREATE VIEW lockstep_standard_mode AS SELECT 1; " + SHOP);
+    sql.run("ALTER TABLE account ADD twice DECIMAL(12,2) AS (balance * 2)");
+    Path restored = Files.createDirectory(directory.resolve("restored"));
+    Path file = StateCopy.fileIn(restored);
+    ForeignFile.copy(cluster.stateFile("n1"), file);
+
+    PlainFile.make(file);
+    try (SqlSession plain = SqlSession.open("jdbc:sqlite:" + file)) {
+      assertThat(plain.run("PRAGMA integrity_check")).containsExactly("ok");
+      assertThat(plain.run("SELECT total FROM tripled")).containsExactly("30.6");
+      assertThatThrownBy(() -> plain.run("UPDATE account SET due = due + 7"))
+          .hasMessageContaining("CHECK");
+    }
+    assertThat(ForeignFile.problems(file, directory.resolve("scratch.db"))).isEmpty();
+
+    NewState.found(restored, new StateOptions(restored, "another", "shop"));
+    assertThat(FileIntegrity.problems(file, FileIntegrity.Functions.OF_A_NODE, 1)).isEmpty();
+    BackupFile.checkIntegrity(file);
+    try (SqlSession state = SqlSession.open("jdbc:sqlite:" + file)) {
+      assertThat(DatabaseSettings.read(state.connection()).standardMode()).isTrue();
+      String definitions =
+          "SELECT sql FROM sqlite_schema WHERE tbl_name IN ('account', 'tripled',"
+              + " 'lockstep_standard_mode') AND type <> 'trigger' ORDER BY name";
+      assertThat(state.run(definitions)).isEqualTo(sql.run(definitions));
+    }
+  }
+
+  @Test
+  void writerGoesOnThroughSwitchMigrationsAndFailover() throws Exception {
+    start(3);
+    sql.run("CREATE TABLE till (cash DECIMAL(12,2)); INSERT INTO till VALUES (0)");
+    AtomicBoolean done = new AtomicBoolean();
+    FutureTask<Integer> payments = new FutureTask<>(() -> payUntil(done));
+    new Thread(payments).start();
+    try {
+      await().atMost(PATIENCE).until(() -> !sql.run("SELECT 1 FROM till WHERE cash > 0").isEmpty());
+      sql.run(SWITCH);
+      for (int i = 0; i < 20; i++) {
+        sql.run("ALTER TABLE till ADD day" + i + " DATE");
+        if (i == 10) {
+          cluster.kill(cluster.awaitLeader(PATIENCE));
+        }
+      }
+    } finally {
+      done.set(true);
+    }
+
+    int count = payments.get();
+    assertThat(sql.run("SELECT cash * 4 FROM till")).containsExactly(count + ".00");
+  }
+
+  private int payUntil(AtomicBoolean done) throws SQLException {
+    int count = 0;
+    try (SqlSession cashier = SqlSession.open(url)) {
+      for (; !done.get(); count++) {
+        cashier.run("UPDATE till SET cash = cash + ? WHERE rowid = 1", new BigDecimal("0.25"));
+      }
+    }
+    return count;
+  }
+}
