@@ -43,11 +43,13 @@ public final class RawResult implements AutoCloseable {
     return Arrays.stream(result.updateCounts()).sum();
   }
 
-  /** The stored values of the next row; null after the last row. */
-  public Object[] nextRow() throws SQLException {
-    if (rows == null || !rows.next(0)) {
-      return null;
-    }
+  /** Moves to the next row; false after the last row. */
+  public boolean next() throws SQLException {
+    return rows != null && rows.next(0);
+  }
+
+  /** The stored values of the row that {@link #next} has moved to. */
+  public Object[] row() {
     Object[] values = new Object[rows.columns().size()];
     Arrays.setAll(values, rows.row()::value);
     return values;

@@ -7,6 +7,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
+import java.nio.CharBuffer;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -55,6 +56,23 @@ final class HttpSocket implements AutoCloseable {
       throw new EOFException("the port has closed the socket");
     }
     return Integer.parseInt(head.get(0).split(" ")[1]);
+  }
+
+  /** Reads a response that has a length and only ASCII, and returns its body. */
+  String body() throws IOException {
+    int length = 0;
+    for (String line = in.readLine(); !line.isEmpty(); line = in.readLine()) {
+      if (line.startsWith("content-length: ")) {
+        length = Integer.parseInt(line.substring(line.indexOf(' ') + 1));
+      }
+    }
+    CharBuffer body = CharBuffer.allocate(length);
+    while (body.hasRemaining()) {
+      if (in.read(body) < 0) {
+        throw new EOFException("the port has closed the socket");
+      }
+    }
+    return body.flip().toString();
   }
 
   /** The further lines, until the port closes the socket. */

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The program {@code lockstep} in a process with 256 MiB of heap. */
+/** The program {@code lockstep} in a process with a small heap. */
 final class LockstepProcess implements AutoCloseable {
   private static final Pattern WEB_PORT = Pattern.compile("the web port is at (\\S+/)\\R");
 
@@ -21,11 +21,15 @@ final class LockstepProcess implements AutoCloseable {
   private final Path output;
 
   LockstepProcess(Path directory, String... arguments) throws IOException {
+    this(directory, 256, arguments);
+  }
+
+  LockstepProcess(Path directory, int heapMib, String... arguments) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
+                "-Xmx" + heapMib + "m",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",

@@ -139,7 +139,7 @@ final class StreamExecutor {
     long count = 0;
     long chargedBytes = 0;
     try (MemoryLease lease = memory.newLease()) {
-      for (Object[] row = result.nextRow(); row != null; row = result.nextRow()) {
+      while (result.next()) {
         if (!text.changesRows()) {
           cancellation.check();
         }
@@ -150,6 +150,7 @@ final class StreamExecutor {
           chargedBytes = heldBytes;
         }
         if (count++ < rowsMax) {
+          Object[] row = result.row();
           HranaValues.checkRow(row);
           sink.row(row);
         }
@@ -167,8 +168,8 @@ final class StreamExecutor {
       return null;
     }
     Long last = null;
-    for (Object[] row = keys.nextRow(); row != null; row = keys.nextRow()) {
-      last = row[0] instanceof Long key ? key : null;
+    while (keys.next()) {
+      last = keys.row()[0] instanceof Long key ? key : null;
     }
     return last;
   }
