@@ -38,6 +38,9 @@ class ImportedValuesIT {
   void start(@TempDir Path shared) throws Exception {
     directory = shared;
     cluster = new ImportCluster(shared.resolve("cluster"));
+    if (isStandardMode()) {
+      cluster.execute("ALTER DATABASE SET sql_mode = standard");
+    }
   }
 
   @AfterAll
@@ -108,12 +111,13 @@ class ImportedValuesIT {
             /*!40103 SET TIME_ZONE='+02:00' */;
             CREATE TABLE `t` (`mail` varchar(9), `code` varchar(9) COLLATE utf8mb4_bin,
               `level` tinyint(1), `n` int unsigned, `seen` timestamp(6), `due` datetime,
+              `half` decimal(5,2) AS (`level` / 2) VIRTUAL,
               UNIQUE KEY (`mail`), UNIQUE KEY (`code`));
             INSERT INTO `t` VALUES ('a', 'a', 3, 4000000000, '2026-03-01 10:00:00.000000',
-              '2026-03-01 10:00:00');
+              '2026-03-01 10:00:00', 1.50);
             """));
 
-    assertAnswer("SELECT n + level FROM t", "4000000003");
+    assertAnswer("SELECT n + level FROM t WHERE half = 1.5", "4000000003");
     assertFound("t", "seen", Instant.parse("2026-03-01T08:00:00Z"));
     assertFound("t", "due", LocalDateTime.parse("2026-03-01T10:00:00"));
     assertAnswer("INSERT INTO t (code) VALUES ('A') RETURNING code", "A");
@@ -157,6 +161,25 @@ class ImportedValuesIT {
 
     assertAnswer("INSERT INTO t DEFAULT VALUES RETURNING id", "9");
     assertAnswer("SELECT nextval('s')", "101");
+  }
+
+  @Test
+  void keyKeepsItsRandomDefault() throws Exception {
+    succeeded(
+        load("a.sql", "CREATE TABLE public.t (id uuid DEFAULT gen_random_uuid() PRIMARY KEY);"));
+
+    assertThat(cluster.query("INSERT INTO t DEFAULT VALUES RETURNING id")).hasSize(36);
+  }
+
+  @Test
+  void fileInTheStandardModeNeverSwitchesTheDatabase() throws Exception {
+    Run run = load("a.sql", "CREATE TABLE t (a); CREATE VIEW lockstep_standard_mode AS SELECT 1;");
+
+    if (isStandardMode()) {
+      assertThat(succeeded(run)).contains("1 table");
+    } else {
+      assertThat(failed(run)).contains("add sqlMode=standard");
+    }
   }
 
   @Test

@@ -155,7 +155,10 @@ public final class DumpSplitter implements AutoCloseable {
 
   private String nextCopyLine() throws IOException, ImportException {
     if (in.ahead() < 0) {
-      throw DumpLexer.cutOff(lexer.statementStart(), "COPY");
+      throw new ImportException(
+          lexer.statementStart()
+              + ": the COPY that begins here has no end, which is a line with only \\. and no"
+              + " spaces; is the file cut off?");
     }
     place = in.place();
     String line = lexer.restOfLine();

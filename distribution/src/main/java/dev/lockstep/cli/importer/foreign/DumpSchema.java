@@ -53,7 +53,9 @@ final class DumpSchema {
         table.isExisting = true;
         DumpColumn column = new DumpColumn(rows.getString(2));
         // SQLite declares an identity as INTEGER, although it has 64 bits.
-        column.type = DumpType.of(rows.getBoolean(6) ? "BIGINT" : rows.getString(3));
+        column.type =
+            DumpType.of(rows.getBoolean(6) ? "BIGINT" : rows.getString(3))
+                .written(DumpType.Notation.UNKNOWN);
         column.isComputed = rows.getBoolean(4);
         column.translatedDefault = rows.getString(5);
         table.put(column);

@@ -1,6 +1,7 @@
 package dev.lockstep.cli.importer.foreign;
 
 import dev.lockstep.cli.importer.core.ColumnKind;
+import dev.lockstep.cli.importer.core.TargetSettings;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.value.ColumnType;
 
@@ -29,6 +30,8 @@ record DumpType(
 
     /** The number of a large object of PostgreSQL. */
     LARGE_OBJECT,
+    /** Not known, because the dump has only the rows of the table. */
+    UNKNOWN,
     /** An instant, which is in the dump's time zone unless it has an offset. */
     INSTANT
   }
@@ -57,12 +60,15 @@ record DumpType(
   }
 
   /** Rounds an expression to the scale of this type, which SQLite would ignore. */
-  String rounded(String expression) {
+  String rounded(String expression, TargetSettings target) {
     if (kind == ColumnKind.WHOLE && expression.contains("1.0 /")) {
       return "round(" + expression + ")";
     }
     if (kind != ColumnKind.NUMBER || standardType.scale() == ColumnType.UNLIMITED) {
       return expression;
+    }
+    if (target.isStandardMode()) {
+      return "round(" + expression + ", " + standardType.scale() + ")";
     }
     // SQLite's round(0.075, 2) is 0.07. The inner round removes the error of floating point first.
     String unit = "1" + "0".repeat(standardType.scale()) + ".0";

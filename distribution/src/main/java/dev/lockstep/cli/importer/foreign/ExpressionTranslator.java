@@ -31,9 +31,13 @@ final class ExpressionTranslator {
           "ucase", "upper",
           "uuid_generate_v4", "gen_random_uuid");
 
-  private static final String[] NOW = {
-    "now", "CURRENT_TIMESTAMP", "LOCALTIMESTAMP", "transaction_timestamp", "statement_timestamp"
-  };
+  private static final Set<String> NOW =
+      Set.of(
+          "now",
+          "current_timestamp",
+          "localtimestamp",
+          "transaction_timestamp",
+          "statement_timestamp");
 
   private static final String[] KEYWORDS =
       "AND OR NOT IN IS LIKE BETWEEN CASE WHEN THEN ELSE END DISTINCT FROM".split(" ");
@@ -148,11 +152,10 @@ final class ExpressionTranslator {
       in.take();
       return new Term(ImportSql.quoted(column.name), column.type.kind());
     }
-    boolean isNow = in.isAt(NOW);
     String name = SqlNames.lower(in.name().name());
     boolean isCall = in.isAt("(");
     DumpTokens arguments = in.group();
-    if (isNow) {
+    if (NOW.contains(name)) {
       return new Term("CURRENT_TIMESTAMP", ColumnKind.TIMESTAMP);
     }
     if (name.equals("current_date") || name.equals("curdate")) {
@@ -225,7 +228,7 @@ final class ExpressionTranslator {
     } else if (from == ColumnKind.NUMBER && to == ColumnKind.WHOLE) {
       sql = "CAST(round(" + sql + ") AS INTEGER)";
     } else if (from != null && from.isNumber() && to.isNumber() && to != ColumnKind.WHOLE) {
-      sql = type.rounded(sql);
+      sql = type.rounded(sql, context.target());
     } else {
       keepsMeaning &= from == null || from == to && !type.declaration().contains("(");
     }

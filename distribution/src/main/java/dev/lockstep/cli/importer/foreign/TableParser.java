@@ -142,7 +142,7 @@ final class TableParser {
     }
     DumpTokens method = in.until("(");
     DumpConstraint constraint = new DumpConstraint(kind, name, in.group(), in);
-    boolean isSpecial = method.skip("USING") && !method.isAt("btree", "hash");
+    boolean isSpecial = method.skip("USING") && !method.keyword().matches("BTREE|HASH");
     if (isSpecial || table.isExisting && !constraint.isIndex()) {
       report.leftOut(constraint.description() + " of " + table.name);
     } else {

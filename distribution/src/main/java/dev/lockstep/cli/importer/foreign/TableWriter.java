@@ -123,11 +123,13 @@ final class TableWriter {
   private String generated(DumpColumn column, DefinitionProbe probe) throws SQLException {
     String expression = ExpressionTranslator.translate(column.generatedAs, table, context);
     if (expression != null) {
-      String clause =
-          "AS (" + column.type.rounded(expression) + ")" + (column.isStored ? " STORED" : "");
-      column.isComputed = probe.acceptsGenerated(table, column.type, clause);
-      if (column.isComputed) {
-        return clause;
+      String clause = "AS (" + column.type.rounded(expression, context.target()) + ")";
+      // The standard mode allows some expressions only in stored columns.
+      for (String storage : column.isStored ? List.of(" STORED") : List.of("", " STORED")) {
+        if (probe.acceptsGenerated(table, column.type, clause + storage)) {
+          column.isComputed = true;
+          return clause + storage;
+        }
       }
     }
     column.translatedDefault = null;

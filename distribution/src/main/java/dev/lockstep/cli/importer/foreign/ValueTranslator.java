@@ -119,8 +119,9 @@ final class ValueTranslator {
   private Object value(DumpToken literal, DumpType type, String column) throws ImportException {
     ColumnKind kind = type.kind();
     String text = literal.text();
-    if (type.notation() == Notation.LARGE_OBJECT
-        || kind == ColumnKind.BLOB && context.largeObjects().contains(text)) {
+    boolean mayBeObject =
+        type.notation() == Notation.UNKNOWN && kind == ColumnKind.BLOB && !context.isMySql();
+    if (type.notation() == Notation.LARGE_OBJECT || mayBeObject && text.matches("\\d+")) {
       return largeObject(text, type, column);
     }
     if (kind.isNumber() || kind == ColumnKind.BOOLEAN) {

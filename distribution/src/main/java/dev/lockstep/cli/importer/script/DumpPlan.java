@@ -4,9 +4,12 @@ import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.SourcePlace;
 import dev.lockstep.cli.importer.core.StatementSource;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.text.SqlToken;
+import dev.lockstep.sql.text.SqlTokens;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -17,6 +20,9 @@ import java.util.Set;
 final class DumpPlan {
   /** How much of a statement is examined, since an INSERT can be very long. */
   private static final int HEAD_CHARS = 500;
+
+  private static final Set<String> LITERAL_SYNTAX =
+      Set.of("(", ")", ",", "|", "null", "true", "false", "replace", "char", "unistr");
 
   /** Maps each existing schema object to its table, until the file drops the object. */
   private final Map<String, String> present = new HashMap<>();
@@ -32,6 +38,11 @@ final class DumpPlan {
   private boolean changesRows;
 
   private boolean readsRows;
+  private boolean hasTriggers;
+  private boolean computesValues;
+
+  /** False for a foreign dump, whose expressions are already translated for SQLite's rules. */
+  private boolean examinesValues;
 
   /** Whether the file itself says if foreign keys are enforced. */
   private boolean choosesForeignKeys;
@@ -57,6 +68,7 @@ final class DumpPlan {
   static DumpPlan of(DumpFile file, long fromLine, Map<String, String> present)
       throws IOException, ImportException {
     DumpPlan plan = new DumpPlan();
+    plan.examinesValues = file.foreign() == null;
     present.forEach((name, table) -> plan.present.put(name, SqlNames.lower(table)));
     plan.present.keySet().removeIf(name -> name.startsWith("sqlite_"));
     try (StatementSource dump = file.open()) {
@@ -104,9 +116,9 @@ final class DumpPlan {
     return hasActions && changesRows && !choosesForeignKeys;
   }
 
-  /** Whether the file computes rows from other rows, by UPDATE, DELETE or a query. */
+  /** Whether the file computes rows, by UPDATE, DELETE, a query, a trigger or an expression. */
   boolean computesRows() {
-    return changesRows || readsRows;
+    return changesRows || readsRows || computesValues;
   }
 
   /** The existing tables that the file uses, in lower case. */
@@ -138,7 +150,10 @@ final class DumpPlan {
         present.remove(name);
         present.values().removeIf(name::equals);
       }
-      case "INSERT", "REPLACE", "UPDATE", "DELETE" -> change(keyword, words, place);
+      case "INSERT", "REPLACE", "UPDATE", "DELETE" -> {
+        change(keyword, words, place);
+        computesValues = computesValues || hasTriggers || examinesValues && hasExpressions(sql);
+      }
       case "WITH" -> {
         readsRows = true;
         while (words.skipTo("FROM", "JOIN", "INTO", "UPDATE")) {
@@ -170,6 +185,26 @@ final class DumpPlan {
       case "SELECT", "VALUES", "ANALYZE", "REINDEX", "SAVEPOINT", "RELEASE" -> {}
       default -> needsCluster = true;
     }
+  }
+
+  /** Whether a statement has more than the literals, signs and escapes that dumps write. */
+  private static boolean hasExpressions(String sql) {
+    List<SqlToken> tokens = SqlTokens.of(sql);
+    boolean isInValues = false;
+    for (int i = 1; i < tokens.size(); i++) {
+      SqlToken token = tokens.get(i);
+      SqlToken before = tokens.get(i - 1);
+      isInValues |= before.isWord(sql, "VALUES") || before.isWord(sql, "SELECT");
+      if (isInValues
+          && (token.type() == SqlToken.Type.WORD || token.type() == SqlToken.Type.SYMBOL)) {
+        boolean isSign =
+            token.isSymbol(sql, '-') && (before.isSymbol(sql, ',') || before.isSymbol(sql, '('));
+        if (!isSign && !LITERAL_SYNTAX.contains(SqlNames.lower(token.unquoted(sql)))) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private void change(String keyword, DumpWords words, SourcePlace place) {
@@ -207,6 +242,7 @@ final class DumpPlan {
         useRead(words);
       }
       case "INDEX", "TRIGGER" -> {
+        hasTriggers |= type.equals("TRIGGER");
         words.skipTo("ON");
         use(words.name());
       }

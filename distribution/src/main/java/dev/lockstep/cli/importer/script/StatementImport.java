@@ -63,9 +63,9 @@ public final class StatementImport implements Import {
 
   private static final String STANDARD_MODE_ADVICE =
       "\n"
-          + "The database is in SQLite's mode. For decimals, dates and types as in PostgreSQL, run"
-          + " 'ALTER DATABASE SET sql_mode = standard', or import with sqlMode=standard in the"
-          + " URL.";
+          + "The database is in SQLite's mode. For decimals, dates and types as in PostgreSQL,"
+          + " import into an empty database with sqlMode=standard in the URL, or run 'ALTER"
+          + " DATABASE SET sql_mode = standard'.";
 
   private final Path file;
   private final ImportOptions options;

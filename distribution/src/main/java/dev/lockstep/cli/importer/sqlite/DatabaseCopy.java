@@ -12,6 +12,7 @@ import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.core.SourcePlace;
 import dev.lockstep.cli.importer.core.StandardValues;
 import dev.lockstep.cli.importer.core.TargetSettings;
+import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -105,7 +106,7 @@ public final class DatabaseCopy {
 
   /** Creating the marker would switch the target for good, which only its user may decide. */
   private void checkMode(Connection target) throws SQLException, ImportException {
-    if (definitions.removeIf(definition -> definition.name().equals("lockstep_standard_mode"))
+    if (definitions.removeIf(definition -> definition.name().equals(SqlMode.MARKER_VIEW))
         && !TargetSettings.of(target).isStandardMode()) {
       throw new ImportException(
           sourceName

@@ -293,6 +293,7 @@ final class ForeignDumpTest {
       strings = {
         "DO $$ BEGIN INSERT INTO t VALUES (1); END $$;",
         "SELECT fill();",
+        "INSERT INTO there (bytes) VALUES (16401);",
         "\\i rows.sql",
         "CREATE TABLE u AS SELECT * FROM t;",
         "ALTER TABLE t RENAME c TO d;",
@@ -370,6 +371,19 @@ final class ForeignDumpTest {
         .isEqualTo("2026-10-25 02:30:00");
     assertThat(DateTimes.storedText(Instant.parse("2026-10-25T01:30:00Z"), berlin))
         .isEqualTo("2026-10-25 02:30:00+01:00");
+  }
+
+  @Test
+  void allNamesMayHaveQuotes() throws Exception {
+    String dump =
+        POSTGRESQL
+            + """
+            CREATE TABLE "public"."t" ("at" timestamp DEFAULT "now"());
+            CREATE INDEX "i" ON "public"."t" USING "btree" ("at");
+            """;
+
+    assertThat(read(dump, "SELECT name FROM pragma_index_list('t')")).containsExactly("i");
+    assertThat(remarks).isEmpty();
   }
 
   @Test
