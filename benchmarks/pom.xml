@@ -53,7 +53,6 @@
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
-      <version>42.7.14</version>
       <scope>runtime</scope>
       <exclusions>
         <exclusion>

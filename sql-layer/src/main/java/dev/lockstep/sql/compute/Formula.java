@@ -2,9 +2,8 @@ package dev.lockstep.sql.compute;
 
 import dev.lockstep.sql.value.InvalidValueException;
 import java.math.RoundingMode;
-import java.util.ArrayDeque;
-import java.util.Arrays;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * {@code lockstep_number(formula, arguments…)} computes a whole expression without rounding in
@@ -19,56 +18,82 @@ final class Formula {
 
   private Formula() {}
 
-  /** No argument is null. The first one is the formula. */
+  /** The first argument is the formula. */
   static Object evaluate(Object[] arguments) throws InvalidValueException {
     if (arguments.length == 0
         || !(arguments[0] instanceof String formula)
         || formula.length() > CHARACTERS_MAX) {
       throw malformed();
     }
-    Deque<TypedNumber> stack = new ArrayDeque<>();
-    Deque<Object> values = new ArrayDeque<>(Arrays.asList(arguments).subList(1, arguments.length));
+    List<TypedNumber> stack = new ArrayList<>();
+    int next = 1;
     for (String step : formula.split(" ", -1)) {
-      stack.push(step(step, stack, values));
+      stack.add(
+          switch (step) {
+            case "i", "d", "q", "f", "x" -> argument(step, arguments, next++);
+            case "negate", "abs", "floor", "ceil", "nearest" -> unary(step, pop(stack));
+            case "+", "-", "*", "/", "%", "round", "trunc" -> {
+              TypedNumber right = pop(stack);
+              yield binary(step, pop(stack), right);
+            }
+            case "0", "1", "2", "3", "4", "5", "6" -> TypedNumber.integer(step.charAt(0) - '0');
+            default -> step.contains(".") ? TypedNumber.ofDecimal(step) : TypedNumber.ofAny(step);
+          });
     }
-    if (stack.size() != 1 || !values.isEmpty()) {
+    if (stack.size() != 1 || next != arguments.length) {
       throw malformed();
     }
-    return stack.pop().result();
+    return stack.get(0) == null ? null : stack.get(0).result();
   }
 
-  private static TypedNumber step(String step, Deque<TypedNumber> stack, Deque<Object> values)
+  private static TypedNumber argument(String letter, Object[] arguments, int index)
       throws InvalidValueException {
-    return switch (step) {
-      case "i" -> TypedNumber.ofInteger(pop(values));
-      case "d" -> TypedNumber.ofDecimal(pop(values));
-      case "q" -> TypedNumber.ofUnscaled(pop(values));
-      case "f" -> TypedNumber.ofFloat(pop(values));
-      case "x" -> TypedNumber.ofAny(pop(values));
-      case "negate" -> pop(stack).negate();
-      case "abs" -> pop(stack).abs();
-      case "floor" -> pop(stack).toWhole(RoundingMode.FLOOR);
-      case "ceil" -> pop(stack).toWhole(RoundingMode.CEILING);
-      case "nearest" -> pop(stack).toWhole(RoundingMode.HALF_UP);
-      case "round", "trunc" -> {
-        TypedNumber digits = pop(stack);
-        yield pop(stack)
-            .toScale(digits, step.equals("round") ? RoundingMode.HALF_UP : RoundingMode.DOWN);
-      }
-      case "+", "-", "*", "/", "%" -> {
-        TypedNumber right = pop(stack);
-        yield pop(stack).apply(step.charAt(0), right);
-      }
-      case "0", "1", "2", "3", "4", "5", "6" -> TypedNumber.integer(step.charAt(0) - '0');
-      default -> step.contains(".") ? TypedNumber.ofDecimal(step) : TypedNumber.ofAny(step);
+    if (index >= arguments.length) {
+      throw malformed();
+    }
+    Object value = arguments[index];
+    if (value == null) {
+      return null;
+    }
+    return switch (letter) {
+      case "i" -> TypedNumber.ofInteger(value);
+      case "d" -> TypedNumber.ofDecimal(value);
+      case "q" -> TypedNumber.ofUnscaled(value);
+      case "f" -> TypedNumber.ofFloat(value);
+      default -> TypedNumber.ofAny(value);
     };
   }
 
-  private static <T> T pop(Deque<T> stack) throws InvalidValueException {
+  private static TypedNumber unary(String step, TypedNumber value) throws InvalidValueException {
+    if (value == null) {
+      return null;
+    }
+    return switch (step) {
+      case "negate" -> value.negate();
+      case "abs" -> value.abs();
+      case "floor" -> value.toWhole(RoundingMode.FLOOR);
+      case "ceil" -> value.toWhole(RoundingMode.CEILING);
+      default -> value.toWhole(RoundingMode.HALF_UP);
+    };
+  }
+
+  private static TypedNumber binary(String step, TypedNumber left, TypedNumber right)
+      throws InvalidValueException {
+    if (left == null || right == null) {
+      return null;
+    }
+    return switch (step) {
+      case "round" -> left.toScale(right, RoundingMode.HALF_UP);
+      case "trunc" -> left.toScale(right, RoundingMode.DOWN);
+      default -> left.apply(step.charAt(0), right);
+    };
+  }
+
+  private static TypedNumber pop(List<TypedNumber> stack) throws InvalidValueException {
     if (stack.isEmpty()) {
       throw malformed();
     }
-    return stack.pop();
+    return stack.remove(stack.size() - 1);
   }
 
   private static InvalidValueException malformed() {

@@ -35,11 +35,12 @@ public final class StandardFunctions {
   public static void register(Connection connection, Registry scalars) throws SQLException {
     Function.create(connection, "lockstep_sum", new ExactSum(false), 1, 0);
     Function.create(connection, "lockstep_avg", new ExactSum(true), 1, 0);
+    scalars.add("lockstep_number", VARIADIC, Formula::evaluate);
     scalars.add("lockstep_greatest", VARIADIC, values -> extreme(values, 1));
     scalars.add("lockstep_least", VARIADIC, values -> extreme(values, -1));
 
     Registry strict = (name, count, body) -> scalars.add(name, count, nullOnNull(body));
-    strict.add("lockstep_number", VARIADIC, Formula::evaluate);
+
     strict.add("lockstep_digits", 2, a -> digits(a[0], a[1]));
     strict.add("lockstep_datetime", 3, a -> DateArithmetic.apply(text(a[0]), a[1], a[2]));
     strict.add("lockstep_field", 2, a -> DateFields.extract(text(a[0]), text(a[1])));

@@ -202,10 +202,10 @@ record Calculation(
   /**
    * Writes the calculation in its cheapest form.
    *
-   * @param stored whether the text goes into the schema, where other programs should be able to
+   * @param portable whether the text goes into the schema, where other programs should be able to
    *     compute it. A result that is too large for units then fails instead of using the formula
    */
-  Operand write(Expression node, boolean stored) {
+  Operand write(Expression node, boolean portable) {
     OperandType result = type;
     String sql = call();
     if (units != null && !mayOverflow && isRepresentable(type)) {
@@ -216,8 +216,9 @@ record Calculation(
         tooLarge += " OR abs(" + units + ") >= " + powerOfTen(Decimals.DIGITS_MAX);
       }
       sql =
-          "CASE WHEN %s THEN %s ELSE %s END".formatted(tooLarge, stored ? OVERFLOW : sql, value());
-      result = stored ? bounded() : type;
+          "CASE WHEN %s THEN %s ELSE %s END"
+              .formatted(tooLarge, portable ? OVERFLOW : sql, value());
+      result = portable ? bounded() : type;
     }
     result = type.isInteger() ? bounded() : result;
     return new Operand(node, TypeMarker.around(sql, result), result, this, null, null);

@@ -155,7 +155,7 @@ final class CallRules {
         declaration.literal() instanceof String text
             ? OperandType.of(ColumnType.of(text))
             : OperandType.ANY;
-    if (!node.isCallOf("lockstep_comparand") || type.is(Kind.UUID)) {
+    if (!node.isCallOf("lockstep_comparand") || type.is(Kind.UUID) || type.is(Kind.DATE)) {
       return type;
     }
     return type.isMoment()

@@ -98,7 +98,7 @@ final class CastRules {
     } else if (target.equals(ColumnType.NUMERIC) && operand.is(Kind.DECIMAL)) {
       return operand.at(node, "(" + operand.sql() + ")");
     } else if (target.equals(ColumnType.NUMERIC) && operand.type().isInteger()) {
-      return Calculation.of(operand).toScale("round", 0).write(node, context.isStored());
+      return Calculation.of(operand).toScale("round", 0).write(node, context.isPortable());
     }
     Operand value = approach(operand, type);
     boolean fits = value.is(Kind.NULL) || fits(value.type(), type, false);
@@ -141,8 +141,8 @@ final class CastRules {
         && (type.scale() < 0 || type.scale() > target.scale())) {
       return Calculation.of(operand)
           .toScale("round", target.scale())
-          .write(operand.node(), context.isStored());
-    } else if (type.equals(OperandType.DATE) && target.is(Kind.TIMESTAMP)) {
+          .write(operand.node(), context.isPortable());
+    } else if (type.is(Kind.DATE) && target.is(Kind.TIMESTAMP)) {
       return operand.marked("(" + operand.sql() + ") || ' 00:00:00'", target.withScale(0));
     } else if (type.is(Kind.TIMESTAMP) && target.is(Kind.DATE)) {
       return operand.marked("substr(" + operand.sql() + ", 1, 10)", target);

@@ -42,12 +42,13 @@ final class ChangeRewriter {
             ? table.insertable().stream().map(CatalogTable.Column::name).toList()
             : insert.columns();
     QueryTree rows = insert.rows();
-    if (rows != null && rows.isValues()) {
+    if (rows != null && rows.hasIndependentResults()) {
+      // Converted in place, a value is rounded only once, and a parameter stays bare.
       NameScope scope = queries.with(rows.with(), outer);
       for (QueryTree.Select row : rows.selects()) {
-        List<Expression> values = row.outputs().stream().map(QueryTree.Output::expression).toList();
-        assign(names, RowOperand.of(expressions.rewriteAll(values, scope)));
+        assign(names, RowOperand.of(queries.values(row, scope)));
       }
+      expressions.rewriteAll(rows.limits(), scope);
     } else if (rows != null) {
       assign(names, RowOperand.ofQuery(rows, queries.query(rows, outer)));
     }

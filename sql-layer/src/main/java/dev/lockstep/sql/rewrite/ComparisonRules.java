@@ -40,8 +40,8 @@ final class ComparisonRules {
       if (!isCompatible(operand, anchor.type())) {
         throw TypeErrors.noOperator(anchor, operator, operand);
       }
-      // Dates in a TEXT column have no fixed spelling, and a function would hide its index.
-      boolean stays = operand.is(Kind.TEXT) && operand.column() != null;
+      // In SQLite's idiom text_column > datetime('now'), a function would hide the column's index.
+      boolean stays = operand.is(Kind.TEXT) && operand.column() != null && anchor.column() == null;
       converted.add(stays ? operand : context.put(adapt(operand, anchor.type(), anchor.column())));
     }
     return converted;
@@ -76,7 +76,7 @@ final class ComparisonRules {
     if (operand.is(Kind.TIMESTAMP) && type.is(Kind.DATE)) {
       // The text of any later moment sorts between the texts of two dates.
       return operand.marked("replace(" + operand.sql() + ", ' 00:00:00', '')", type);
-    } else if (operand.type().equals(OperandType.DATE) && type.is(Kind.TIMESTAMP)) {
+    } else if (operand.is(Kind.DATE) && type.is(Kind.TIMESTAMP)) {
       return operand.marked("(" + operand.sql() + ") || ' 00:00:00'", type);
     } else if (operand.constant() != null && operand.is(type.kind()) && column != null) {
       return operand.with(operand.constant(), type);
@@ -107,16 +107,24 @@ final class ComparisonRules {
       if (!isCompatible(operand, common)) {
         throw TypeErrors.mismatch(operand, "an alternative to " + common.description());
       }
-      Operand converted = context.put(adapt(operand, common, null));
+      boolean mayHaveTime = common.is(Kind.DATE) && isOpen(operand) && !operand.is(Form.STRING);
+      Operand converted =
+          context.put(
+              mayHaveTime ? DateTimeRules.requireDate(operand) : adapt(operand, common, null));
       if (operand.node() == null && !converted.sql().equals(operand.sql())) {
         throw TypeErrors.mismatch(
             operand, common.description() + " here; name and cast the column");
       }
-      if (operand.is(Kind.ANY) || operand.is(Kind.TEXT)) {
+      if (isOpen(operand)) {
         result = withUnknownValue(result, operand);
       }
     }
     return result;
+  }
+
+  /** Whether only an operand's value tells what it stands for. */
+  private static boolean isOpen(Operand operand) {
+    return operand.is(Kind.ANY) || operand.is(Kind.TEXT);
   }
 
   private static OperandType commonType(List<Operand> alternatives) {
@@ -140,7 +148,7 @@ final class ComparisonRules {
       case BOOLEAN -> value.adapts() ? type : OperandType.ANY;
       case INTEGER -> OperandType.ANY;
       case DECIMAL -> OperandType.NUMERIC;
-      case DATE -> value.is(Form.STRING) ? type : type.withScale(OperandType.TIMESTAMP.scale());
+
       case TIME, TIMESTAMP -> type.withScale(Math.max(type.scale(), OperandType.TIMESTAMP.scale()));
       default -> type;
     };

@@ -50,6 +50,11 @@ final class DateTimeRules {
     return operand.type().isMoment() || operand.type().isInterval();
   }
 
+  /** An untyped value as a date. A timestamp fails, because it would change the result's type. */
+  static Operand requireDate(Operand operand) {
+    return operand.marked(call("m+n", operand.sql(), "0"), OperandType.DATE);
+  }
+
   /** A cast to INTERVAL. */
   Operand interval(Expression node, Operand operand) throws StatementException {
     Operand result = operand.at(node, "(" + operand.sql() + ")");
@@ -88,7 +93,7 @@ final class DateTimeRules {
     if (type == null) {
       throw TypeErrors.noOperator(first, operator, second);
     }
-    String sql = context.isStored() ? inPlainSqlite(left, operator, right) : null;
+    String sql = context.isPortable() ? inPlainSqlite(left, operator, right) : null;
     if (sql == null) {
       sql = call(letter(left.type()) + operator + letter(right.type()), left.sql(), right.sql());
     }
@@ -102,6 +107,9 @@ final class DateTimeRules {
       return operand;
     } else if (operator.equals("*")) {
       return operand.with(operand.sql(), OperandType.NUMERIC);
+    } else if (other.is(Kind.TIME) && operator.equals("+") && !operand.is(Form.STRING)) {
+      // A date and an interval would both fit, and give different types.
+      return operand;
     } else if (other.isMoment() && operator.equals("+")) {
       return operand.with(
           operand.sql(), other.is(Kind.DATE) ? OperandType.INTEGER : OperandType.PERIOD);
@@ -127,7 +135,7 @@ final class DateTimeRules {
       case "m+m" -> left.is(Kind.DATE) && right.is(Kind.TIME) ? timestamp : null;
       case "m-m" -> {
         if (left.is(Kind.DATE) && right.is(Kind.DATE)) {
-          yield left.scale() < 0 && right.scale() < 0 ? OperandType.INTEGER : null;
+          yield OperandType.INTEGER;
         }
         yield left.matches(right) ? DIFFERENCE : null;
       }
@@ -187,7 +195,7 @@ final class DateTimeRules {
     // A quotient, because an epoch with microseconds has 16 digits and may have to be rounded.
     return Calculation.of(new Operand(node, micros, OperandType.BIGINT))
         .apply("/", Calculation.constant(BigDecimal.valueOf(unitMicros).setScale(6)))
-        .write(node, context.isStored());
+        .write(node, context.isPortable());
   }
 
   private static String wholeField(String field, Operand source) throws StatementException {

@@ -78,8 +78,13 @@ final class ExpressionRewriter {
       case CONCATENATION -> concatenation(node, operands);
       case LIKE -> LikeRules.like(node, toTexts(operands));
       case PREDICATE, COMPARISON -> context.keep(node, OperandType.BOOLEAN);
-      case SEARCHED_CASE -> context.keep(node, comparisons.unify(CallRules.results(operands)));
       case SIMPLE_CASE -> simpleCase(node, operands);
+      case SEARCHED_CASE -> {
+        Relation.Column element = LateralRows.elementReadBy(node, scope);
+        yield context.keep(
+            node,
+            element == null ? comparisons.unify(CallRules.results(operands)) : element.type());
+      }
       case CAST ->
           SqlNames.same("INTERVAL", node.name())
               ? dates.interval(node, operands.get(0))

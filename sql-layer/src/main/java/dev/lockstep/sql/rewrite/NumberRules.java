@@ -5,6 +5,7 @@ import dev.lockstep.sql.rewrite.OperandType.Kind;
 import dev.lockstep.sql.rewrite.RewriteContext.Destination;
 import dev.lockstep.sql.syntax.Expression;
 import dev.lockstep.sql.text.SqlNames;
+import dev.lockstep.sql.value.Decimals;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
@@ -19,7 +20,11 @@ final class NumberRules {
 
   Operand literal(Expression node) {
     if (Operand.parseNumber(node.name()) instanceof Number number) {
-      return context.keep(node, Calculation.constant(number).type());
+      // Calculations read the literal itself. Elsewhere SQLite rounds a long one.
+      boolean rounded =
+          number instanceof BigDecimal decimal && decimal.precision() > Decimals.DIGITS_MAX;
+      return context.keep(
+          node, rounded ? OperandType.NUMERIC : Calculation.constant(number).type());
     }
     boolean hexadecimal = SqlNames.lower(node.name()).contains("x");
     return context.keep(node, hexadecimal ? OperandType.BIGINT : OperandType.REAL);
@@ -82,7 +87,7 @@ final class NumberRules {
   Operand toWhole(Expression node, String step, Operand operand) throws StatementException {
     requireNumber(node, operand);
     OperandType type =
-        operand.is(Kind.DECIMAL)
+        operand.is(Kind.DECIMAL) || (operand.is(Kind.ANY) && !staysDynamic(operand.type()))
             ? OperandType.decimal(0, operand.type().magnitude().setScale(0, RoundingMode.UP))
             : OperandType.REAL;
     Calculation value = operand.calculation();
@@ -149,7 +154,7 @@ final class NumberRules {
       return new Operand(node, TypeMarker.around(context.renamed(node, "lockstep_sum"), sum), sum);
     }
     // The formula runs once for a group, and is shorter than the check in plain SQL.
-    boolean repeatable = context.isStored() && units.isRepeatable();
+    boolean repeatable = context.isPortable() && units.isRepeatable();
     return write(node, Calculation.ofUnits(units.sql(), type.scale(), repeatable));
   }
 
@@ -182,7 +187,7 @@ final class NumberRules {
   }
 
   private Operand write(Expression node, Calculation calculation) {
-    return calculation.write(node, context.isStored());
+    return calculation.write(node, context.isPortable());
   }
 
   private static void requireNumber(Expression node, Operand operand) throws StatementException {

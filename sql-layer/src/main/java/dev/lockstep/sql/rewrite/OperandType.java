@@ -11,8 +11,7 @@ import java.math.RoundingMode;
  * The static type of an expression.
  *
  * @param size the bits of an integer, or the most characters of a text
- * @param scale the most digits after the point, of a number or of seconds. A date has a positive
- *     scale if its value came from a parameter and may have a time of day
+ * @param scale the most digits after the point, of a number or of seconds.
  * @param magnitude an upper bound of a number's absolute value. It tells where no overflow can
  *     happen, so that the rewritten text needs no check
  */

@@ -43,9 +43,9 @@ final class RewriteContext {
     this.unconvertedParameters = unconvertedParameters;
   }
 
-  /** Whether the text becomes part of the schema. */
-  boolean isStored() {
-    return destination != Destination.STATEMENT;
+  /** Whether other programs need the text to read the file, so that it should be plain SQLite. */
+  boolean isPortable() {
+    return destination == Destination.VIEW || destination == Destination.TABLE;
   }
 
   /** A node whose own text stays, with its operands as they have been rewritten. */

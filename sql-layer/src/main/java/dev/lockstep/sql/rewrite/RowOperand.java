@@ -59,7 +59,7 @@ final class RowOperand {
       // Without a WHERE, SQLite would take the ON of an upsert for part of a join.
       context.text.replace(
           query.span(),
-          "WITH lockstep_rows (%s) AS (%s) SELECT %s FROM lockstep_rows WHERE 1"
+          "WITH lockstep_unconverted (%s) AS (%s) SELECT %s FROM lockstep_unconverted WHERE 1"
               .formatted(list(original), context.text.current(query.span()), list(values)));
     }
   }

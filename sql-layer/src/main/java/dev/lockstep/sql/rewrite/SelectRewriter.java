@@ -89,6 +89,11 @@ final class SelectRewriter {
     return scope;
   }
 
+  /** Rewrites one SELECT or row of VALUES, and returns its results. */
+  List<Operand> values(Select select, NameScope outer) throws StatementException, SQLException {
+    return select(select, new NameScope(outer), outer).values();
+  }
+
   private Results select(Select select, NameScope scope, NameScope outer)
       throws StatementException, SQLException {
     List<Expression> conditions = from(select.from(), scope, outer);
@@ -113,7 +118,12 @@ final class SelectRewriter {
       if (join.source() instanceof QueryTree.Named named) {
         alias = alias == null ? named.name() : alias;
         relation = named(named, outer);
-        pending.addAll(named.arguments());
+        QueryTree lateral = LateralRows.queryOf(named);
+        if (lateral == null) {
+          pending.addAll(named.arguments());
+        } else {
+          relation = LateralRows.withElements(relation, query(lateral, scope));
+        }
       } else if (join.source() instanceof QueryTree.Derived derived) {
         relation = query(derived.query(), outer);
       } else {

@@ -22,7 +22,8 @@ final class TypeMarker {
     String suffix =
         switch (type.kind()) {
           case NULL, ANY -> null;
-          case BOOLEAN, REAL, TEXT, DURATION -> "";
+          case BOOLEAN, REAL, TEXT -> "";
+          case DURATION -> type.scale() < 0 ? "" : "(" + type.scale() + ")";
           case INTEGER -> "(" + type.toColumnType().size() + ")";
           case DECIMAL -> type.scale() < 0 ? "" : "(" + type.precision() + "," + type.scale() + ")";
           case UUID, PERIOD, DATE, TIME, TIMESTAMP ->

@@ -67,7 +67,7 @@ final class QueryParser {
         do {
           List<Output> row =
               expressions.arguments().stream().map(value -> new Output(value, null)).toList();
-          selects.add(new Select(true, row, List.of(), List.of()));
+          selects.add(new Select(true, false, row, List.of(), List.of()));
         } while (tokens.accept(","));
       } else {
         selects.add(select());
@@ -90,7 +90,7 @@ final class QueryParser {
     Join table = new Join(source(), null, false, List.of(), null);
     Span span = tokens.since(start);
     Output star = new Output(Expression.ofName(Form.STAR, span, null, "*"), null);
-    Select select = new Select(false, List.of(star), List.of(table), List.of());
+    Select select = new Select(false, false, List.of(star), List.of(table), List.of());
     return new QueryTree(span, List.of(), List.of(select), List.of(), List.of());
   }
 
@@ -112,10 +112,12 @@ final class QueryParser {
 
   private Select select() throws StatementException {
     tokens.expect("SELECT");
-    tokens.acceptAny("DISTINCT", "ALL");
+    boolean mergesRows = tokens.accept("DISTINCT");
+    tokens.accept("ALL");
     List<Output> outputs = outputs();
     List<Join> from = from();
     List<Expression> clauses = new ArrayList<>(expressions.clause("WHERE"));
+    mergesRows |= tokens.at("GROUP");
     clauses.addAll(expressions.clause("GROUP", "BY"));
     clauses.addAll(expressions.clause("HAVING"));
     if (tokens.accept("WINDOW")) {
@@ -125,7 +127,7 @@ final class QueryParser {
         clauses.add(expressions.window());
       } while (tokens.accept(","));
     }
-    return new Select(false, outputs, from, clauses);
+    return new Select(false, mergesRows, outputs, from, clauses);
   }
 
   List<Output> outputs() throws StatementException {

@@ -21,10 +21,15 @@ public record QueryTree(
   /**
    * One SELECT, or one row of VALUES.
    *
+   * @param mergesRows whether it has DISTINCT or GROUP BY
    * @param clauses the expressions of WHERE, GROUP BY, HAVING and WINDOW
    */
   public record Select(
-      boolean isValues, List<Output> outputs, List<Join> from, List<Expression> clauses) {}
+      boolean isValues,
+      boolean mergesRows,
+      List<Output> outputs,
+      List<Join> from,
+      List<Expression> clauses) {}
 
   /** An entry in the list of SELECT or RETURNING. The alias may be null. */
   public record Output(Expression expression, String alias) {}
@@ -45,8 +50,17 @@ public record QueryTree(
   /** Joins in parentheses. */
   public record Nested(List<Join> joins) implements Source {}
 
-  /** Whether the query consists of rows of VALUES alone. */
-  public boolean isValues() {
-    return selects.stream().allMatch(Select::isValues);
+  /** Whether all results are spelled out, and no other part of the query depends on them. */
+  public boolean hasIndependentResults() {
+    Select first = selects.get(0);
+    return selects.stream().allMatch(Select::isValues)
+        || (selects.size() == 1
+            && orderBy.isEmpty()
+            && !first.mergesRows()
+            && first.outputs().stream()
+                .allMatch(
+                    output ->
+                        output.alias() == null
+                            && output.expression().form() != Expression.Form.STAR));
   }
 }

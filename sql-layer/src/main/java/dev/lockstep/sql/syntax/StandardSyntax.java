@@ -98,7 +98,9 @@ public final class StandardSyntax {
 
   /** Like the methods that it calls, returns the last token that is dealt with. */
   private int desugarAt(int i) {
-    if (BEFORE_OBJECTS.contains(word(i - 1)) || isIndexedTable(i)) {
+    if (is(i - 1, "AS") && is(i + 1, "(") && is(typeEnd(i), "ZONE")) {
+      return replace(i, typeEnd(i), typeName(i, typeEnd(i)));
+    } else if (BEFORE_OBJECTS.contains(word(i - 1)) || isIndexedTable(i)) {
       return i;
     }
     return switch (word(i)) {

@@ -1,0 +1,306 @@
+package dev.lockstep.sql.rewrite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.StatementException;
+import dev.lockstep.sql.function.ReplacedFunctions;
+import dev.lockstep.sql.function.StatementContext;
+import dev.lockstep.sql.syntax.StandardSyntax;
+import dev.lockstep.sql.types.CatalogTable;
+import dev.lockstep.sql.types.SqlCatalog;
+import dev.lockstep.sql.value.ColumnType;
+import dev.lockstep.sql.value.InvalidValueException;
+import dev.lockstep.sql.value.ParameterCoercion;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Rewritten statements on a SQLite in memory. Its tables have no checks of their types. */
+final class StatementRewriterTest {
+  private static final String TABLES =
+      """
+      CREATE TABLE t (id INTEGER PRIMARY KEY, price DECIMAL(10,2), qty INT, big BIGINT, due DATE,
+          seen TIMESTAMP, name VARCHAR(6), tag UUID, weight REAL);
+      CREATE TABLE log (amount DECIMAL(4,1), day DATE);
+      INSERT INTO t VALUES (1, 0.30, 3, 9223372036854775807, '2026-01-31', '2026-01-31 00:00:00',
+          'Ölmann', '7c9e6679-7425-40de-944b-e07fc1f90ae7', 2.5);
+      """;
+
+  private Connection connection;
+  private ReplacedFunctions functions;
+
+  @BeforeEach
+  void open() throws SQLException {
+    connection = plainSqlite();
+    functions =
+        ReplacedFunctions.register(
+            connection, new StatementContext(), ReplacedFunctions.Session.OF_THE_CLIENT);
+  }
+
+  @AfterEach
+  void close() throws SQLException {
+    connection.close();
+    functions.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = "=>",
+      quoteCharacter = '~',
+      textBlock =
+          """
+          price - 0.10                                        => 0.2
+          (price)*qty                                         => 0.9
+          10.00 / 4                                           => 2.5
+          7 / qty                                             => 2
+          1 / price                                           => 3.33333333333333
+          round(1.005, 2)                                     => 1.01
+          truncate(19.99, 2)                                  => 19.99
+          price * 100000000000000000                          => 30000000000000000
+          price + 1000000000000000                            => 22003
+          big + 1                                             => 22003
+          sum(big * qty)                                      => 22003
+          sum(price / 3) FILTER (WHERE 0)                     => null
+          sum(name)                                           => 22P02
+          sum(price)::text                                    => 0.30
+          qty / 0                                             => 22012
+          price / 0 * nullif(qty, 3)                          => 22012
+          weight / 0                                          => 22012
+          qty / nullif(0, 0)                                  => null
+          coalesce(1, weight) / 2                             => 0.5
+          CAST(weight AS INT) || CAST(2.5 AS INT)             => 23
+          due + 7                                             => 2026-02-07
+          due - '2026-01-01'                                  => 30
+          due + 3000000                                       => 22008
+          due + INTERVAL (qty - 2) MONTH                      => 2026-02-28 00:00:00
+          seen - (qty || ' hours')::interval                  => 2026-01-30 21:00:00
+          seen = TIMESTAMP WITH TIME ZONE '2026-01-31 02:00+02' => 1
+          EXTRACT(EPOCH FROM avg(seen - DATE '2026-01-30'))   => 86400
+          EXTRACT(HOUR FROM sum(seen - due))                  => 0AL01
+          seen - due                                          => 0AL01
+          seen + INTERVAL 'soon'                              => 22007
+          INTERVAL '1 month' > INTERVAL '2 months'            => 0AL01
+          count(*) OVER (ORDER BY due RANGE 1 PRECEDING)      => 0AL01
+          due = '2026-02-30'                                  => 22008
+          due * 2                                             => 42883
+          due > 2025                                          => 42883
+          name > 20                                           => 42883
+          coalesce(due, 0)                                    => 42804
+          1 || 2 + 3                                          => 0AL01
+          name::inet                                          => 0AL01
+          '[1]'::jsonb                                        => [1]
+          tag = '7C9E6679-7425-40DE-944B-E07FC1F90AE7'        => 1
+          greatest(NULL, 7)                                   => 7
+          upper(name || 'ß')                                  => ÖLMANNß
+          name LIKE '%M%'                                     => 0
+          name ILIKE 'öL' || '%'                              => 1
+          name LIKE 'a!' ESCAPE '!'                           => 22025
+          "nmae"                                              => 42703
+          lockstep_number('d +', 1)                           => 22023
+          round(price, 1000000000)                            => 22003
+          """)
+  void expressionHasItsValueOrState(String expression, String expected) {
+    assertThat(answer("SELECT " + expression + " FROM t")).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT main.t.price - 0.1 FROM main.t NOT INDEXED",
+        "SELECT [p] - 0.1 FROM (SELECT u.*, price 'p' FROM t u)",
+        "SELECT (SELECT price - 0.1 FROM (SELECT 1)) FROM t",
+        "SELECT price - 0.1 FROM (t a JOIN t b USING (price)) WHERE b.rowid = 1",
+        "SELECT price - 0.1 FROM (SELECT 0 AS price) NATURAL RIGHT JOIN t",
+        "SELECT 0.2, price p FROM t GROUP BY 2 HAVING p - 0.1 = 0.2",
+        "SELECT 0.2 FROM t, (SELECT '2026-01-31' AS day) WHERE seen = day",
+        "SELECT column1 - 0.1 FROM (VALUES (0.3), (1))",
+        "SELECT sum(price) OVER w - 0.1 FROM t WINDOW w AS (ORDER BY id ROWS CURRENT ROW)",
+        "SELECT price - value FROM t, json_each('[0.1]')",
+        "WITH a AS (SELECT * FROM b), b (x) AS (SELECT price FROM t) SELECT x - 0.1 FROM a",
+        "WITH t AS (SELECT 0.3 AS due) SELECT due - 0.1 FROM t WHERE 0.3 IN t",
+        "WITH r (x) AS (SELECT 0.3 UNION SELECT x - 0.05 FROM r WHERE x > 0.2) SELECT min(x) FROM"
+            + " r",
+        "SELECT price FROM t UNION SELECT price - 0.1 AS x FROM t ORDER BY x",
+        "UPDATE t AS u SET price = u.price - v.x FROM (SELECT 0.1 x) v RETURNING price",
+        "UPDATE t SET (price, qty) = (SELECT 0.195, 1) RETURNING price",
+        "INSERT INTO log SELECT * FROM (SELECT price / 2, seen FROM t) RETURNING amount",
+        "DELETE FROM t WHERE(price)*3=0.9 RETURNING price-0.1"
+      })
+  void typesFollowNames(String sql) {
+    assertThat(answer(sql)).isEqualTo("0.2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT * FROM t WHERE id = ? AND due BETWEEN ? AND ? AND tag IN (?, ?) AND price > 0.10",
+        "UPDATE t SET qty = qty + 1, price = ?, seen = CURRENT_TIMESTAMP WHERE (id, name) = (?, ?)",
+        "INSERT INTO t (id, qty, price, due) VALUES (NULL, nextval('s'), ?, '2026-01-01')",
+        "INSERT INTO t (id, due) SELECT ?, ? WHERE NOT EXISTS (SELECT 1 FROM t WHERE id = ?)",
+        "SELECT name FROM sqlite_schema WHERE name LIKE 'T%'"
+      })
+  void textStaysSoThatPlanAndKeyRangesDo(String sql) throws Exception {
+    assertThat(rewrite(sql).sql()).isEqualTo(sql);
+  }
+
+  @Test
+  void castOfAKeyBecomesAConversionOfTheParameter() throws Exception {
+    RewrittenStatement delete = rewrite("DELETE FROM t WHERE tag = ?::uuid");
+
+    assertThat(delete.sql()).isEqualTo("DELETE FROM t WHERE tag = ?");
+    assertThat(delete.parameters())
+        .containsExactly(
+            new ParameterCoercion(1, ColumnType.UUID, ParameterCoercion.Use.CAST, null));
+  }
+
+  @Test
+  void parameterThatIsUsedTwiceIsConvertedForEachUse() {
+    assertThat(answer("UPDATE t SET price = :p WHERE price < :p RETURNING price + :p", 0.301))
+        .isEqualTo("0.601");
+  }
+
+  @Test
+  void timestampIsNoAlternativeToADate() {
+    assertThat(answer("SELECT coalesce(?, due) FROM t", "2026-01-01 10:00:00")).isEqualTo("42883");
+  }
+
+  @Test
+  void conversionFailsBeforeOrIgnoreCanSkipTheRow() {
+    assertThat(answer("INSERT OR IGNORE INTO log (amount) SELECT qty * 1000 FROM t"))
+        .isEqualTo("22003");
+  }
+
+  @Test
+  void recursionCannotChangeAType() {
+    assertThat(
+            answer("WITH r (x) AS (SELECT 1 UNION SELECT x * 0.5 FROM r LIMIT 3) SELECT x FROM r"))
+        .isEqualTo("42804");
+  }
+
+  @Test
+  void longSumIsSplitIntoSeveralCalls() {
+    assertThat(answer("SELECT 0" + " + price / 3".repeat(200) + " FROM t")).isEqualTo("20");
+  }
+
+  @Test
+  void labelsStayAndTypesAreReported() throws Exception {
+    RewrittenStatement query = rewrite("SELECT \"price\" * 2, least(due, seen), \"name\" FROM t");
+
+    assertThat(query.resultTypes())
+        .extracting(ColumnType::sql)
+        .containsExactly("DECIMAL(11,2)", "TIMESTAMP", "VARCHAR(6)");
+    try (PreparedStatement statement = connection.prepareStatement(query.sql())) {
+      assertThat(statement.getMetaData().getColumnLabel(1)).isEqualTo("\"price\" * 2");
+      assertThat(statement.getMetaData().getColumnLabel(2)).isEqualTo("least(due, seen)");
+      assertThat(statement.getMetaData().getColumnLabel(3)).isEqualTo("name");
+    }
+  }
+
+  @Test
+  void otherProgramsReadAViewOfSumsAndDays() throws Exception {
+    RewrittenStatement view =
+        rewrite("CREATE VIEW v AS SELECT round(sum(price * qty) * 1.05, 2) a, due + 1 b FROM t");
+
+    assertThat(view.warnings()).isEmpty();
+    assertThat(view.tables()).containsExactly("t");
+    assertThat(rewrite(view.sql())).isEqualTo(view);
+    try (Connection plain = plainSqlite();
+        Statement statement = plain.createStatement()) {
+      statement.execute(view.sql());
+      assertThat(statement.executeQuery("SELECT a || ' ' || b FROM v").getString(1))
+          .isEqualTo("0.95 2026-02-01");
+    }
+    assertThat(rewrite("CREATE VIEW w AS SELECT price / qty FROM t").warnings()).hasSize(1);
+  }
+
+  @Test
+  void viewThatWasWrittenForAnotherScaleIsRefused() {
+    answer("CREATE VIEW v AS SELECT amount * 2 FROM log");
+    answer("DROP TABLE log");
+    answer("CREATE TABLE log (amount DECIMAL(8,4))");
+
+    assertThat(answer("SELECT * FROM v")).isEqualTo("2BP01");
+  }
+
+  @Test
+  void viewKeepsTheFieldsOfADifference() {
+    answer("CREATE VIEW v AS SELECT seen - DATE '2026-01-01' AS age FROM t");
+
+    assertThat(answer("SELECT EXTRACT(DAY FROM age) FROM v")).isEqualTo("30");
+  }
+
+  @Test
+  void namesInTriggersAreChecked() {
+    assertThat(
+            answer(
+                "CREATE TRIGGER g DELETE ON t BEGIN DELETE FROM log WHERE \"dya\" NOT NULL; END"))
+        .isEqualTo("42703");
+  }
+
+  @Test
+  void upsertFindsAnIndexOnAnExpression() {
+    answer("CREATE UNIQUE INDEX i ON t (lower(name))");
+
+    assertThat(
+            answer(
+                "INSERT INTO t (name) VALUES ('öLMANN') ON CONFLICT (lower(name))"
+                    + " DO UPDATE SET qty = qty + 1 RETURNING qty"))
+        .isEqualTo("4");
+  }
+
+  @Test
+  void definitionsNeedNoFunctionsWherePossible() throws Exception {
+    SqlCatalog catalog = new SqlCatalog(connection);
+    StatementRewriter rewriter = new StatementRewriter(catalog);
+    CatalogTable table = catalog.table("t");
+
+    assertThat(rewriter.rewriteExpression("1.005", table, "price").sql()).isEqualTo("1.01");
+    assertThat(rewriter.rewriteExpression("qty * 1.075", table, "price").callsNodeFunctions())
+        .isFalse();
+    assertThat(rewriter.rewriteExpression("price / qty > 0", table, null).callsNodeFunctions())
+        .isTrue();
+  }
+
+  private static Connection plainSqlite() throws SQLException {
+    Connection plain = DriverManager.getConnection("jdbc:sqlite::memory:");
+    try (Statement statement = plain.createStatement()) {
+      statement.executeUpdate(TABLES);
+    }
+    return plain;
+  }
+
+  private RewrittenStatement rewrite(String sql) throws StatementException, SQLException {
+    return new StatementRewriter(new SqlCatalog(connection)).rewrite(StandardSyntax.desugar(sql));
+  }
+
+  /** The first value of a statement's result, or the SQLSTATE of its failure. */
+  private String answer(String sql, Object... parameters) {
+    try {
+      RewrittenStatement rewritten = rewrite(sql);
+      for (ParameterCoercion coercion : rewritten.parameters()) {
+        parameters[coercion.number() - 1] = coercion.convert(parameters[coercion.number() - 1]);
+      }
+      try (PreparedStatement statement = connection.prepareStatement(rewritten.sql())) {
+        for (int i = 0; i < parameters.length; i++) {
+          statement.setObject(i + 1, parameters[i]);
+        }
+        return statement.execute() ? String.valueOf(statement.getResultSet().getObject(1)) : "";
+      }
+    } catch (StatementException e) {
+      return e.error().sqlState();
+    } catch (InvalidValueException e) {
+      return e.sqlState();
+    } catch (SQLException e) {
+      return SqlErrors.classify(e).error().sqlState();
+    }
+  }
+}

@@ -1,0 +1,107 @@
+package dev.lockstep.testkit.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.testkit.LocalCluster;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The results of the standard mode, through the driver. For a longer comparison, set {@code
+ * -Dlockstep.postgres.schemas=1000}; {@code -Dlockstep.postgres.seed=N} names the first schema.
+ */
+final class PostgresComparisonIT {
+  private static final Path CHINOOK = Path.of("../../examples/shop/src/main/resources/chinook");
+
+  @TempDir static Path directory;
+  private static LocalCluster node;
+
+  @BeforeAll
+  static void startNode() throws Exception {
+    node = LocalCluster.start(directory, 1);
+  }
+
+  @AfterAll
+  static void stopNode() {
+    node.close();
+  }
+
+  private static Connection connect() throws SQLException {
+    return DriverManager.getConnection(node.jdbcUrl() + "?sqlMode=standard");
+  }
+
+  @Test
+  void everyResultIsThatOfPostgresOrARefusal(@TempDir Path data) throws Exception {
+    long first = Long.getLong("lockstep.postgres.seed", 1);
+    int schemas = Integer.getInteger("lockstep.postgres.schemas", 20);
+    try (PostgresServer server = PostgresServer.start(data);
+        Connection postgres = server.connect();
+        Connection lockstep = connect()) {
+      DifferentialRun run = new DifferentialRun(postgres, lockstep);
+      for (long seed = first; seed < first + schemas; seed++) {
+        run.run(seed);
+      }
+      run.refusals.forEach(System.out::println);
+      System.out.printf(
+          "%d equal results, %d failed on both, %d refused, %d different%n",
+          run.equalResults, run.failedOnBoth, run.refusals.size(), run.differences.size());
+
+      assertThat(run.differences).isEmpty();
+      assertThat(run.equalResults).as("nine statements of ten").isGreaterThan(schemas * 54);
+    }
+  }
+
+  @Test
+  void invoicesOfChinookEqualTheirLines() throws Exception {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE TABLE invoice (id INTEGER PRIMARY KEY, total NUMERIC(10,2))");
+      statement.execute("CREATE TABLE line (invoice INT, price NUMERIC(10,2), quantity INT)");
+      load(connection, "Invoice.csv", "(\\d+),.*,(.+)", "INSERT INTO invoice VALUES (?, ?)");
+      load(
+          connection,
+          "InvoiceLine.csv",
+          ".+,(.+),.+,(.+),(.+)",
+          "INSERT INTO line VALUES (?, ?, ?)");
+
+      try (ResultSet row =
+          statement.executeQuery(
+              "SELECT count(*), sum(total) FROM invoice"
+                  + " WHERE total = (SELECT sum(price * quantity) FROM line WHERE invoice = id)")) {
+        assertThat(row.next()).isTrue();
+        assertThat(row.getInt(1)).isEqualTo(412);
+        assertThat(row.getBigDecimal(2)).isEqualByComparingTo("2328.60");
+      }
+    }
+  }
+
+  private static void load(Connection connection, String file, String fields, String insert)
+      throws Exception {
+    List<String> lines = Files.readAllLines(CHINOOK.resolve(file));
+    try (PreparedStatement statement = connection.prepareStatement(insert)) {
+      for (String line : lines.subList(1, lines.size())) {
+        Matcher values = Pattern.compile(fields).matcher(line);
+        assertThat(values.matches()).as(line).isTrue();
+        for (int i = 1; i <= values.groupCount(); i++) {
+          statement.setBigDecimal(i, new BigDecimal(values.group(i)));
+        }
+        statement.addBatch();
+      }
+      statement.executeBatch();
+    }
+  }
+}

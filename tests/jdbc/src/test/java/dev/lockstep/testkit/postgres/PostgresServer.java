@@ -1,0 +1,104 @@
+package dev.lockstep.testkit.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.lockstep.testkit.FreePorts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A PostgreSQL server with an empty database, on a free port of the loopback interface. */
+final class PostgresServer implements AutoCloseable {
+  private final Path programs;
+  private final Path directory;
+  private final int port;
+
+  private PostgresServer(Path programs, Path directory, int port) {
+    this.programs = programs;
+    this.directory = directory;
+    this.port = port;
+  }
+
+  /** Skips the test if PostgreSQL is not installed. */
+  static PostgresServer start(Path directory) throws IOException {
+    Process find =
+        new ProcessBuilder("../../.ci/program", "postgres").redirectErrorStream(true).start();
+    String found = output(find);
+    assumeTrue(find.exitValue() != 1, found);
+    assertThat(find.exitValue()).as(found).isZero();
+    PostgresServer server =
+        new PostgresServer(
+            Path.of(found).toRealPath().getParent(), directory, FreePorts.find(1).get(0));
+    if (isRoot()) {
+      Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
+      Process version = server.launch("postgres", "--version");
+      String answer = output(version);
+      assumeTrue(version.exitValue() == 0, "the user nobody cannot run PostgreSQL: " + answer);
+    }
+    // Texts sort by code point, as in SQLite, and all letters have a case.
+    String letters = System.getProperty("os.name").startsWith("Mac") ? "en_US.UTF-8" : "C.UTF-8";
+    server.run(
+        "initdb",
+        "-Ddata",
+        "-Utest",
+        "-Atrust",
+        "-EUTF8",
+        "-N",
+        "--locale=C",
+        "--lc-ctype=" + letters);
+    String options = "-F -h 127.0.0.1 -k '' -c jit=off -p " + server.port;
+    server.run("pg_ctl", "-Ddata", "-o", options, "-lserver.log", "-t600", "start");
+    return server;
+  }
+
+  Connection connect() throws SQLException {
+    return DriverManager.getConnection(
+        "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=test&sslmode=disable");
+  }
+
+  @Override
+  public void close() throws IOException {
+    run("pg_ctl", "-Ddata", "-mimmediate", "-t600", "stop");
+  }
+
+  private void run(String program, String... arguments) throws IOException {
+    Process process = launch(program, arguments);
+    String output = output(process);
+    assertThat(process.exitValue()).as(output).isZero();
+  }
+
+  /** PostgreSQL does not run as root. */
+  private Process launch(String program, String... arguments) throws IOException {
+    List<String> command = new ArrayList<>();
+    if (isRoot()) {
+      command.addAll(List.of("setpriv", "--reuid=nobody", "--regid=65534", "--clear-groups"));
+    }
+    command.add(programs.resolve(program).toString());
+    command.addAll(List.of(arguments));
+    return new ProcessBuilder(command)
+        .directory(directory.toFile())
+        .redirectErrorStream(true)
+        .start();
+  }
+
+  private static boolean isRoot() {
+    return System.getProperty("user.name").equals("root");
+  }
+
+  private static String output(Process process) throws IOException {
+    try (InputStream output = process.getInputStream()) {
+      String text = new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
+      process.onExit().join();
+      return text;
+    }
+  }
+}

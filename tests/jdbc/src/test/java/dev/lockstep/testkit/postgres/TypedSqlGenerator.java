@@ -1,0 +1,216 @@
+package dev.lockstep.testkit.postgres;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Generates a schema and statements that PostgreSQL and the standard mode both understand. In a
+ * template, {@code $} and a letter stand for an expression, and {@code #} and a letter for a
+ * literal or a parameter: an integer ({@code i}), exact decimal ({@code n}), quotient ({@code q}),
+ * date ({@code d}), timestamp ({@code t}), interval ({@code v}), text ({@code s}) or boolean
+ * ({@code b}).
+ */
+final class TypedSqlGenerator {
+  /** A statement with its parameters. */
+  record BoundSql(String sql, List<Object> parameters) {}
+
+  private static final Pattern HOLE = Pattern.compile("[$#][a-z]");
+  private static final Map<Character, String> COLUMNS =
+      Map.of('i', "i;k", 'n', "a;b;c", 'd', "d", 't', "t", 's', "s", 'b', "f");
+  private static final Map<Character, String> CASTS = Map.of('b', "::boolean", 'd', "::date");
+  private static final String ALTERNATIVES =
+      ";coalesce($_, $_);CASE WHEN $b THEN $_ ELSE $_ END;greatest($_, $_);least($_, $_, $_)"
+          + ";nullif($_, $_);(SELECT $_)";
+  private static final Map<Character, String> OPERATIONS =
+      Map.of(
+          'i',
+          "($i + $i);($i - $i * $i);($i / $i);($i % $i);abs($i);(- $i);($d - $d);length($s)"
+              + ";CAST($n AS INTEGER);($q)::bigint;mod($i, $i);($d - #d)"
+              + ";CAST(CAST($n AS DOUBLE PRECISION) / $i AS BIGINT)"
+              + ALTERNATIVES,
+          'n',
+          "($n + $n);($n - $n);($n * $n);($n * $i);($i - $n);($n - $n * $n);($n % $n);(- $n)"
+              + ";abs($n);round($n);round($n, 1);round($n, -1);round($q, 2);trunc($n, 1);floor($n)"
+              + ";ceil($q);CAST($n AS DECIMAL(9,1));($i)::numeric;coalesce($n, $i);sign($n)"
+              + ";EXTRACT(YEAR FROM $d);EXTRACT(DOW FROM $t);EXTRACT(WEEK FROM $d)"
+              + ";EXTRACT(SECOND FROM $t);EXTRACT(HOUR FROM ($t - $t))"
+              + ";round(EXTRACT(EPOCH FROM ($t - $t)), 1)"
+              + ALTERNATIVES,
+          'q',
+          "($n / $n);($n / $i);($i / $n);($n / $i * $n);($n + $n / 3);EXTRACT(EPOCH FROM $t)",
+          'd',
+          "($d + #i);($d - i);(i + $d);($d - 30);CAST($t AS DATE);($t)::date;coalesce(#d, d)"
+              + ALTERNATIVES,
+          't',
+          "($t + $v);($t - $v);($d + $v);($v + $t);($t + ($t - $t));($d)::timestamp"
+              + ";coalesce($t, $d);date_trunc('month', $t);date_trunc('week', $t)"
+              + ";CAST($t AS TIMESTAMP(0));($d + CAST($t AS TIME))"
+              + ALTERNATIVES,
+          'v',
+          "INTERVAL '1' MONTH;INTERVAL '7 days';INTERVAL '1 year 2 months 03:04:05.5'"
+              + ";INTERVAL '-90' MINUTE;'36 hours'::interval;#i * INTERVAL '1 day'"
+              + ";INTERVAL '1 month' * i;INTERVAL '1 02:30' DAY TO MINUTE",
+          's',
+          "upper($s);lower($s);($s || $s);($s || a);($s || $i);CAST(t + $v AS TEXT);($s || $b)"
+              + ";CAST($s AS VARCHAR(2));CAST(a * b AS TEXT);concat($s, b, f, d)"
+              + ALTERNATIVES,
+          'b',
+          "($n = $n);($n < $n);($i >= $n);(a + b - b = a);($n BETWEEN $n AND $n);($n IN ($n, $i))"
+              + ";($d = $t);($t >= $d);($d < $t);($t = $t);($d BETWEEN $t AND $d);($t IN ($d, $t))"
+              + ";($d IN (SELECT t FROM item));($t IN (SELECT d FROM item));(($d, $n) < ($t, $i))"
+              + ";CASE $d WHEN $t THEN true ELSE false END;($t - $t > INTERVAL '1 day')"
+              + ";(t = '2024-02-29T00:00');(d >= '2024-02-29 10:00');(a > '0.1');(f = 'yes')"
+              + ";($s LIKE #p);($s NOT ILIKE #p);($s LIKE #p ESCAPE '!');($s ILIKE $s || '%')"
+              + ";(t >= #d);(#d BETWEEN d AND t);(d = #t);(f = #b)"
+              + ";($s < $s);($b AND $b);(NOT $b OR $b);($n IS DISTINCT FROM $n)");
+
+  private static final List<String> QUERIES =
+      List.of(
+          "SELECT id, $n AS x FROM item",
+          "SELECT id, $q AS x FROM item",
+          "SELECT id, $i AS x FROM item",
+          "SELECT id, $d AS x, $t AS y FROM item",
+          "SELECT id, $s AS x FROM item",
+          "SELECT id, $b AS x FROM item",
+          "SELECT id FROM item WHERE $b",
+          "SELECT f, sum($n) AS x, min($n) AS y, sum(k) / 4 AS z FROM item GROUP BY f",
+          "SELECT avg($n) AS x, round(avg(a), 2) AS y, sum(a * i) - sum(b) AS z FROM item",
+          "SELECT id, sum($n) OVER (ORDER BY id ROWS 1 PRECEDING) AS x FROM item",
+          "SELECT x / 4 AS x, y + 1 AS y FROM (SELECT $n AS x, $d AS y FROM item) AS inside",
+          "WITH w (x) AS (SELECT $n FROM item UNION SELECT $i FROM item) SELECT x * 0.1 AS x FROM"
+              + " w",
+          // Calcite translates these two before they are rewritten.
+          "SELECT id, a * #n AS x, t + $v AS y, s ILIKE #p AS z FROM item"
+              + " ORDER BY id FETCH FIRST 3 ROWS ONLY",
+          "SELECT item.id, l.x / 4 AS p, l.y + 1 AS q FROM item,"
+              + " LATERAL (SELECT item.a * #n AS x, item.d AS y) AS l",
+          "SELECT $d AS x FROM item UNION SELECT $t FROM item");
+  private static final List<String> CHANGES =
+      List.of(
+          "UPDATE item SET a = $n, d = $t WHERE $b",
+          "UPDATE item SET b = $q, t = $d WHERE id = 2",
+          "UPDATE item SET (i, s) = ($n, $s), f = $b WHERE id < 3",
+          "INSERT INTO item (id, a, k, t) SELECT id + 10, $n, $n, $t FROM item",
+          "INSERT INTO item (id, a, b, i, d, t, s) VALUES (20, #n * #n, #n, #n, #t, #d, #s)",
+          "INSERT INTO item (id, a, t) VALUES (1, #n, #t) ON CONFLICT (id) DO UPDATE"
+              + " SET a = item.a / 3 + excluded.a * #n, d = excluded.t + INTERVAL '1' MONTH",
+          "MERGE INTO item USING (SELECT #i % 4 + 4 AS k, #n AS x, #t AS y) AS v ON item.id = v.k"
+              + " WHEN MATCHED THEN UPDATE SET a = item.a * v.x, d = v.y"
+              + " WHEN NOT MATCHED THEN INSERT (id, a, t) VALUES (v.k, v.x, v.y)",
+          "DELETE FROM item WHERE $b");
+
+  private final Random random;
+  private final List<Object> parameters = new ArrayList<>();
+  private boolean binds;
+
+  TypedSqlGenerator(long seed) {
+    random = new Random(seed);
+  }
+
+  /** The columns of a table, in parentheses. */
+  String columns() {
+    return ("(id INTEGER PRIMARY KEY, a %s, b %s, c %s, i %s, k BIGINT, d DATE, t %s, s %s,"
+            + " f BOOLEAN)")
+        .formatted(
+            pick("DECIMAL(10,2);NUMERIC(38,2);DECIMAL(6,1)"),
+            pick("DECIMAL(19,4);DECIMAL(8,0);DECIMAL(9,3)"),
+            pick("NUMERIC;DECIMAL(18,8);DECIMAL(12,6)"),
+            pick("INTEGER;SMALLINT"),
+            pick("TIMESTAMP;TIMESTAMP(3);TIMESTAMP(0)"),
+            pick("TEXT;VARCHAR(8)"));
+  }
+
+  BoundSql row(int id) {
+    String values =
+        Stream.of("#n", "#n", "#n", "#i", "#i", "#d", "#t", "#s", "#b")
+            .map(value -> random.nextInt(9) == 0 ? "NULL" : value)
+            .collect(Collectors.joining(", "));
+    return statement("INSERT INTO item VALUES (" + id + ", " + values + ")", random.nextBoolean());
+  }
+
+  BoundSql query() {
+    return statement(QUERIES.get(random.nextInt(QUERIES.size())), random.nextBoolean());
+  }
+
+  BoundSql change() {
+    return statement(CHANGES.get(random.nextInt(CHANGES.size())), random.nextBoolean());
+  }
+
+  /** Fills a template without parameters, for a view or trigger. */
+  String text(String template) {
+    return statement(template, false).sql();
+  }
+
+  private BoundSql statement(String template, boolean withParameters) {
+    binds = withParameters;
+    parameters.clear();
+    return new BoundSql(fill(template, 1 + random.nextInt(3)), List.copyOf(parameters));
+  }
+
+  private String fill(String template, int depth) {
+    return HOLE.matcher(template)
+        .replaceAll(
+            hole -> {
+              char type = hole.group().charAt(1);
+              return Matcher.quoteReplacement(
+                  hole.group().startsWith("#") ? constant(type) : expression(type, depth));
+            });
+  }
+
+  private String expression(char type, int depth) {
+    if (COLUMNS.containsKey(type) && (depth <= 0 || random.nextInt(5) == 0)) {
+      if (random.nextInt(3) > 0) {
+        return pick(COLUMNS.get(type));
+      }
+      // The driver binds a boolean as an integer and a date as a text. Where no typed operand
+      // stands beside them, as in "? - 30", only a cast tells their type.
+      return constant(type) + (binds ? CASTS.getOrDefault(type, "") : "");
+    }
+    return fill(pick(OPERATIONS.get(type)).replace("$_", "$" + type), depth - 1);
+  }
+
+  private String constant(char type) {
+    Object value = value(type);
+    if (binds) {
+      parameters.add(value);
+      return "?";
+    }
+    return switch (type) {
+      case 'd' -> "DATE '" + value + "'";
+      case 't' -> "TIMESTAMP '" + value + "'";
+      case 's', 'p' -> "'" + value + "'";
+      default -> value.toString();
+    };
+  }
+
+  private Object value(char type) {
+    return switch (type) {
+      case 'i' -> random.nextInt(40) - 9;
+      case 'n' ->
+          random.nextBoolean()
+              ? new BigDecimal(pick("0.10;0.20;0.30;10.00;2.0;1.005;-2.5;0.05;19.99;1.15"))
+              : BigDecimal.valueOf(random.nextInt(60_000) - 20_000, 1 + random.nextInt(4));
+      case 'd' -> LocalDate.parse(pick("2024-01-31;2024-02-29;2024-03-01;2023-12-31;1999-01-03"));
+      case 't' ->
+          LocalDateTime.parse(
+              value('d') + "T" + pick("00:00;00:00;10:00:00.12;23:59:59.9995;00:00:00.000001"));
+      case 's' -> pick("Zoe;zoe;Ölmann;ИВАН;straße;a_b;a*b;[z];50%;ǅİ;");
+      case 'p' -> pick("z%;Z__;öl%;%ан;a\\_b;a!_b;a*%;[z]%;%\\%;%;%e");
+      default -> random.nextBoolean();
+    };
+  }
+
+  private String pick(String choices) {
+    String[] all = choices.split(";", -1);
+    return all[random.nextInt(all.length)];
+  }
+}
