@@ -18,10 +18,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A node's archive: every entry that the log gives to the replica, with the digest of its result,
- * and copies of the state to begin from. Stands between the log and the replica, and never makes
- * either wait; only a snapshot, after which the log may drop entries, waits some seconds for them
- * to be archived. Safe for use by several threads.
+ * A node's continuous archive: base backups, and every applied entry with its result digest. It
+ * sits between the log and the replica and blocks neither. Only a snapshot waits a few seconds for
+ * archiving, since the log may drop entries afterwards. Thread-safe.
  */
 public final class Archive implements AutoCloseable {
   private static final long SNAPSHOT_WAITS_MILLIS = 10_000;
@@ -29,7 +28,7 @@ public final class Archive implements AutoCloseable {
   private final String place;
   private final EntryArchive entries;
 
-  /** Null if the entries are written where they are kept. */
+  /** Uploads segments to an object store; null if the archive is a local directory. */
   private final SegmentUpload upload;
 
   private final BaseBackups bases;
@@ -42,7 +41,7 @@ public final class Archive implements AutoCloseable {
     boolean stored = location != null;
     this.place = (stored ? location : directory).toString();
     this.replica = replica;
-    // Each thread has its own, and closes it.
+    // Each background thread owns and closes its own store client.
     this.upload =
         stored ? new SegmentUpload(directory, ObjectStore.open(location), origin.database()) : null;
     this.bases =
@@ -116,7 +115,7 @@ public final class Archive implements AutoCloseable {
             .orElse(""));
   }
 
-  /** Writes the entries that it has, and ends. */
+  /** Flushes the queued entries, and stops the background threads. */
   @Override
   public void close() throws InterruptedException {
     bases.close();
@@ -126,7 +125,7 @@ public final class Archive implements AutoCloseable {
     }
   }
 
-  /** The replica, with the archive looking on. */
+  /** Wraps the replica to archive the entries that it applies. */
   private final class Watched extends ForwardingStateMachine {
     /** Entries that the replica has taken, and whose results are not known yet. */
     private final Deque<CommittedEntry> applying = new ArrayDeque<>();
@@ -170,7 +169,7 @@ public final class Archive implements AutoCloseable {
       }
     }
 
-    /** A killed node has applied entries that it has not archived. */
+    /** Replays from the last archived entry, because archiving may have lagged before a crash. */
     @Override
     public long resumeIndex() {
       return Math.max(0, Math.min(replica.resumeIndex(), entries.archived()));

@@ -23,7 +23,7 @@ final class ArchiveDirectory {
   private static final String BASE_FILE = "base-[0-9]{19}\\.db";
   private static final String MANIFEST_FILE = "base-[0-9]{19}\\.db\\.manifest";
 
-  /** Of an archive's directory, a cluster's, a node's, and the files in it. */
+  /** The search depth: archive, cluster, node and files. */
   private static final int DEPTH_MAX = 4;
 
   private ArchiveDirectory() {}
@@ -44,7 +44,7 @@ final class ArchiveDirectory {
     return name.matches(MANIFEST_FILE);
   }
 
-  /** Whether a name, behind those of directories, is that of an archive's file. */
+  /** Whether the last component of a path names an archive file. */
   static boolean isArchived(String name) {
     String last = name.substring(name.lastIndexOf('/') + 1);
     return isBase(last) || isManifest(last) || ArchiveSegment.previousOf(last) >= 0;
@@ -63,12 +63,14 @@ final class ArchiveDirectory {
         });
   }
 
-  /** Hears of a base backup that cannot be used. */
+  /** Handles a damaged base backup. */
   interface Damage {
     void found(BackupException damage) throws BackupException;
   }
 
-  /** As above, without those whose manifest is missing or damaged. */
+  /**
+   * Lists the base backups, oldest first. Those with a bad manifest go to {@code damage} instead.
+   */
   static List<BackupFile> bases(Path directory, Damage damage) throws IOException {
     List<BackupFile> bases = new ArrayList<>();
     for (Path file : files(directory)) {
@@ -86,7 +88,8 @@ final class ArchiveDirectory {
   }
 
   /**
-   * A wrong index would have entries removed that are needed, or others applied.
+   * Checks the manifest's index against the file name. A wrong index would cause needed entries to
+   * be deleted, or the wrong ones to be replayed.
    *
    * @throws BackupException if the manifest is not of the base backup with this name
    */
@@ -153,8 +156,7 @@ final class ArchiveDirectory {
   }
 
   /**
-   * Whether two nodes have archived the same log. One that begins anew, under whatever name, has
-   * other sessions: their ids are random.
+   * Whether two nodes have archived the same log, judged by the random session ids in the entries.
    */
   static boolean areOfOneLog(Path one, Path other, FileFetcher fetcher) {
     try {
@@ -184,7 +186,7 @@ final class ArchiveDirectory {
     return false;
   }
 
-  /** Others may be alike in two logs. */
+  /** Whether the entry has a session id. Other entries can be identical in unrelated logs. */
   private static boolean hasSession(ArchiveSegment.Entry entry) {
     return switch (Command.decode(entry.entry().command()).type()) {
       case CHECKPOINT, FIX_CONTENT, SET_MEMBERS, RAISE_FORMAT, SET_CLOCK -> false;
@@ -206,7 +208,7 @@ final class ArchiveDirectory {
     }
   }
 
-  /** By name, which is by index. */
+  /** Lists the files sorted by name, which is also by log index. */
   private static List<Path> files(Path directory) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files

@@ -28,7 +28,7 @@ public record ArchiveOptions(Path directory, StoreLocation store, long everyMill
   }
 
   /**
-   * In a directory or a store, whichever the text names.
+   * Creates options for a directory path or an object store URL.
    *
    * @param place null for no archive
    * @throws IllegalArgumentException if it is the URL of something else
@@ -57,10 +57,10 @@ public record ArchiveOptions(Path directory, StoreLocation store, long everyMill
   }
 
   /**
-   * The part of one node.
+   * Returns the options for one node's part of the archive.
    *
-   * @param name its own below the place of all
-   * @param spool its own directory, where files are until a store has them
+   * @param name the node's path within the archive
+   * @param spool the local directory for files that await upload
    */
   public ArchiveOptions ofNode(String name, Path spool) {
     return store == null

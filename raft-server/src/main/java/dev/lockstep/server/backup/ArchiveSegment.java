@@ -38,7 +38,7 @@ final class ArchiveSegment {
   static final int END = -1;
   static final int RECORD_HEAD_BYTES = 8;
 
-  /** Previous, index, term, digest. */
+  /** The size of an entry's previous index, index, term and digest. */
   static final int NUMBERS_BYTES = 3 * Long.BYTES + Digest.BYTES;
 
   static final int RECORD_BYTES_MAX = NUMBERS_BYTES + Command.BYTES_MAX;
@@ -48,7 +48,7 @@ final class ArchiveSegment {
   private ArchiveSegment() {}
 
   /**
-   * An entry with its place.
+   * A log entry with a link to its predecessor.
    *
    * @param previous index of the last command before it; 0 if it is the first
    * @param digest the node's running digest of results after it; {@link Digest#ZERO} if that is not
@@ -89,7 +89,10 @@ final class ArchiveSegment {
         : -1;
   }
 
-  /** The name in a store, where nothing can be appended: says also how far the file goes. */
+  /**
+   * Returns a segment's name in an object store. Objects are immutable, so it has the last index
+   * too.
+   */
   static String storedName(long previous, long last) {
     return String.format(Locale.ROOT, "%019d-%019d%s", previous, last, SUFFIX);
   }

@@ -157,12 +157,12 @@ final class ArchiveSegmentReader implements AutoCloseable {
         file + " is damaged at byte " + position + ", after index " + lastIndex + ": " + why);
   }
 
-  /** Whether the end was read that its writer put there. */
+  /** Whether the file's end marker has been read. */
   boolean isComplete() {
     return complete;
   }
 
-  /** Length of what was read and is whole. */
+  /** Returns the offset after the last complete entry that was read. */
   long position() {
     return position;
   }

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes entries into one file. What failed is cut off again, so that the file is whole up to the
- * last {@link #append} that succeeded. For one thread.
+ * Appends entries to an archive segment. A failed write is truncated, so the file stays valid up to
+ * the last successful {@link #append}. Not thread-safe.
  */
 final class ArchiveSegmentWriter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveSegmentWriter.class);
@@ -23,7 +23,7 @@ final class ArchiveSegmentWriter implements AutoCloseable {
   private final Path file;
   private final FileChannel channel;
 
-  /** Length of what is whole. */
+  /** The length of the valid part of the file. */
   private long bytes;
 
   private int count;
@@ -47,7 +47,7 @@ final class ArchiveSegmentWriter implements AutoCloseable {
 
   private static ArchiveSegmentWriter create(Path file, String cluster, String database)
       throws IOException {
-    // One may be there without any entry: begun when the disk had no room.
+    // An empty file may be left from an attempt on a full disk.
     FileChannel channel =
         FileChannel.open(
             file,
@@ -81,9 +81,8 @@ final class ArchiveSegmentWriter implements AutoCloseable {
   }
 
   /**
-   * Completes the last file, whose writer may not have done so: what is behind the last whole entry
-   * is cut off, be it missing or, after a power failure, of the right length but without its bytes.
-   * Removes a file without any entry, and leaves one as it is whose head says something else.
+   * Repairs the last segment after a crash: truncates it after the last valid entry and adds the
+   * end marker. Deletes a file without entries, and leaves a file with an invalid header untouched.
    *
    * @return index of the last entry that can be read
    */
@@ -134,7 +133,7 @@ final class ArchiveSegmentWriter implements AutoCloseable {
   /** Writes entries and forces them to the disk: all of them, or none. */
   void append(List<ArchiveSegment.Entry> entries) throws IOException {
     if (!Files.exists(file)) {
-      // It could be written without an error, and nobody would find it.
+      // Writes to a deleted file would succeed, and be lost.
       throw new IOException(file + " was removed while it was written");
     }
     ByteBuffer buffer =
@@ -144,13 +143,13 @@ final class ArchiveSegmentWriter implements AutoCloseable {
     count += entries.size();
   }
 
-  /** Says that the file is complete. */
+  /** Writes the end marker. */
   void finish() throws IOException {
     write(ByteBuffer.allocate(2 * Integer.BYTES).putInt(ArchiveSegment.END).putInt(count).flip());
   }
 
   private void write(ByteBuffer buffer) throws IOException {
-    // Behind it may be what a killed process has left.
+    // Remove any partial write left by a killed process.
     channel.truncate(bytes);
     long position = bytes;
     try {
@@ -159,7 +158,7 @@ final class ArchiveSegmentWriter implements AutoCloseable {
       }
       channel.force(false);
     } catch (IOException e) {
-      // It could be read as if it were on the disk.
+      // Remove the unsynced bytes, which readers would take for durable.
       try {
         channel.truncate(bytes);
       } catch (IOException again) {

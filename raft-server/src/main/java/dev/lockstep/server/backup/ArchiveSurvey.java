@@ -14,7 +14,7 @@ public final class ArchiveSurvey {
   private ArchiveSurvey() {}
 
   /**
-   * Reads everything.
+   * Verifies every file of the archive.
    *
    * @param fetcher has the content of the archive's files
    * @param progress told what is read now
@@ -46,7 +46,7 @@ public final class ArchiveSurvey {
     return lines.toString();
   }
 
-  /** How far one gets from a base backup, or to the next one. */
+  /** Describes the range that can be restored from a base backup, up to the next base backup. */
   private static String reach(Path directory, FileFetcher fetcher, AppliedState base, long next)
       throws IOException {
     long clock = base.clockMillis();

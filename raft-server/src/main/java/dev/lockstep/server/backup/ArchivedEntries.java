@@ -22,7 +22,7 @@ final class ArchivedEntries implements AutoCloseable {
     this.last = last;
   }
 
-  /** The entries after this index, of files that are there. */
+  /** Reads the entries after this index from local files. */
   static ArchivedEntries after(Path directory, long index) throws IOException {
     return after(directory, index, FileFetcher.NONE);
   }

@@ -39,7 +39,7 @@ public record BackupFile(Path file, BackupManifest manifest) {
   }
 
   /**
-   * Reads all of it: its checksum, and whether SQLite finds it in order.
+   * Verifies the file's checksum, and runs SQLite's integrity check.
    *
    * @throws BackupException if it is damaged
    */
@@ -53,8 +53,7 @@ public record BackupFile(Path file, BackupManifest manifest) {
   }
 
   /**
-   * Has SQLite look through a database file that is not a state of a node, and which nobody else
-   * writes.
+   * Runs SQLite's integrity check on a plain database file, which must not be written meanwhile.
    *
    * @throws BackupException if something is wrong with it
    */

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a backup says of itself, in a file of lines {@code name=value} beside it.
+ * A backup's metadata, stored beside it as {@code name=value} lines.
  *
  * @param form whether it is a database like any other, or has Lockstep's own tables
  * @param cluster the cluster that it is of
@@ -48,7 +48,7 @@ public record BackupManifest(
 
   /** What a database file holds beside the users' tables. */
   public enum Form {
-    /** Nothing. */
+    /** Only the user's tables. */
     PLAIN,
     /** Lockstep's own tables: log entries can be applied to it, and users and grants are kept. */
     STATE
@@ -180,7 +180,7 @@ public record BackupManifest(
     }
   }
 
-  /** Reads a whole file. */
+  /** Returns the SHA-256 of a file in hexadecimal. */
   public static String sha256Of(Path file) throws IOException {
     MessageDigest digest = newSha256();
     byte[] buffer = new byte[BUFFER_BYTES];

@@ -5,14 +5,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * A backup or an archive as a user names it: where it is, or, if that is a store, where its files
- * are copied to while they are read.
- */
+/** A backup or archive to read from: a local path, or a local mirror of an object store. */
 public final class BackupSource implements FileFetcher, AutoCloseable {
   private final Path path;
 
-  /** Null if the files are where the user says. */
+  /** Null for a local path. */
   private final StoreMirror mirror;
 
   /** The name in the store of a backup's database file; null for an archive. */
@@ -91,7 +88,7 @@ public final class BackupSource implements FileFetcher, AutoCloseable {
     }
   }
 
-  /** A text with the places that the user knows, in place of those of copies. */
+  /** Replaces the mirror's temporary paths in a message with the locations in the store. */
   public String inWords(String text) {
     return mirror == null || text == null ? text : mirror.inWords(text);
   }

@@ -28,12 +28,12 @@ import org.slf4j.LoggerFactory;
 final class BaseBackups implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BaseBackups.class);
 
-  /** How often it looks whether one is due. */
+  /** The interval between checks whether a base backup is due. */
   private static final long LOOK_MILLIS = 1_000;
 
   private static final long RETRY_MILLIS = 30_000;
 
-  /** How often it looks, at least, whether the newest one is still there. */
+  /** The longest interval between checks that the newest base backup still exists. */
   private static final long LOOK_AGAIN_MILLIS = 600_000;
 
   /** Docker kills a node 10 s after it was told to end; a store that hangs must not use them up. */
@@ -52,7 +52,7 @@ final class BaseBackups implements AutoCloseable {
   /** Index of the last command that was applied when the node was started. */
   private final long startIndex;
 
-  /** Entries that an operator has this node skip, until they are marked. Of the one thread. */
+  /** Operator-skipped entries that have no gap marker yet. Confined to the backup thread. */
   private Set<Long> skipped;
 
   // All below is guarded by this object.
@@ -86,18 +86,20 @@ final class BaseBackups implements AutoCloseable {
     thread.start();
   }
 
-  /** Has one made that holds this entry: those after it would be of no use otherwise. */
+  /**
+   * Requests a base backup at or after this index, without which later entries cannot be restored.
+   */
   synchronized void require(long index) {
     indexMin = Math.max(indexMin, index);
     notifyAll();
   }
 
-  /** The newest one, or null. */
+  /** Returns the manifest of the newest base backup, or null. */
   synchronized BackupManifest newest() {
     return newest;
   }
 
-  /** Why the last one could not be made; empty if it was. */
+  /** Returns why the last base backup failed, or an empty string. */
   synchronized String failure() {
     return failure;
   }
@@ -152,18 +154,18 @@ final class BaseBackups implements AutoCloseable {
   }
 
   /**
-   * A state that is found to be wrong may have been so when it was last copied: has another base
-   * backup made as soon as the node has the right one, also if it is killed before.
+   * If the state is wrong, the newest base backup may be wrong too. Writes a gap marker, which
+   * survives a crash, to force a new base backup after the rebuild.
    */
   private void distrust() throws IOException {
     if (!replica.isTrusted()) {
       BackupManifest base = newest();
-      // Which ones there are is not known before the store has answered.
+      // The existing backups are unknown until the store has responded.
       GapMarkers.put(directory, (base == null ? replica.appliedIndex() : base.state().index()) + 1);
     }
   }
 
-  /** A restore would run them: has another base backup made behind them, for it to begin there. */
+  /** Forces a base backup after the skipped entries, which a restore would otherwise run. */
   private void markSkipped() throws IOException {
     for (long index : skipped) {
       GapMarkers.put(directory, index);
@@ -176,7 +178,7 @@ final class BaseBackups implements AutoCloseable {
         >= Math.min(options.everyMillis(), LOOK_AGAIN_MILLIS);
   }
 
-  /** The place may have been emptied, or be another one: entries alone are of no use there. */
+  /** Whether the newest base backup still exists. The store may have been emptied or replaced. */
   private boolean isNewestThere() throws IOException {
     BackupManifest base = newest();
     String name = base == null ? "" : ArchiveDirectory.baseName(base.state().index());
@@ -188,9 +190,8 @@ final class BaseBackups implements AutoCloseable {
         && replica.appliedIndex() >= Math.max(1, indexMin)
         && (newest == null
             || newest.state().index() < indexMin
-            // A node that is no member any more, or of a cluster that was given up, hears of
-            // nothing new. A copy made by it now would be the newest of all, and a restore begin
-            // there.
+            // Require progress since startup. A removed or abandoned node gets no new entries, and
+            // a restore would mistake its stale backup for the newest.
             || (replica.appliedIndex() > Math.max(startIndex, newest.state().index())
                 && isOutdated(newest)));
   }
@@ -234,7 +235,7 @@ final class BaseBackups implements AutoCloseable {
     }
   }
 
-  /** A store that is away for a while gets the same copy later. */
+  /** Uploads a base backup, retrying while the store is unavailable. */
   private void put(String manifestName, Path manifest, String name, Path file) throws IOException {
     while (true) {
       try {
@@ -255,7 +256,7 @@ final class BaseBackups implements AutoCloseable {
     }
   }
 
-  /** Gives up a copy that waits if the node needs its room, or if it is of a wrong state. */
+  /** Waits before a retry. Throws if the node needs the disk space, or its state proves wrong. */
   private void awaitRetry() throws IOException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS);
     while (!isClosed() && System.nanoTime() - end < 0) {
@@ -274,7 +275,7 @@ final class BaseBackups implements AutoCloseable {
     }
   }
 
-  /** What the complete base backups say of themselves, the oldest first. */
+  /** Reads the manifests of the complete base backups, oldest first. */
   private List<BackupManifest> bases(List<String> names) throws IOException {
     Path read = directory.resolve(READ);
     List<BackupManifest> bases = new ArrayList<>();
@@ -288,7 +289,7 @@ final class BaseBackups implements AutoCloseable {
             ArchiveDirectory.checkIndex(name, found);
             bases.add(found);
           } catch (BackupException e) {
-            // It must not keep others from being made.
+            // A damaged backup must not prevent new ones.
             LOG.warn("{} in {} is damaged and ignored", name, store, e);
           }
         }
@@ -299,7 +300,7 @@ final class BaseBackups implements AutoCloseable {
     return bases;
   }
 
-  /** Keeps the newest, and the entries since the oldest of them. */
+  /** Deletes expired base backups, and the entries before the oldest remaining one. */
   private void removeOld() throws IOException {
     List<String> names = store.list("");
     List<BackupManifest> bases = bases(names);
@@ -309,7 +310,7 @@ final class BaseBackups implements AutoCloseable {
     int removed = tooOld(bases.stream().map(BackupManifest::time).toList(), Instant.now(), options);
     long oldest = bases.get(removed).state().index();
     String oldestName = ArchiveDirectory.baseName(oldest);
-    // Each file before its manifest; also one that lacks the other.
+    // Deletes each database file before its manifest, and orphans of either kind.
     for (String name : names) {
       if ((ArchiveDirectory.isBase(name) || ArchiveDirectory.isManifest(name))
           && name.compareTo(oldestName) < 0) {
@@ -319,7 +320,7 @@ final class BaseBackups implements AutoCloseable {
     List<String> segments =
         names.stream().filter(name -> ArchiveSegment.previousOf(name) >= 0).toList();
     for (int i = 0; i + 1 < segments.size(); i++) {
-      // One whose name does not say how far it goes ends where the next one begins.
+      // A segment without a last index in its name ends where the next segment begins.
       long last = ArchiveSegment.lastOf(segments.get(i));
       if ((last < 0 ? ArchiveSegment.previousOf(segments.get(i + 1)) : last) <= oldest) {
         store.remove(segments.get(i));
@@ -328,9 +329,9 @@ final class BaseBackups implements AutoCloseable {
   }
 
   /**
-   * How many of these base backups, the oldest first, need not be kept. Each gap has one made
-   * beside the usual ones, which must not push out the others: what counts is their age, too. One
-   * that was made when the clock was ahead is as old as the next one at least.
+   * Returns how many of the oldest base backups have expired. Age counts as well as number, so that
+   * extra backups after gaps do not displace regular ones. A backup dated in the future gets the
+   * age of its successor.
    */
   static int tooOld(List<Instant> times, Instant now, ArchiveOptions options) {
     int count = 0;
@@ -342,7 +343,7 @@ final class BaseBackups implements AutoCloseable {
     return count;
   }
 
-  /** Of the first. */
+  /** Returns the age of the first time that is not in the future, or 0. */
   private static long ageMillis(List<Instant> times, Instant now) {
     return times.stream()
         .filter(time -> !time.isAfter(now))
@@ -375,7 +376,7 @@ final class BaseBackups implements AutoCloseable {
     }
   }
 
-  /** Gives up what is being made, and ends. */
+  /** Aborts a running backup, and stops the thread. */
   @Override
   public void close() throws InterruptedException {
     synchronized (this) {

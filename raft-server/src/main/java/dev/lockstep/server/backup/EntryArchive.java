@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class EntryArchive implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EntryArchive.class);
 
-  /** Entries wait for others that long, to be forced to the disk together. */
+  /** How long entries are batched to share an fsync. */
   private static final long GATHER_MILLIS = 1_000;
 
   private static final long RETRY_MILLIS = 1_000;
@@ -36,7 +36,7 @@ final class EntryArchive implements AutoCloseable {
   private static final long QUEUE_BYTES_MAX = 32L << 20;
   private static final long APPEND_BYTES_MAX = 4L << 20;
 
-  /** What the archive leaves free beside the node's own reserve: it goes first. */
+  /** Space left free on top of the node's reserve, so that archiving stops before writes do. */
   static final long ROOM_BYTES_LEFT = 128L << 20;
 
   private final Path directory;
@@ -55,7 +55,7 @@ final class EntryArchive implements AutoCloseable {
 
   private long givenNanos = System.nanoTime();
 
-  /** The last gap that was told of ends here. */
+  /** The index at which the last reported gap ends. */
   private long missed;
 
   /** Whether entries are left out until the queue is empty. */
@@ -64,12 +64,12 @@ final class EntryArchive implements AutoCloseable {
   /** Index of the last entry on the disk; -1 until that is known. */
   private long archived = -1;
 
-  /** Entries up to this one are wanted on the disk at once. */
+  /** Entries up to this index are flushed without a batching delay. */
   private long wanted;
 
   private String failure = "";
 
-  /** Whether nobody may wait any more: the log closes. */
+  /** Whether the log is closing, which ends all waits for the archive. */
   private boolean logCloses;
 
   private boolean closed;
@@ -79,8 +79,8 @@ final class EntryArchive implements AutoCloseable {
     /** The archive itself. */
     ARCHIVE(16L << 20, Long.MAX_VALUE),
     /**
-     * Where files wait to be carried into a store: small ones, since each is carried again while it
-     * grows, and not too many, since the node's data are on the same disk.
+     * A staging area for uploads. Files are small, since a growing file is uploaded repeatedly. The
+     * total is limited, since the node's data shares the disk.
      */
     SPOOL(4L << 20, 1L << 30);
 
@@ -107,13 +107,13 @@ final class EntryArchive implements AutoCloseable {
     this.thread = DaemonThreads.create("lockstep-archive-" + database, this::run);
   }
 
-  /** Begins; returns when it is known what is archived, or cannot be found out soon. */
+  /** Starts the thread, and waits a limited time for it to find the last archived index. */
   void start() {
     thread.start();
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(OPEN_MILLIS_MAX);
     synchronized (this) {
       while (archived < 0 && failure.isEmpty() && await(end)) {
-        // Looks again.
+        // Recheck the condition.
       }
     }
   }
@@ -134,7 +134,7 @@ final class EntryArchive implements AutoCloseable {
   }
 
   /**
-   * Takes an entry that the log gives; it may have given it before. Does not block.
+   * Queues an entry without blocking. Duplicates are ignored.
    *
    * @param digest as in {@link ArchiveSegment.Entry}
    */
@@ -198,14 +198,14 @@ final class EntryArchive implements AutoCloseable {
       wanted = Math.max(wanted, index);
       notifyAll();
       while (archived < index && !queue.isEmpty() && !logCloses && await(end)) {
-        // Looks again.
+        // Recheck the condition.
       }
       return archived >= index || queue.isEmpty();
     }
   }
 
   /**
-   * How long something is missing from the archive; 0 if nothing is.
+   * Returns how far the archive lags in time, or 0 if it is up to date.
    *
    * @param copied index of the newest base backup, which makes up for entries that were left out
    */
@@ -256,7 +256,7 @@ final class EntryArchive implements AutoCloseable {
           last = entries.get(entries.size() - 1).index();
           done(last, entries.size());
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
-          // The directory may come back as another one: it is looked at anew.
+          // Rescan the directory, which may have been replaced.
           close(writer);
           writer = null;
           last = -1;
@@ -278,7 +278,7 @@ final class EntryArchive implements AutoCloseable {
   private ArchiveSegmentWriter nextFile(ArchiveSegmentWriter former, long previous)
       throws IOException {
     if (former != null) {
-      // First: only the last file may be without its end.
+      // Finish the old file first: only the last file may lack an end marker.
       former.finish();
       close(former);
     }
@@ -322,7 +322,7 @@ final class EntryArchive implements AutoCloseable {
     return last;
   }
 
-  /** The next entries, when they have waited for others; empty if it is closed. */
+  /** Waits for the next batch of entries. Returns an empty list once closed and drained. */
   private List<ArchiveSegment.Entry> next() throws IOException {
     List<ArchiveSegment.Entry> entries = new ArrayList<>();
     synchronized (this) {
@@ -357,7 +357,7 @@ final class EntryArchive implements AutoCloseable {
     if (kind == Kind.SPOOL) {
       long bytes = 0;
       for (Path file : ArchiveDirectory.segments(directory)) {
-        // Others are removed meanwhile.
+        // Does not throw if the upload thread has removed the file.
         bytes += file.toFile().length();
       }
       if (bytes > kind.bytesMax) {
@@ -401,7 +401,7 @@ final class EntryArchive implements AutoCloseable {
     notifyAll();
   }
 
-  /** Waits a moment; false if there is no use in another try. */
+  /** Records a failure and waits before the retry. Returns false if the archive is closed. */
   private synchronized boolean failed(Throwable cause) {
     if (failure.isEmpty()) {
       LOG.error("log entries cannot be archived in {}", directory, cause);
@@ -414,7 +414,7 @@ final class EntryArchive implements AutoCloseable {
     return !closed;
   }
 
-  /** Writes what it has, if it can, and ends. */
+  /** Flushes the queued entries if possible, and stops the thread. */
   @Override
   public void close() throws InterruptedException {
     synchronized (this) {

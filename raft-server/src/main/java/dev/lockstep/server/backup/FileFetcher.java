@@ -3,19 +3,19 @@ package dev.lockstep.server.backup;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Has the content of a file at hand while it is read: those of a store are empty until then. */
+/** Downloads a file on demand. Files mirrored from an object store are empty until fetched. */
 public interface FileFetcher {
-  /** For files that are there. */
+  /** Does nothing; for local files. */
   FileFetcher NONE =
       new FileFetcher() {
         @Override
         public void fetch(Path file) {
-          // It is there.
+          // Local files need no download.
         }
 
         @Override
         public void release(Path file) {
-          // It stays there.
+          // Local files are kept.
         }
       };
 

@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a node has on its disk of an archive in a store that it does not write any more. */
+/** Cleans up the spool directory of a node that no longer archives to an object store. */
 public final class FormerSpool {
   private static final Logger LOG = LoggerFactory.getLogger(FormerSpool.class);
 
-  /** Entries may be there that the store has not got yet, and the node's start a mistake. */
+  /** A grace period, in case archiving was disabled by mistake before all entries were uploaded. */
   private static final long KEPT_MILLIS = TimeUnit.DAYS.toMillis(1);
 
   private FormerSpool() {}

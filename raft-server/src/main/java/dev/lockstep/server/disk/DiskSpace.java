@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the disks of a database have room for new entries: a part of them is kept free, so that
- * what is in the log already can be applied, and the engine never sees a full disk. Looks when it
- * is asked, but not more often than ten times a second. Safe for use by several threads.
+ * Checks whether a database's disks have space for new entries. A reserve stays free, so that
+ * logged entries can be applied and the Raft engine never sees a full disk. Results are cached for
+ * 100 ms. Thread-safe.
  */
 public final class DiskSpace {
   private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
@@ -46,7 +46,7 @@ public final class DiskSpace {
     directories.add(directory);
   }
 
-  /** Whether less is free than is to be kept free; new entries are refused then. */
+  /** Whether free space is below the reserve, so that new entries are refused. */
   public boolean isLow() {
     return !shortage().isEmpty();
   }
@@ -83,7 +83,7 @@ public final class DiskSpace {
   }
 
   /**
-   * Looks whether so much can be written without taking what is to be kept free.
+   * Checks that {@code bytes} can be written without using the reserve.
    *
    * @param directory exists
    * @param what is to be written, for the message
@@ -121,7 +121,7 @@ public final class DiskSpace {
     for (Path directory : directories) {
       long total = disk.totalBytes(directory);
       if (total <= 0) {
-        // Not there yet, or of a kind that does not tell.
+        // The directory does not exist yet, or its file system reports no size.
         continue;
       }
       long free;
@@ -132,7 +132,7 @@ public final class DiskSpace {
         continue;
       }
       long reserve = reserveOf(total);
-      // Some more before it is enough again, so that it does not change with each write.
+      // Hysteresis: require extra space to recover, so that the state does not flap.
       long wanted = was ? reserve + reserve / 4 : reserve;
       if (free < wanted) {
         found =

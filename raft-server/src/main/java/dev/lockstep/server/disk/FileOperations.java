@@ -10,9 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The operations on files that a crash can come between; tests stop after each of them. */
+/** File operations that tests override to simulate a crash after each step. */
 public class FileOperations {
-  /** Bytes of a large file that the disk is made to take together. */
+  /** The number of bytes between fsyncs when a large file is copied. */
   static final long FORCED_BYTES = 4 << 20;
 
   private static final long PIECE_BYTES = 1 << 20;
@@ -22,8 +22,7 @@ public class FileOperations {
   }
 
   /**
-   * Copies a file at a given pace, and has the disk take it piece by piece: all of it at the end
-   * would keep the disk from the log for long.
+   * Copies a file at a limited rate with regular fsyncs. One large fsync would stall the log.
    *
    * @param to must not exist
    */

@@ -8,9 +8,8 @@ import java.util.stream.Stream;
 import org.sqlite.SQLiteJDBCLoader;
 
 /**
- * Where native libraries are unpacked, from which SQLite and Netty run. Their own choice, the
- * system's directory for temporary files, may be read-only, or on a disk from which nothing may be
- * executed; and a process that is killed leaves them there for good.
+ * Chooses where the native libraries of SQLite and Netty are unpacked. Their default, the system's
+ * temporary directory, may be read-only or mounted noexec, and killed processes leave files there.
  */
 public final class NativeLibraries {
   private static final String SQLITE = "org.sqlite.tmpdir";
@@ -21,8 +20,7 @@ public final class NativeLibraries {
   private NativeLibraries() {}
 
   /**
-   * Loads SQLite's, from the given directory if that can be: only the first call in a process does
-   * anything.
+   * Loads SQLite's native library once per process, from the given directory if possible.
    *
    * @param directory for this process alone; what a former one has left there is removed
    * @throws IOException if it can be loaded from nowhere; the message says what to do
@@ -36,7 +34,7 @@ public final class NativeLibraries {
       if (mayRunFrom(directory)) {
         System.setProperty(SQLITE, directory.toString());
         if (!mayRunFrom(system())) {
-          // It would do without, and be slower.
+          // Otherwise Netty would fall back to its slower Java transport.
           System.getProperties().putIfAbsent(NETTY, directory.toString());
         }
       } else if (!mayRunFrom(system())) {
@@ -63,8 +61,8 @@ public final class NativeLibraries {
   }
 
   /**
-   * For a command, which has no directory of its own: has SQLite's unpacked in the first of these
-   * directories that can be used, if the system's cannot.
+   * For commands without a data directory: unpacks SQLite's library in the first usable one of
+   * these directories if the system's temporary directory is unusable.
    */
   public static synchronized void avoidUnusableDirectory(List<Path> others) {
     if (!isChosen() && !mayRunFrom(system())) {

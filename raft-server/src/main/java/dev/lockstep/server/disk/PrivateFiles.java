@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What holds the database is made for the node's own account alone, whatever the process's umask.
- * What is there already stays as its owner has made it.
+ * Creates files and directories that only their owner can access, regardless of the umask. Existing
+ * files keep their permissions.
  */
 public final class PrivateFiles {
   private static final boolean POSIX =

@@ -11,9 +11,8 @@ import java.util.stream.Stream;
 import org.sqlite.SQLiteConfig;
 
 /**
- * Where SQLite keeps what does not fit its cache while it sorts, builds an index or must be able to
- * undo a statement. If it finds no directory it reports an I/O error, with which one large query
- * would take a node out of service, and then the next node that is asked.
+ * Ensures that SQLite has a directory for temporary files (sorts, index builds and statement
+ * journals). Without one, a large query causes an I/O error that stops each node it is sent to.
  */
 public final class TemporaryFiles {
   private TemporaryFiles() {}
@@ -39,7 +38,7 @@ public final class TemporaryFiles {
     }
   }
 
-  /** Those that SQLite tries on Unix. */
+  /** Whether any of SQLite's default temporary directories on Unix is writable. */
   private static boolean isAnyWritable() {
     return Stream.of(
             System.getenv("SQLITE_TMPDIR"),

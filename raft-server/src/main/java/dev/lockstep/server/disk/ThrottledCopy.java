@@ -4,7 +4,7 @@ import dev.lockstep.sql.file.SqliteBackup;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Has the disk take a copy as it grows, at its pace. */
+/** Limits the rate of a SQLite backup, and fsyncs the copy as it grows. */
 public final class ThrottledCopy implements SqliteBackup.Progress {
   private final Path file;
   private final FileOperations disk;

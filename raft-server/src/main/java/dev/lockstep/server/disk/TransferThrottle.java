@@ -3,19 +3,16 @@ package dev.lockstep.server.disk;
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * Holds a stream of bytes to a rate by making whoever moves them wait. Used by several threads, who
- * share the rate then.
- */
+/** A blocking rate limiter for bytes. Thread-safe; all callers share the rate. */
 public final class TransferThrottle {
-  /** How soon the end is noticed by one who waits. */
+  /** How often a waiting thread checks for {@link #end}. */
   private static final long NAP_NANOS = 50_000_000;
 
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final long bytesPerSecond;
 
-  /** When the bytes that have passed so far have had their time, by {@link System#nanoTime}. */
+  /** The {@link System#nanoTime} at which the next bytes may pass. */
   private long free = System.nanoTime();
 
   private volatile boolean ended;
@@ -25,8 +22,8 @@ public final class TransferThrottle {
   }
 
   /**
-   * Lets bytes pass: returns when those before them have had their time, so that two who pass the
-   * same bytes on to each other do not wait twice. Interrupts of the thread are kept.
+   * Waits for the time owed by earlier calls, and charges these bytes to the next call. Sender and
+   * receiver thus do not both wait for the same bytes. Preserves the interrupt status.
    *
    * @throws IOException if the transfer is to end, see {@link #end}
    */

@@ -6,11 +6,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waits so that the thread's pool, if it limits how many run, lets another one run meanwhile. */
+/** Blocking waits that let a bounded thread pool run another thread during the wait. */
 public final class Blocking {
   private Blocking() {}
 
-  /** A thread of such a pool. */
+  /** A pool thread that another thread can stand in for while it blocks. */
   public interface Replaceable {
     void beginWaiting();
 
@@ -31,7 +31,7 @@ public final class Blocking {
           try {
             event.get(millis, TimeUnit.MILLISECONDS);
           } catch (TimeoutException | ExecutionException | CancellationException e) {
-            // The caller looks at the event.
+            // The caller checks the state of the future.
           } catch (InterruptedException e) {
             // Further timed waits would return at once, so this one lasts until the event.
             event.handle((result, failure) -> result).join();

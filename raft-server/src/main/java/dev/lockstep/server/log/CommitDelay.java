@@ -3,9 +3,9 @@ package dev.lockstep.server.log;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How long a proposal may wait for others, so that they share a write to disk and a message.
+ * How long a proposal may wait for group commit, to share an fsync and a message.
  *
- * @param siblings how many others are expected soon
+ * @param siblings how many other proposals are expected soon
  */
 public record CommitDelay(int siblings, long nanos) {
   public static final CommitDelay NONE = new CommitDelay(0, 0);
@@ -14,12 +14,12 @@ public record CommitDelay(int siblings, long nanos) {
   private static final long NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
   private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(4);
 
-  /** A round of consensus costs little for each of so many. */
+  /** The group size at which a round of consensus costs little per proposal. */
   private static final int LARGE_GROUP = 8;
 
   /**
-   * For a transaction whose requests have queued for so long in all. Where they did not, the node
-   * has time to spare, and a delay would gain nothing.
+   * Returns the delay for a transaction, given the total time its requests were queued. Without
+   * queueing the node has spare capacity, and a delay would gain nothing.
    */
   public static CommitDelay after(long queuedNanos, int siblings) {
     long nanos = Math.min(NANOS_MAX, TIMES_QUEUED * queuedNanos);
@@ -27,9 +27,9 @@ public record CommitDelay(int siblings, long nanos) {
   }
 
   /**
-   * Whether a group of this size is to go before the time is over. A small one waits for all: those
-   * left behind would go in ever smaller groups. A large one goes when it is half of them, so that
-   * the node has work during its round.
+   * Whether a group of this size should be sent before the delay expires. A small group waits, or
+   * the stragglers would form ever smaller groups. A large group is sent once it has half of the
+   * proposals, so that the node has work during the round of consensus.
    */
   public boolean isServedBy(int waiting) {
     return siblings == 0 || waiting >= Math.max(siblings, LARGE_GROUP);

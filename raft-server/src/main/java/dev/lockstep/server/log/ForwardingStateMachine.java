@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Optional;
 
-/** Passes every call on to another state machine, for those that change a few of them. */
+/** Forwards every call to another state machine. Subclasses override selected methods. */
 public abstract class ForwardingStateMachine implements StateMachine {
   private final StateMachine delegate;
 

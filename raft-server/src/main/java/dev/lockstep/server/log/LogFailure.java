@@ -1,16 +1,16 @@
 package dev.lockstep.server.log;
 
 /**
- * Why the log did not do what it was asked.
+ * The reason why a log operation failed.
  *
- * @param message for a person
+ * @param message a human-readable description
  */
 public record LogFailure(Kind kind, String message) {
   /** What the caller can conclude. */
   public enum Kind {
     /** This member does not lead the term any more: nothing entered the log. */
     NOT_LEADER(false),
-    /** Too much is waiting: nothing entered the log. */
+    /** Too many requests are pending: nothing entered the log. */
     BUSY(false),
     /** Not all members can read the entry yet: nothing entered the log. */
     NOT_READABLE(false),

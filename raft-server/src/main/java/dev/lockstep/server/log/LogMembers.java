@@ -4,10 +4,10 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Whom the log counts with, by their addresses; who they are stands in the replicated state.
+ * The Raft configuration, as addresses. The members' identities are in the replicated state.
  *
- * @param voters a majority of them commits
- * @param learners get all entries, and neither vote nor count
+ * @param voters the members of which a majority must store an entry to commit it
+ * @param learners the members that receive all entries but do not vote
  */
 public record LogMembers(Set<Address> voters, Set<Address> learners) {
   public LogMembers {
@@ -15,7 +15,7 @@ public record LogMembers(Set<Address> voters, Set<Address> learners) {
     learners = Set.copyOf(learners);
   }
 
-  /** Where the others reach a member. */
+  /** The address at which a member accepts connections from its peers. */
   public record Address(String host, int port) {
     @Override
     public String toString() {
@@ -27,17 +27,16 @@ public record LogMembers(Set<Address> voters, Set<Address> learners) {
     return voters.contains(address) || learners.contains(address);
   }
 
-  /** With one more voter, who was none. */
+  /** Returns a copy in which the address is a voter, and no longer a learner. */
   public LogMembers withVoter(Address address) {
     return new LogMembers(with(voters, address), without(learners, Set.of(address)));
   }
 
-  /** With one more learner. */
   public LogMembers withLearner(Address address) {
     return new LogMembers(voters, with(learners, address));
   }
 
-  /** Without these, whatever they are. */
+  /** Returns a copy without these addresses, whether they are voters or learners. */
   public LogMembers without(Set<Address> addresses) {
     return new LogMembers(without(voters, addresses), without(learners, addresses));
   }

@@ -4,19 +4,19 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a member of a log must know to start.
+ * The settings with which a member opens the replicated log.
  *
- * @param group name of the log: the database
- * @param cluster id of the cluster; members of different ones do not hear each other
- * @param member id of this member, one of {@code members}
- * @param members who is who, as far as it is known
- * @param beginning whom it counts with at first
+ * @param group the name of the log, which is that of the database
+ * @param cluster the cluster id; members of different clusters reject each other
+ * @param member the id of this member, one of {@code members}
+ * @param members the known member ids and their addresses
+ * @param beginning how the initial Raft configuration is chosen
  * @param directory where the member keeps its log, metadata and snapshots
- * @param electionTimeoutMillis silence of the leader after which the others elect a new one
+ * @param electionTimeoutMillis how long the leader may be silent before an election starts
  * @param snapshots when snapshots are taken, and how fast they are copied
- * @param proposalsMax commands that may wait for consensus at the same time on this member
- * @param acknowledgedIndex of the last entry that the others know this member to have had; 0 if
- *     they know of none
+ * @param proposalsMax the maximum number of pending proposals on this member
+ * @param acknowledgedIndex the last index that this member has acknowledged, according to its
+ *     peers; 0 if unknown
  */
 public record LogOptions(
     String group,
@@ -62,7 +62,7 @@ public record LogOptions(
         0);
   }
 
-  /** A member of a log that is founded by all of its members. */
+  /** Creates options for a log that all its members bootstrap together. */
   public LogOptions(
       String group,
       String member,
@@ -97,15 +97,17 @@ public record LogOptions(
         newAcknowledgedIndex);
   }
 
-  /** Whom a member counts with when it starts. */
+  /** How a starting member chooses its initial Raft configuration. */
   public enum Beginning {
-    /** All members found the log, each with the same list; afterwards the log itself says it. */
+    /**
+     * All members bootstrap with the same list. Later starts read the configuration from the log.
+     */
     TOGETHER,
-    /** Nobody, until the log says it: the leader of a log that exists adds the member. */
+    /** The configuration is empty until the leader of an existing cluster adds this member. */
     ADDED,
     /**
-     * Itself alone, whatever the log says: the others are lost, or its address is another one than
-     * the log knows, and there never were others.
+     * This member is the only voter, whatever the log says. Used when the other members are lost,
+     * or when a single node has changed its address.
      */
     ALONE
   }

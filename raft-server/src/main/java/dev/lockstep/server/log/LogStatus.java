@@ -1,14 +1,14 @@
 package dev.lockstep.server.log;
 
 /**
- * What a member knows.
+ * A member's view of the Raft state.
  *
- * @param role what it is at the moment
+ * @param role the member's current role
  * @param term the current term
- * @param leader id of the member that leads the term, or the empty text if none is known
+ * @param leader the id of the term's leader, or an empty string if unknown
  */
 public record LogStatus(Role role, long term, String leader) {
-  /** A member's part in the term. */
+  /** A member's Raft role. */
   public enum Role {
     LEADER,
     FOLLOWER,

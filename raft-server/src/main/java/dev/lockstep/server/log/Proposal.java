@@ -1,14 +1,16 @@
 package dev.lockstep.server.log;
 
 /**
- * A command on its way into the log, with whoever waits for it. It ends on exactly one of two ways:
- * the state machine receives it with its committed entry, or {@link #failed} is called.
+ * A command proposed to the log. It completes in exactly one of two ways: the state machine
+ * receives it with its committed entry, or {@link #failed} is called.
  */
 public interface Proposal {
-  /** The bytes of the log entry; not changed any more. */
+  /** Returns the bytes of the log entry, which must not be modified. */
   byte[] command();
 
-  /** Whether no client waits for it, so that it is no reason to cancel a long write. */
+  /**
+   * Whether no client waits for this proposal. A background proposal never cancels a long write.
+   */
   default boolean isBackground() {
     return false;
   }

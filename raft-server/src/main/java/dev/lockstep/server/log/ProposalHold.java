@@ -10,14 +10,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps proposals back, and gives them to the log in their order when it is closed. Those of the
- * thread that began it pass, all in one term: in a later one, another leader may have written in
- * between. Safe for use by several threads.
+ * Queues proposals, and submits them in order when the hold is closed. Proposals of the owning
+ * thread bypass the queue, but only within one term, because another leader may write between
+ * terms. Thread-safe.
  */
 final class ProposalHold implements ReplicatedLog.Hold {
   private static final Logger LOG = LoggerFactory.getLogger(ProposalHold.class);
 
-  /** Takes the proposals in the end; may end them at once. */
+  /** Receives the released proposals, and may complete them synchronously. */
   interface Target {
     void propose(long term, Proposal proposal);
   }
@@ -28,7 +28,7 @@ final class ProposalHold implements ReplicatedLog.Hold {
   private final Deque<Held> waiting = new ArrayDeque<>();
   private boolean over;
 
-  /** The term of the first proposal that has passed; -1 before. */
+  /** The term of the first proposal that bypassed the queue, or -1. */
   private long passedTerm = -1;
 
   private record Held(long term, Proposal proposal, long sinceNanos) {}
@@ -38,7 +38,7 @@ final class ProposalHold implements ReplicatedLog.Hold {
     this.reason = reason;
   }
 
-  /** Whether it has taken the proposal over. */
+  /** Returns true if the hold queued or failed the proposal, false if the caller must submit it. */
   boolean keeps(long term, Proposal proposal) {
     if (Thread.currentThread() == passes) {
       if (mayPass(term)) {
@@ -99,13 +99,13 @@ final class ProposalHold implements ReplicatedLog.Hold {
   public void close() {
     Held next = next();
     while (next != null) {
-      // Without the lock: whoever waits for the proposal has locks too.
+      // Submit outside the lock: the proposal's callbacks take other locks.
       give(next);
       next = next();
     }
   }
 
-  /** Whatever comes of one, those behind it have their turn: else nobody could write any more. */
+  /** Submits one proposal. Never throws, or the remaining queue would block all writes. */
   private void give(Held held) {
     try {
       target.propose(held.term, held.proposal);

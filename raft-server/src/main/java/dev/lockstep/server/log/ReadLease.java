@@ -4,32 +4,32 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The time in which a leader knows that no other member leads, so that it need not ask for each
- * read (Raft thesis, 6.4.1). Safe for use by several threads.
+ * The period in which a leader knows that no other member leads, and so can serve reads without a
+ * heartbeat round (Raft thesis, 6.4.1). Thread-safe.
  *
- * <p>A lease counts from the moment at which the leader <i>asked</i> a majority that then confirmed
- * it. The next leader needs the vote of one of that majority, which comes later than that moment,
- * and it counts each vote only {@link #VOTE_DELAY_MILLIS} after it came. By then the lease is over.
+ * <p>The lease starts when the leader <i>sends</i> heartbeats that a majority then acknowledges.
+ * The next leader needs a later vote from a member of that majority, and counts each vote only
+ * {@link #VOTE_DELAY_MILLIS} after its arrival. By then the lease has expired.
  */
 public final class ReadLease {
-  /** The agreed format from which on all members wait before they count a vote. */
+  /** The first format in which all members delay the counting of votes. */
   public static final int FORMAT = 2;
 
-  /** Part of that format, as is the next one. */
+  /** The lease duration. It is fixed by {@link #FORMAT}, as is the vote delay. */
   static final long MILLIS = 40;
 
-  /** Longer than a lease by what clocks may drift; shorter than the shortest election timeout. */
+  /** Exceeds the lease by a margin for clock drift, and is below the shortest election timeout. */
   public static final long VOTE_DELAY_MILLIS = 60;
 
   private static final long NANOS = TimeUnit.MILLISECONDS.toNanos(MILLIS);
 
-  /** When a leader asked the others, and how often its lease had been given up by then. */
+  /** A heartbeat round: when it started, and how often the lease had been revoked by then. */
   public record Question(long term, long epoch, long nanos, long wallMillis) {}
 
   private final LongSupplier nanoTime;
   private final LongSupplier wallMillis;
 
-  /** The latest one that a majority has confirmed, or null. */
+  /** The latest round that a majority has acknowledged, or null. */
   private volatile Question confirmed;
 
   private volatile boolean renewing;
@@ -37,18 +37,18 @@ public final class ReadLease {
   private int changesOfMembers;
   private long resignedTerm;
 
-  /** Both clocks count: the monotonic one stands still while a machine sleeps. */
+  /** Uses both clocks, because the monotonic clock stops while the machine is suspended. */
   public ReadLease(LongSupplier nanoTime, LongSupplier wallMillis) {
     this.nanoTime = nanoTime;
     this.wallMillis = wallMillis;
   }
 
-  /** To be called while this member leads the term, before it asks the others. */
+  /** Records the start of a heartbeat round. Call as leader, before sending the heartbeats. */
   public synchronized Question ask(long term) {
     return new Question(term, epoch, nanoTime.getAsLong(), wallMillis.getAsLong());
   }
 
-  /** A majority has answered that it follows. */
+  /** Renews the lease after a majority has acknowledged the round. */
   public synchronized void confirm(Question question) {
     if (question.epoch() == epoch
         && changesOfMembers == 0
@@ -59,7 +59,7 @@ public final class ReadLease {
     }
   }
 
-  /** Whether nobody leads a later term than this one now. */
+  /** Whether the lease is valid, which proves that no later term has a leader. */
   public boolean holds(long term) {
     Question since = confirmed;
     return since != null
@@ -69,7 +69,7 @@ public final class ReadLease {
   }
 
   /**
-   * Whether the caller is to ask the others again; true about once, when half the lease is over.
+   * Whether the caller should renew the lease. Returns true about once, halfway through the lease.
    */
   public boolean takeRenewal() {
     Question since = confirmed;
@@ -80,7 +80,7 @@ public final class ReadLease {
     return true;
   }
 
-  /** No lease for the rest of the term: a successor that the leader names does not wait. */
+  /** Gives up the lease for this term: the target of a leadership transfer does not delay votes. */
   public synchronized void resign(long term) {
     resignedTerm = Math.max(resignedTerm, term);
     confirmed = null;
@@ -92,7 +92,7 @@ public final class ReadLease {
     confirmed = null;
   }
 
-  /** Questions from now on count again. */
+  /** Lets heartbeat rounds that start from now on grant a lease again. */
   public synchronized void membersChanged() {
     changesOfMembers--;
     epoch++;

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A log that is opened again, by itself, after its engine has stopped because the disk was full.
- * The engine trusts nothing after a failed write, and rightly so: what it had not acknowledged is
- * gone with it, and what is on the disk is read anew. Safe for use by several threads.
+ * A log that reopens automatically after a full disk has stopped the Raft engine. The engine cannot
+ * continue after a failed write, so it is restarted from its files and loses only unacknowledged
+ * entries. Thread-safe.
  *
  * <p>While it is closed this member neither leads nor follows; the others go on.
  */
@@ -28,10 +28,10 @@ public final class RecoveringLog implements ReplicatedLog {
   private static final long LOOK_MILLIS = 100;
   private static final long PROPOSERS_WAIT_NANOS = 50_000;
 
-  /** How long after the engine has stopped a lack of room counts as the reason. */
+  /** How many times to poll for a full disk before the engine's failure is considered permanent. */
   private static final int LOOKS_FOR_REASON = 10;
 
-  /** What keeps a log from being opened may be over a moment later. */
+  /** The maximum number of attempts to reopen the log, since a failure may be transient. */
   private static final int OPENINGS_MAX = 5;
 
   private static final int OPENING_PAUSE_MILLIS = 1_000;
@@ -45,21 +45,23 @@ public final class RecoveringLog implements ReplicatedLog {
 
   private volatile ReplicatedLog current;
 
-  /** What the present engine drives; null while there is none. */
+  /** The state machine wrapper of the current engine, or null if there is no engine. */
   private volatile Driven driven;
 
-  /** Why the engine has stopped, while it is open whether it comes back; else null. */
+  /** Why the engine stopped, as long as recovery is still possible; otherwise null. */
   private volatile String pause;
 
   private volatile boolean closed;
 
-  /** The last one that was begun; null before the first. */
+  /** The most recent hold, or null. */
   private volatile ProposalHold hold;
 
   /** The threads that are handing a proposal to the hold or to the engine. */
   private final AtomicInteger proposing = new AtomicInteger();
 
-  /** Who is who, for a log that is opened again; null if nobody has said. */
+  /**
+   * The member ids and addresses to restore after reopening; null until {@link #name} is called.
+   */
   private volatile List<LogOptions.Member> names;
 
   /** Opens the engine's log. */
@@ -76,8 +78,8 @@ public final class RecoveringLog implements ReplicatedLog {
   /**
    * Opens the log.
    *
-   * @param machine is told that it is stopped only when that is for good
-   * @throws IOException as {@code opening}
+   * @param machine is notified of a stop only if the stop is permanent
+   * @throws IOException if {@code opening} fails
    */
   public static RecoveringLog open(String group, Opening opening, StateMachine machine)
       throws IOException {
@@ -254,7 +256,7 @@ public final class RecoveringLog implements ReplicatedLog {
     }
   }
 
-  /** The engine knows it best: there may be room again before anybody looks. */
+  /** Also asks the engine, because disk space may have been freed since its write failed. */
   private boolean lacksRoom() {
     return current.ranOutOfRoom() || !machine.hasRoom();
   }
@@ -286,17 +288,17 @@ public final class RecoveringLog implements ReplicatedLog {
     }
   }
 
-  /** For good. */
+  /** Stops the state machine permanently. */
   private void end(String reason) {
     pause = null;
     machine.stopped(reason);
   }
 
-  /** The state machine, as one engine drives it. */
+  /** Wraps the state machine for one engine instance, and intercepts that engine's stop. */
   private final class Driven extends ForwardingStateMachine {
     private volatile boolean failed;
 
-    /** Whether the log is there that this engine belongs to. */
+    /** Whether this engine's log has finished opening. */
     private volatile boolean open;
 
     /** Null while the engine runs. */
@@ -308,7 +310,7 @@ public final class RecoveringLog implements ReplicatedLog {
       super(machine);
     }
 
-    /** What has stopped the engine before is taken up now. */
+    /** Marks the log as open, and handles a stop that happened during opening. */
     void opened() {
       open = true;
       tell();

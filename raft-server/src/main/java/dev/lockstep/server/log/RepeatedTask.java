@@ -7,9 +7,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a timer does again and again. Java's timers forget a task for good that throws once, for
- * want of memory for example, and say nothing: from then on nobody would look after requests that
- * are late, transactions that are idle, or members that are sent nothing.
+ * A periodic task that survives exceptions. A scheduled executor silently cancels a task that
+ * throws once, for example on running out of memory. That would disable request timeouts, idle
+ * transaction checks or the detection of stalled replication.
  */
 public final class RepeatedTask implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(RepeatedTask.class);
@@ -23,10 +23,10 @@ public final class RepeatedTask implements Runnable {
   }
 
   /**
-   * Runs the task so long after the end of each run before.
+   * Schedules the task with a fixed delay between runs.
    *
-   * @param name what it does, for the log
-   * @return ends it when it is cancelled
+   * @param name describes the task in log messages
+   * @return a future for cancelling the task
    */
   public static ScheduledFuture<?> schedule(
       ScheduledExecutorService timer, long millis, String name, Runnable task) {
@@ -47,7 +47,7 @@ public final class RepeatedTask implements Runnable {
     try {
       LOG.error("{} failed, and is tried again", name, failure);
     } catch (OutOfMemoryError e) {
-      // There is no memory even for that.
+      // There is not even enough memory to log the failure.
     }
   }
 }

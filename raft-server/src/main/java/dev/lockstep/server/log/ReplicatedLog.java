@@ -16,9 +16,8 @@ import java.util.Optional;
 public interface ReplicatedLog extends AutoCloseable {
 
   /**
-   * Offers a command to the log. The log takes over the proposal and ends it exactly once: either
-   * it hands it to {@link StateMachine#apply} with the committed entry on this member, or it calls
-   * {@link Proposal#failed}. Not after both, and on no path after neither.
+   * Proposes a command. The log completes the proposal exactly once: it either passes it to {@link
+   * StateMachine#apply} with the committed entry, or calls {@link Proposal#failed}.
    *
    * <p>The command enters the log only if this member still leads the given term when it is
    * appended (so a command that waited in a queue across an election cannot come late).
@@ -28,11 +27,11 @@ public interface ReplicatedLog extends AutoCloseable {
   void propose(long term, Proposal proposal);
 
   /**
-   * Keeps back what other threads propose, in its order, until the hold is closed: so that a write
-   * can be tried on the state that it will find in its place in the log. One at a time. A log that
-   * cannot do it keeps nothing back.
+   * Queues the proposals of other threads until the hold is closed, so that a write can be tried on
+   * exactly the state that it will be applied to. Only one hold may be open at a time. The default
+   * implementation queues nothing.
    *
-   * @param reason what is waited for, for a person
+   * @param reason a human-readable description of what the proposals wait for
    */
   default Hold hold(String reason) {
     return Hold.NONE;
@@ -47,8 +46,8 @@ public interface ReplicatedLog extends AutoCloseable {
   void readIndex(ReadIndexCompletion completion);
 
   /**
-   * The same, but a leader that holds a {@link ReadLease} asks nobody. Only for a cluster that has
-   * agreed on {@link ReadLease#FORMAT}.
+   * Like {@link #readIndex}, but a leader with a valid {@link ReadLease} skips the heartbeat round.
+   * The cluster must have agreed on {@link ReadLease#FORMAT}.
    */
   default void leasedReadIndex(ReadIndexCompletion completion) {
     readIndex(completion);
@@ -65,13 +64,13 @@ public interface ReplicatedLog extends AutoCloseable {
     return null;
   }
 
-  /** What this member knows of itself and the leader now; cheap. */
+  /** Returns this member's current role, term and leader. This call is cheap. */
   LogStatus status();
 
-  /** What this member can say of its log besides, by name; cheap. */
+  /** Adds diagnostic values about the log to the map. This call is cheap. */
   default void describe(Map<String, String> values) {}
 
-  /** Has a snapshot taken and the log before it dropped; the completion says how it went. */
+  /** Takes a snapshot asynchronously, and truncates the log before it. */
   void snapshot(Completion completion);
 
   /**
@@ -82,37 +81,36 @@ public interface ReplicatedLog extends AutoCloseable {
   void transferLeadership(String targetMember, Completion completion);
 
   /**
-   * Whom this member counts with, if it leads; else empty. While a change is going on those that it
-   * leads to.
+   * Returns the Raft configuration, or empty unless this member leads. During a membership change,
+   * returns the new configuration.
    */
   default Optional<LogMembers> members() {
     return Optional.empty();
   }
 
   /**
-   * Changes whom the log counts with, if this member leads: while the change is going on majorities
-   * of both the former and the new voters are needed (Raft, section 6: joint consensus). A new
-   * voter must answer, and catch up first. The completion says how it went; after a failure the
-   * change may still be made, by the next leader. One at a time: another one fails as BUSY.
+   * Changes the Raft configuration by joint consensus (Raft, section 6), if this member leads. A
+   * new voter must be reachable and catch up first. After a failure, the next leader may still
+   * complete the change. A second concurrent change fails as BUSY.
    */
   default void changeMembers(LogMembers members, Completion completion) {
     completion.completed(
         new LogFailure(LogFailure.Kind.FAILED, "the members of this log cannot change"));
   }
 
-  /** Says who is who from now on: the log knows members by their addresses. */
+  /** Updates the mapping between member ids and the addresses by which the log knows members. */
   default void name(List<LogOptions.Member> members) {}
 
   /**
-   * Whom the log counted with at an entry; to be asked when the log is closed.
+   * Returns the Raft configuration at a log index. Call after the log is closed.
    *
-   * @throws IOException if that is not known, or was being changed there
+   * @throws IOException if the configuration is unknown or was changing at that index
    */
   default LogMembers membersAt(long index) throws IOException {
     throw new IOException("the members at index " + index + " are not known");
   }
 
-  /** Whether this member has stopped because something could not be written for want of room. */
+  /** Whether this member has stopped because the disk was full. */
   default boolean ranOutOfRoom() {
     return false;
   }
@@ -126,14 +124,14 @@ public interface ReplicatedLog extends AutoCloseable {
   void close();
 
   /**
-   * Stops the member as {@link #close} does, but without waiting for commands on their way and
-   * without handing the leadership over: what the others see of a member that died. For tests.
+   * Simulates a crash in tests: like {@link #close}, but neither waits for pending proposals nor
+   * transfers leadership.
    */
   default void abandon() {
     close();
   }
 
-  /** Proposals that are kept back. */
+  /** A barrier that queues proposals until it is closed. */
   interface Hold extends AutoCloseable {
     Hold NONE =
         new Hold() {
@@ -152,29 +150,26 @@ public interface ReplicatedLog extends AutoCloseable {
           public void close() {}
         };
 
-    /** Whether somebody waits for the end. */
+    /** Whether a client's proposal is waiting for the hold to close. */
     boolean isWaitedFor();
 
-    /**
-     * What this thread proposes passes from now on, in place of that of the thread that began the
-     * hold; null for nobody's.
-     */
+    /** Sets the one thread whose proposals bypass the hold; null for none. */
     void letPass(Thread proposer);
 
-    /** Fails as BUSY what has waited for so long: nothing of it entered the log. */
+    /** Fails as BUSY the proposals that have waited this long. They never enter the log. */
     void giveUpAfter(long millis);
 
-    /** Gives the log what was kept back. Idempotent. */
+    /** Submits the queued proposals to the log. Idempotent. */
     @Override
     void close();
   }
 
-  /** Called once; {@code failure} is null if it went well. */
+  /** A callback that is called once, with a null {@code failure} on success. */
   interface Completion {
     void completed(LogFailure failure);
   }
 
-  /** Called once. */
+  /** Receives the result of a read-index request, once. */
   interface ReadIndexCompletion {
     /**
      * @param index the log index up to which this member has applied everything, if {@code failure}

@@ -3,15 +3,14 @@ package dev.lockstep.server.log;
 import java.util.function.LongSupplier;
 
 /**
- * When a snapshot is taken by itself, and how fast snapshots are copied. One is due when the log
- * has grown, since the last one, by as many entries or bytes as are given here, whichever comes
- * first. Bytes count against the state's size too: copying a state of 2 GiB for each 64 MiB of log
- * would write far more than it saves, so half of the state's size must have come together.
+ * When automatic snapshots are taken, and how fast snapshots are copied. A snapshot is due when the
+ * log's growth since the last one reaches either threshold. The byte threshold is at least half the
+ * size of the state, because copying 2 GiB for every 64 MiB of log would cost far more than it
+ * saves.
  *
- * @param entries log entries after which one is due; 0 for any number
- * @param logBytes bytes of the log after which one is due, if that is more than half of the state;
- *     0 for any number
- * @param bytesPerSecond of a snapshot that are written, sent or installed at most
+ * @param entries the threshold in log entries; 0 disables it
+ * @param logBytes the threshold in bytes of log; 0 disables it
+ * @param bytesPerSecond the rate limit for writing, sending and installing a snapshot
  */
 public record SnapshotRules(long entries, long logBytes, long bytesPerSecond) {
   public static final long DEFAULT_ENTRIES = 0;
@@ -21,7 +20,7 @@ public record SnapshotRules(long entries, long logBytes, long bytesPerSecond) {
   public static final SnapshotRules DEFAULT =
       new SnapshotRules(DEFAULT_ENTRIES, DEFAULT_LOG_BYTES, DEFAULT_BYTES_PER_SECOND);
 
-  /** What the log keeps for an entry beside the command. */
+  /** The log's overhead per entry. */
   static final int ENTRY_BYTES = 128;
 
   public SnapshotRules {

@@ -5,41 +5,38 @@ import java.util.Iterator;
 import java.util.Optional;
 
 /**
- * What the log drives. Its methods are called by one thread of the engine, one after another; only
- * {@link #hasRoom}, {@link #closing} and the work behind a {@link SnapshotWriter} may go on beside
- * them.
+ * The state machine to which the log applies its entries. One engine thread calls its methods in
+ * sequence. Only {@link SnapshotWriter} and methods marked "any thread" run concurrently.
  */
 public interface StateMachine {
   /**
-   * Applies committed entries in the order of the log. Entries without content of the engine's own
-   * are left out, so indexes may have gaps. Each proposal that comes with an entry is the state
-   * machine's to end, after its effect is stored.
+   * Applies committed entries in log order. The engine's internal entries are omitted, so indexes
+   * may have gaps. The state machine must complete each entry's proposal after storing its effect.
    *
-   * <p>The log bounds a batch by number and bytes, and the state machine must take all of it. After
-   * a restart the log gives entries again, from {@link #resumeIndex} on; the state machine leaves
-   * out those that its stored state has applied already.
+   * <p>A batch is bounded in count and bytes, and must be consumed entirely. After a restart the
+   * log replays entries from {@link #resumeIndex}; the state machine ignores those it has already
+   * applied.
    *
-   * <p>Whatever this throws is a fault of this member: the log stops it, visibly, calls {@link
-   * #stopped}, and fails all open proposals as {@link LogFailure.Kind#UNKNOWN}, but for those that
-   * the iterator of this batch has given out: they stay the state machine's to end. Entries are
-   * never skipped.
+   * <p>Any exception stops this member. The log calls {@link #stopped} and fails pending proposals
+   * as {@link LogFailure.Kind#UNKNOWN}, except those that the iterator has returned, which the
+   * state machine must still complete. Entries are never skipped.
    */
   void apply(Iterator<CommittedEntry> batch);
 
   /**
-   * Fixes the state as it is now; the returned writer then copies it on another thread, while
-   * further entries are applied.
+   * Pins the current state. The returned writer copies it on another thread while further entries
+   * are applied.
    *
-   * <p>What it throws is no fault: there is no snapshot this time, for instance because the state
-   * is ahead of the log that is given again after a restart.
+   * <p>An exception only skips this snapshot, for example when the state is ahead of the log replay
+   * after a restart.
    */
   SnapshotWriter beginSnapshot();
 
   /**
-   * Looks whether a snapshot, written here or received, is whole and is what it says: only then it
-   * replaces the former one. Called by any thread, beside everything else.
+   * Verifies a written or received snapshot before it replaces the previous one. Called by any
+   * thread.
    *
-   * @throws Exception if it is not
+   * @throws Exception if the snapshot is incomplete or corrupt
    */
   default void checkSnapshot(Path directory) throws Exception {}
 
@@ -76,16 +73,16 @@ public interface StateMachine {
   }
 
   /**
-   * Whether this member can take new entries; without room it lets the leader wait, which goes on
-   * with the others. Called by any thread, for each request with entries; must not block.
+   * Whether there is disk space for new entries. If not, the leader continues with the other
+   * members. Called by any thread, for each request with entries; must not block.
    */
   default boolean hasRoom() {
     return true;
   }
 
   /**
-   * Whether other members may have snapshots of this state, earlier ones too: false once it is
-   * known to be wrong. Called by any thread; must not block.
+   * Whether snapshots, including earlier ones, may be sent to other members. False once the state
+   * is known to be wrong. Called by any thread; must not block.
    */
   default boolean isTrusted() {
     return true;
@@ -112,25 +109,24 @@ public interface StateMachine {
     return 0;
   }
 
-  /** A log is about to be opened, or to be opened again, that will drive this state machine. */
+  /** Called before the log is opened or reopened. */
   default void opening() {}
 
   /**
-   * The log is about to be closed: an {@link #apply} that waits for something gives up, by throwing
-   * whatever it likes, and what takes long, the copying of a snapshot above all, fails soon. Called
-   * by any thread.
+   * Called by any thread before the log is closed. A blocked {@link #apply} must abort with an
+   * exception, and long operations such as copying a snapshot must fail soon.
    */
   default void closing() {}
 
   /** The engine or the state machine failed: the member takes part in nothing any more. */
   void stopped(String reason);
 
-  /** Copies a fixed state; used by one thread, which is not the one that applies. */
+  /** Copies a pinned state. Used by a single thread other than the apply thread. */
   interface SnapshotWriter extends AutoCloseable {
     /** Writes files into the empty directory and forces them to the disk. */
     void write(Path directory) throws Exception;
 
-    /** Gives the fixed state back; called on every path, also without {@link #write}. */
+    /** Releases the pinned state. Always called, even if {@link #write} was not. */
     @Override
     void close();
   }

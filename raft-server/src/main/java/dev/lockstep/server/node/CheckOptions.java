@@ -20,7 +20,10 @@ public record CheckOptions(int commands, int millis, int millisMin, int rows, in
 
   public static final CheckOptions DEFAULT = of(DEFAULT_COMMANDS, DEFAULT_MILLIS);
 
-  /** With these intervals: never more often than they say, nor than once a second by default. */
+  /**
+   * Returns options with these intervals. Checkpoints are at least a second or {@code millis}
+   * apart, whichever is shorter.
+   */
   public static CheckOptions of(int commands, int millis) {
     return new CheckOptions(
         commands, millis, Math.min(millis, DEFAULT_MILLIS_MIN), DEFAULT_ROWS, DEFAULT_BYTES);

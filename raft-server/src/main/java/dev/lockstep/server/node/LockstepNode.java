@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running node. Started whole or not at all; once it runs, its parts are closed and opened again
- * when its state is replaced by another node's. Safe for use by several threads.
+ * A running node. A failed start releases all resources. The node's components are closed and
+ * reopened when its state is rebuilt from another node. Thread-safe.
  */
 public final class LockstepNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LockstepNode.class);
@@ -141,7 +141,7 @@ public final class LockstepNode implements AutoCloseable {
           e);
     }
     try {
-      // A state that is to be replaced may be there before the parts are.
+      // A rebuild may finish its download before the components are open.
       synchronized (node) {
         node.parts = node.open();
       }
@@ -153,7 +153,9 @@ public final class LockstepNode implements AutoCloseable {
     }
   }
 
-  /** Opens the parts with the state that the directory has, or without one if that is wrong. */
+  /**
+   * Opens the node's components, with an empty state if the stored one is damaged or marked wrong.
+   */
   private Node open() throws NodeStartException {
     try {
       mark.removeUnfinished();
@@ -174,7 +176,7 @@ public final class LockstepNode implements AutoCloseable {
         throw failed(
             "its state is to be replaced (" + condemned + "), but there is no other node", null);
       }
-      // The log is whole: with it the node votes and acknowledges. The state is not served.
+      // The log is intact, so the node still votes and acknowledges entries, but serves no clients.
       condemnedStates.setAside(condemned);
       return openParts(condemned);
     } catch (IOException e) {
@@ -211,7 +213,7 @@ public final class LockstepNode implements AutoCloseable {
         condemned);
   }
 
-  /** What the status says of the state's health. */
+  /** Returns the status values about rebuilds and discarded states. */
   private Map<String, String> values() {
     Map<String, String> values = new LinkedHashMap<>();
     values.put("rebuild", rebuild.progress());
@@ -236,27 +238,22 @@ public final class LockstepNode implements AutoCloseable {
   }
 
   /**
-   * Whether the node works, found out by asking the cluster: waits for the answer.
+   * Checks the node's health with a blocking read-index request.
    *
-   * @param lagMillisMax how long the node may need to come to where the cluster is now; 0 not to
-   *     ask
+   * @param lagMillisMax how long the node may take to catch up; 0 to skip the request
    */
   public NodeHealth health(int lagMillisMax) {
     return parts.database().health(lagMillisMax);
   }
 
-  /**
-   * Whether a statement goes on computing that nobody can end: the node serves nothing any more,
-   * and only the end of the process helps.
-   */
+  /** Whether a statement that cannot be cancelled blocks the node, so that only a restart helps. */
   public boolean isHanging() {
     return parts.database().transactions().isHanging();
   }
 
   /**
-   * Has the node take its state anew from another node, because its own is wrong: it serves nothing
-   * until it has, but goes on voting and acknowledging. Returns at once. Ignored if the state is
-   * being replaced already.
+   * Starts replacing this node's wrong state with another node's, unless a rebuild is already
+   * running. Meanwhile the node votes and acknowledges entries, but serves no clients.
    *
    * @param reason what is wrong, for the status and the log
    */
@@ -265,8 +262,8 @@ public final class LockstepNode implements AutoCloseable {
   }
 
   /**
-   * Goes on with another node's state. A crash at any point ends in a node that either still has
-   * the mark, and begins anew, or has the state.
+   * Installs a state from another node. After a crash, the node either has the new state or still
+   * has the rebuild mark and starts over.
    */
   private synchronized void replaceState(StateCopy copy, String reason) throws IOException {
     if (stopping) {
@@ -280,8 +277,8 @@ public final class LockstepNode implements AutoCloseable {
     long bytes = Files.size(copy.file());
     parts.stop();
     try {
-      // First the log's own snapshot, which was made of the wrong state: an empty state beside the
-      // new snapshot is loaded from it. The mark goes last.
+      // Replace the snapshot of the wrong state first: an empty state is then loaded from the new
+      // snapshot. Remove the mark last.
       logs.replaceSnapshot(
           PartOptions.log(config, members, directory),
           copy.directory(),
@@ -297,10 +294,9 @@ public final class LockstepNode implements AutoCloseable {
   }
 
   /**
-   * Waits until this member's log has come as far as the state that is to replace the snapshot. The
-   * engine (1.4.1) keeps no entry before a snapshot that its log has not reached; a leader that has
-   * not sent all of them then goes back one by one to entries before it, which no longer match, and
-   * the member takes them for a conflict below its snapshot.
+   * Waits until this member's log reaches the index of the new snapshot. Otherwise the engine
+   * (1.4.1) would drop the log, the leader would backtrack to entries before the snapshot, and this
+   * member would reject them as conflicts.
    */
   private void awaitLog(long index) {
     while (!stopping
@@ -310,7 +306,7 @@ public final class LockstepNode implements AutoCloseable {
     }
   }
 
-  /** The address may be taken for a moment, the disk full: a node that ran does not give up. */
+  /** Reopens the components, and keeps retrying: a busy port or a full disk may be temporary. */
   private void reopen() throws IOException {
     while (!stopping) {
       try {
@@ -341,7 +337,7 @@ public final class LockstepNode implements AutoCloseable {
 
   private void stop(Consumer<Node> how) {
     stopping = true;
-    // Waits for its thread, which may be replacing the parts.
+    // Waits for the rebuild thread, which may be reopening the components.
     rebuild.close();
     synchronized (this) {
       if (stopped) {

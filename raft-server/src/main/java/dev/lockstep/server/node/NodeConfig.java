@@ -16,8 +16,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * What a node must know to start. Everything is checked here, so that a node never starts with half
- * a configuration.
+ * A node's startup configuration, which is fully validated on construction.
  *
  * @param cluster name of the cluster; a data directory belongs to one for good
  * @param node id of this node, one of {@code members}
@@ -59,12 +58,12 @@ public record NodeConfig(
     boolean readLease) {
   public static final String DEFAULT_DATABASE = "shop";
 
-  /** Election timeouts outside these bounds elect all the time, or hardly ever. */
+  /** Shorter timeouts would cause constant elections. */
   public static final int ELECTION_TIMEOUT_MILLIS_MIN = 100;
 
   public static final int ELECTION_TIMEOUT_MILLIS_MAX = 60_000;
 
-  /** Names become directories and stand in URLs. */
+  /** Names are restricted because they appear in directory names and URLs. */
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,62}");
 
   public NodeConfig {
@@ -118,7 +117,6 @@ public record NodeConfig(
         true);
   }
 
-  /** With another beginning than that of a list which all nodes have. */
   public NodeConfig withOrigin(Origin newOrigin) {
     return changed(copy -> copy.origin = newOrigin);
   }
@@ -159,7 +157,7 @@ public record NodeConfig(
     return changed(copy -> copy.archive = newArchive);
   }
 
-  /** As a version of the product that reads another format: for tests of upgrades. */
+  /** Simulates a version that reads up to another format, for upgrade tests. */
   NodeConfig withFormatMax(int newFormatMax) {
     return changed(copy -> copy.formatMax = newFormatMax);
   }
@@ -195,7 +193,7 @@ public record NodeConfig(
         copy.readLease);
   }
 
-  /** What can be changed, before it is checked again. */
+  /** A mutable copy of the settings, from which a new configuration is built and validated. */
   private final class Copy {
     private Origin origin = NodeConfig.this.origin;
     private String database = NodeConfig.this.database;
@@ -212,7 +210,7 @@ public record NodeConfig(
     private boolean readLease = NodeConfig.this.readLease;
   }
 
-  /** Where the other nodes are accepted. */
+  /** Returns the bind address for connections from other nodes. */
   public InetSocketAddress nodeListener() {
     return nodeBind.isEmpty()
         ? new InetSocketAddress(self().host(), self().raftPort())
@@ -234,14 +232,13 @@ public record NodeConfig(
   }
 
   /**
-   * How a node comes to its cluster.
+   * How a new node becomes a member of its cluster.
    *
-   * @param clusterId the cluster's id; empty to derive it from the name and the list of the
-   *     members, which all that found it together have
-   * @param joins whether the cluster exists, and is to take this node in
+   * @param clusterId the cluster id; empty to derive it from the name and the initial member list
+   * @param joins whether the node joins an existing cluster
    * @param learner whether it joins without a vote
-   * @param waits whether an operator adds it, and not the node itself
-   * @param nodes addresses for clients by which the cluster is found, besides its members
+   * @param waits whether it waits for an operator to add it
+   * @param nodes additional client addresses through which to find the cluster
    */
   public record Origin(
       String clusterId,
@@ -249,14 +246,15 @@ public record NodeConfig(
       boolean learner,
       boolean waits,
       List<InetSocketAddress> nodes) {
-    /** One of those that found the cluster together, each with the same list. */
+    /**
+     * The node bootstraps the cluster with the other members, which all have the same member list.
+     */
     public static final Origin LISTED = new Origin("", false, false, false, List.of());
 
     public Origin {
       nodes = List.copyOf(nodes);
     }
 
-    /** With other addresses by which the cluster is found. */
     public Origin withNodes(List<InetSocketAddress> newNodes) {
       return new Origin(clusterId, joins, learner, waits, newNodes);
     }
@@ -288,7 +286,7 @@ public record NodeConfig(
    * @param clientPort port for clients; 0 for any free one, which only a node alone can have
    */
   public record Member(String id, String host, int raftPort, int clientPort) {
-    /** A place to listen at, but none to connect to. */
+    /** Wildcard addresses, which are valid for binding but not for connecting. */
     private static final Set<String> ANY_ADDRESS = Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 
     public Member {
@@ -311,7 +309,7 @@ public record NodeConfig(
       checkPort(id, "client", clientPort, 0);
     }
 
-    /** The same place under another name. */
+    /** Returns a member with the same address and another id. */
     public Member named(String newId) {
       return new Member(newId, host, raftPort, clientPort);
     }

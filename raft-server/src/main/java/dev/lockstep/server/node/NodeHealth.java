@@ -12,12 +12,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Whether a node works.
+ * The result of a health check.
  *
- * @param live whether it can go on by itself; false where only a new start of the process helps
- * @param ready whether it answers reads with what the cluster has committed
- * @param reasons why it is not what it should be, for people; also of a node that is ready, such as
- *     one that has no room for writes
+ * @param live false if the process must be restarted
+ * @param ready whether the node serves up-to-date reads
+ * @param reasons human-readable problems; a ready node may have some, such as a full disk
  */
 public record NodeHealth(boolean live, boolean ready, List<String> reasons) {
   public NodeHealth {
@@ -25,11 +24,10 @@ public record NodeHealth(boolean live, boolean ready, List<String> reasons) {
   }
 
   /**
-   * Asks the log for a read index, as each linearizable read does: it is there when a majority has
-   * confirmed the leader, and this node has applied what was committed before. So it tells of a
-   * lost leader, of a partition and of a node that lags alike, whatever the node itself believes.
+   * Checks health by requesting a read index, as a linearizable read does. This detects a lost
+   * leader, a partition and replication lag alike.
    *
-   * @param lagMillisMax how long to wait for that; 0 to say only what is known without it
+   * @param lagMillisMax how long to wait for the read index; 0 to use local information only
    */
   public static NodeHealth of(ReplicatedLog log, Replica replica, int lagMillisMax) {
     List<String> reasons = new ArrayList<>();
@@ -37,8 +35,8 @@ public record NodeHealth(boolean live, boolean ready, List<String> reasons) {
     String fault = replica.fault().orElse(stopped ? "the log is closed" : null);
     if (fault != null) {
       reasons.add("out of service: " + fault);
-      // A wrong state is replaced in this process, or a person decides which replica is right:
-      // a supervisor that starts the node again would take that from them.
+      // A node with a wrong state counts as live, so that a supervisor does not restart it during
+      // the rebuild, or while an operator decides which replica is right.
       boolean wrongState = !replica.isTrusted();
       return new NodeHealth(wrongState, false, reasons);
     }

@@ -1,7 +1,7 @@
 package dev.lockstep.server.node;
 
 /**
- * What clients may take of a node at most.
+ * Limits on the resources that clients may use on a node.
  *
  * @param connectionsMax client connections
  * @param requestsPerConnectionMax requests of one connection that wait for their answer; more are

@@ -8,7 +8,7 @@ import dev.lockstep.server.log.jraft.transport.PeerSecret;
 import dev.lockstep.server.tls.NodeTls;
 
 /**
- * How a node knows whom it talks to.
+ * A node's TLS and authentication settings.
  *
  * @param tls certificates for both ports; null for plain text
  * @param clusterSecret by which nodes know each other, at both ports, where there is no TLS; null
@@ -34,23 +34,23 @@ public record NodeSecurity(
     }
   }
 
-  /** For a node that serves its cluster's clients. */
+  /** Creates settings under which clients need not know the cluster secret. */
   public NodeSecurity(
       NodeTls tls, Secret clusterSecret, Secret adminPassword, boolean loginRequired) {
     this(tls, clusterSecret, adminPassword, loginRequired, false);
   }
 
-  /** For a node that serves, at both ports, only those who know its secret. */
+  /** Returns settings that require the secret on both the client port and the Raft port. */
   public static NodeSecurity ofProcess(Secret secret) {
     return new NodeSecurity(null, secret, null, false, true);
   }
 
-  /** Whether the nodes have something to know each other by. */
+  /** Whether nodes can authenticate each other, by TLS or by the cluster secret. */
   public boolean knowsNodes() {
     return tls != null || clusterSecret != null;
   }
 
-  /** How this node makes itself known to the others, at their ports for clients. */
+  /** Returns the credentials that this node uses on the client ports of other nodes. */
   public PeerLogin login() {
     if (tls != null) {
       return new PeerLogin("", null, tls.socketsToNodes());
@@ -61,16 +61,16 @@ public record NodeSecurity(
   }
 
   /**
-   * How this node and the others know each other at the members' port.
+   * Returns the authentication settings for the Raft port.
    *
-   * @param filter whose requests are heard
+   * @param filter decides whose requests are accepted
    */
   public PeerAccess peerAccess(PeerFilter filter) {
     PeerSecret secret = null;
     if (tls == null && clusterSecret != null) {
       secret = PeerSecret.of(clusterSecret.text());
     } else if (tls == null && loginRequired) {
-      // No other node could log in here, so there are none, and whoever says to be one is not.
+      // No other node could log in, so reject every connection that claims to be a peer.
       secret = PeerSecret.ofNobody();
     }
     return new PeerAccess(tls, secret, filter);
@@ -85,7 +85,7 @@ public record NodeSecurity(
     return secret == null ? null : ScramVerifier.of(secret.text());
   }
 
-  /** TLS alone. */
+  /** Returns settings with TLS and no passwords. */
   public static NodeSecurity of(NodeTls tls) {
     return new NodeSecurity(tls, null, null, false);
   }

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How a node is.
+ * A node's status at one moment.
  *
  * @param role the node's part in the term
  * @param leader id of the leading node, or the empty text

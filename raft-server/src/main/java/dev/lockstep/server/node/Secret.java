@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** A word that is never printed. */
+/** A password or shared secret, which {@link #toString} hides. */
 public record Secret(String text) {
   private static final int CHARACTERS_MAX = 1_024;
 

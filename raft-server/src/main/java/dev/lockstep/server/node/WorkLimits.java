@@ -3,7 +3,7 @@ package dev.lockstep.server.node;
 import dev.lockstep.server.command.Command;
 
 /**
- * What one statement may take of a node, and all data together.
+ * Resource limits for statements, results and the size of the database.
  *
  * @param statementMillisMax time of a read, or of a request in a transaction; 0 for as long as the
  *     client allows
@@ -21,7 +21,7 @@ public record WorkLimits(
     long databaseBytesMax,
     int slowStatementMillis,
     boolean slowStatementParameters) {
-  /** In whole MiB. */
+  /** The default result memory, rounded down to whole MiB. */
   private static final long DEFAULT_RESULT_BYTES = Math.max(1, defaultResultBytesMax() >> 20) << 20;
 
   public static final WorkLimits DEFAULT =

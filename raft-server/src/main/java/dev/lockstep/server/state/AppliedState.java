@@ -3,7 +3,7 @@ package dev.lockstep.server.state;
 import dev.lockstep.server.command.Digest;
 
 /**
- * How far a replica is; stored in the same SQLite transaction as what was applied.
+ * A replica's position in the log, stored in the same SQLite transaction as the applied entries.
  *
  * @param index index of the last applied entry, 0 if there was none
  * @param term its term

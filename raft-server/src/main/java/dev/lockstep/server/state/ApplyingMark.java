@@ -11,10 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says which entry a node is applying, also when its process is gone, and how often processes have
- * died of it. It stands in a file beside the state that is never forced: it outlives the process,
- * and after a power failure it may be of any time. So a death counts only if the machine has not
- * been started since, nor had anybody asked the node to stop.
+ * Records which entry is being applied and how many crashes it has caused, to detect crash loops.
+ * The file is never fsynced: it survives the process, but may be stale after a power failure. A
+ * crash therefore counts only if the machine has not rebooted and no stop was requested.
  *
  * <p>{@link #set} is for the thread that applies, {@link #stopping} for any.
  */
@@ -23,7 +22,7 @@ public final class ApplyingMark implements AutoCloseable {
   private static final String SUFFIX = ".applying";
   private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
-  // Places in the file.
+  // This and the following constants are offsets in the file.
   private static final int INDEX = 0;
   private static final int UNFINISHED = 8;
   private static final int DEATHS = 16;
@@ -54,7 +53,7 @@ public final class ApplyingMark implements AutoCloseable {
     return new ApplyingMark(fileOf(state));
   }
 
-  /** Leaves the file only if it says something. */
+  /** Unmaps the file, and deletes it unless it records an unfinished entry. */
   @Override
   public void close() {
     values.close();
@@ -68,9 +67,9 @@ public final class ApplyingMark implements AutoCloseable {
   }
 
   /**
-   * Takes over what the former process has left; before the first {@link #set}.
+   * Evaluates the mark left by the previous process. Call before the first {@link #set}.
    *
-   * @param appliedIndex the last entry in the state: nobody died of it, or of one before
+   * @param appliedIndex the state's applied index; entries up to it did not cause a crash
    */
   public void takeOver(long appliedIndex) {
     takeOver(appliedIndex, bootId());
@@ -82,7 +81,7 @@ public final class ApplyingMark implements AutoCloseable {
   public void takeOver(long appliedIndex, long boot) {
     long index = values.getLong(INDEX);
     boolean died = values.getLong(BOOT) == boot && values.getLong(STOPPING) == 0;
-    // First, so that no death counts twice.
+    // Reset first, so that a crash is never counted twice.
     values.putLong(INDEX, 0);
     values.putLong(STOPPING, 0);
     values.putLong(BOOT, boot);
@@ -96,7 +95,7 @@ public final class ApplyingMark implements AutoCloseable {
     }
   }
 
-  /** 0 where it cannot be told: then it is taken for the same. */
+  /** Returns the kernel's boot id, or 0 if unavailable, in which case reboots go unnoticed. */
   private static long bootId() {
     try {
       UUID id = UUID.fromString(Files.readString(BOOT_ID).strip());
@@ -125,22 +124,22 @@ public final class ApplyingMark implements AutoCloseable {
     return values.getLong(UNFINISHED);
   }
 
-  /** How many processes have died one after the other while they applied it. */
+  /** Returns the number of consecutive crashes while applying the {@link #unfinished} entry. */
   public long deaths() {
     return values.getLong(DEATHS);
   }
 
-  /** What to delete to have them forgotten. */
+  /** Returns the file that an operator deletes to reset the crash count. */
   public Path file() {
     return path;
   }
 
-  /** 0 for none. */
+  /** Records the index of the entry being applied; 0 for none. */
   public void set(long newIndex) {
     values.putLong(INDEX, newIndex);
   }
 
-  /** Whether somebody wants the process to end, who may kill it if that takes long. */
+  /** Records whether a stop was requested, so that a subsequent kill does not count as a crash. */
   public void stopping(boolean wanted) {
     values.putLong(STOPPING, wanted ? 1 : 0);
   }

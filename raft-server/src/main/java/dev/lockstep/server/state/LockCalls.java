@@ -16,12 +16,12 @@ import java.util.Map;
  */
 public final class LockCalls implements NamedLocks {
   /**
-   * A lock is lost to others when its session was not used for so long, by the replicated clock.
-   * Drivers renew four times as often.
+   * A session idle for this long, by the replicated clock, may lose its locks to other sessions.
+   * Drivers renew four times per lease.
    */
   public static final long LEASE_MILLIS = 60_000;
 
-  /** Format of the log from which on one session cannot take all locks. */
+  /** The first format that limits the number of locks per session. */
   public static final int SESSION_LIMIT_FORMAT = 2;
 
   private static final double SECONDS_MAX = 1e9;
@@ -34,10 +34,10 @@ public final class LockCalls implements NamedLocks {
   private boolean waits;
   private int sessionMax;
 
-  /** Locks that the command has taken of those that nobody had; not fewer than it holds. */
+  /** The number of free locks that this command has acquired, including any it released again. */
   private int added;
 
-  /** Locks that the session has now; negative until somebody wants to know. */
+  /** The number of locks that the session holds; negative until first needed. */
   private int own = -1;
 
   private LockBusy busy;
@@ -60,9 +60,9 @@ public final class LockCalls implements NamedLocks {
   }
 
   /**
-   * The command has ended.
+   * Ends the command, and applies its lock changes if it succeeded.
    *
-   * @return its result: instead of an error, that it found a lock taken which it waits for
+   * @return {@code result}, or a {@link LockBusy} if the command must wait for a lock
    */
   public CommandResult end(CommandResult result) {
     if (result instanceof Executed) {
@@ -109,7 +109,7 @@ public final class LockCalls implements NamedLocks {
     if (held == null && locks.count() + added >= NamedLockTable.LOCKS_MAX) {
       throw new Refused("the database has " + NamedLockTable.LOCKS_MAX + " named locks already");
     }
-    // Who has fewer locks than there are needs not be counted.
+    // Count the session's locks only if the total reaches the per-session limit.
     if (locks.count() + added >= sessionMax && own() >= sessionMax) {
       throw new Refused("the session has " + sessionMax + " named locks already");
     }

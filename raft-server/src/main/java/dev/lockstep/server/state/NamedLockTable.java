@@ -21,7 +21,7 @@ public final class NamedLockTable {
   /** Locks of a database at the same time: a rule of the replicated state. */
   static final int LOCKS_MAX = 10_000;
 
-  /** Of them one session's, from {@link LockCalls#SESSION_LIMIT_FORMAT} on. */
+  /** The maximum number of locks per session, since {@link LockCalls#SESSION_LIMIT_FORMAT}. */
   static final int SESSION_LOCKS_MAX = 1_000;
 
   /**
@@ -37,7 +37,7 @@ public final class NamedLockTable {
   /** Changed since the last commit; null stands for a released lock. */
   private final Map<String, Lock> changed = new LinkedHashMap<>();
 
-  /** Names that became free, or lost a holder, since they were asked for. */
+  /** The locks released since the last call of {@link #takeReleased}. */
   private final Set<String> released = new HashSet<>();
 
   private int count;
@@ -103,7 +103,7 @@ public final class NamedLockTable {
     return held;
   }
 
-  /** The sessions that these entries have opened are gone. */
+  /** Releases all locks of the sessions that were opened at these log indexes. */
   void removeHeldBy(Set<Long> opened) {
     if (count == 0 || opened.isEmpty()) {
       return;

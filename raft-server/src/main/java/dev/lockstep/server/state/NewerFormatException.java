@@ -1,6 +1,6 @@
 package dev.lockstep.server.state;
 
-/** What is stored, or what a cluster has agreed on, is for a newer version of the product. */
+/** Signals that stored data or a cluster uses a format that only a newer Lockstep can read. */
 public final class NewerFormatException extends StateException {
   private static final long serialVersionUID = 1L;
 
@@ -9,7 +9,7 @@ public final class NewerFormatException extends StateException {
   }
 
   /**
-   * Compares a format with what is read here.
+   * Checks that this version can read a format.
    *
    * @param what is of this format, for the message
    * @param formatMax the newest format that is read

@@ -4,7 +4,7 @@ import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
 import java.sql.SQLException;
 
-/** Something that must not happen on this node alone: it stops serving the database. */
+/** A failure local to this node, such as an I/O error. The node stops serving the database. */
 public final class ReplicaFault extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -24,7 +24,7 @@ public final class ReplicaFault extends RuntimeException {
     this.diskFull = diskFull;
   }
 
-  /** What SQLite reports that is not a statement's own error. */
+  /** Wraps a SQLite failure that the statement itself did not cause. */
   public static ReplicaFault of(SQLException e) {
     SqlFailure failure = SqlErrors.classify(e);
     boolean diskFull = failure.kind() == SqlFailure.Kind.DISK_FULL;
@@ -38,7 +38,6 @@ public final class ReplicaFault extends RuntimeException {
         diskFull);
   }
 
-  /** Whether it is nothing worse than a disk without room. */
   public boolean isDiskFull() {
     return diskFull;
   }

@@ -2,20 +2,20 @@ package dev.lockstep.server.state;
 
 import java.sql.SQLException;
 
-/** What must be known about the schema, and told about changes of it. */
+/** Lets statement execution inspect the schema and announce changes to it. */
 public interface SchemaAccess {
   /** Whether a trigger, a view or a default may call a function of the session. */
   boolean schemaUsesSession() throws SQLException;
 
   /**
-   * A table that refers to one of those behind a virtual table, which their module could not change
-   * then; null if there is none.
+   * Returns a table with a foreign key to a virtual table's shadow table, or null. Such a key would
+   * break the virtual table's writes.
    */
   String referringToShadowTable() throws SQLException;
 
-  /** A statement may change it now. */
+  /** Announces that the next statement may change the schema. */
   void defining();
 
-  /** Whether one may have done so since the last commit. */
+  /** Whether the schema may have changed since the last commit. */
   boolean isBeingDefined();
 }

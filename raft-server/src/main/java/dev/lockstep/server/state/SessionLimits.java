@@ -1,20 +1,20 @@
 package dev.lockstep.server.state;
 
 /**
- * What the sessions of a database may take. All but the last are rules of the replicated state, and
- * the same on every node: whether a result is kept must not differ.
+ * Limits on a database's sessions. All but the memory limits affect the replicated state, and must
+ * be equal on all nodes.
  *
- * <p>Beyond the limit the sessions that were not used for the longest make room. A client that
- * loses an idle session opens another one unnoticed; one that is refused, because some application
- * leaks connections, would stand still for up to a day.
+ * <p>At the limit, the least recently used sessions are evicted. A client replaces a lost idle
+ * session transparently, whereas refusing new sessions could block clients for a day when an
+ * application leaks connections.
  *
- * @param sessionsMax sessions of a database
- * @param removedTogether of these, the ones that make room where another is opened beyond the limit
- * @param resultBytesMax bytes of a result that is kept for a repetition
- * @param resultBytesAlways bytes of a result that is kept however many there are
- * @param resultBytesTotal bytes of all kept results, beyond which larger ones are not kept
- * @param memoryBytesEach bytes of a result that is held in memory, not in the file alone
- * @param memoryBytesTotal bytes of all results in memory
+ * @param sessionsMax the maximum number of sessions
+ * @param removedTogether how many sessions are evicted at once
+ * @param resultBytesMax the largest result that is stored for a retry
+ * @param resultBytesAlways the largest result that is stored regardless of the total
+ * @param resultBytesTotal the limit for all stored results
+ * @param memoryBytesEach the largest result that is also cached in memory
+ * @param memoryBytesTotal the limit for all cached results
  */
 public record SessionLimits(
     int sessionsMax,

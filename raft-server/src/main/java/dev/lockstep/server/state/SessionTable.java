@@ -14,12 +14,11 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The sessions in memory, and with them the named locks that they hold. The applying thread sees
- * and makes the changes of the transaction in progress; other threads see what was committed,
- * through {@link #committed(SessionId)}.
+ * The in-memory table of sessions and their named locks. The apply thread sees uncommitted changes;
+ * other threads see committed sessions through {@link #committed(SessionId)}.
  *
- * <p>What it decides (who makes room, which results are kept) depends on the stored sessions and
- * the order of the log alone, not on where transactions were cut.
+ * <p>Eviction and the retention of results depend only on the stored sessions and the log, not on
+ * batch boundaries.
  */
 public final class SessionTable {
   private final SessionLimits limits;
@@ -35,7 +34,7 @@ public final class SessionTable {
   /** Bytes of all kept results, those of the transaction in progress included. */
   private long resultBytes;
 
-  /** The same as of the last commit. */
+  /** The value of {@link #resultBytes} at the last commit. */
   private long committedResultBytes;
 
   /** Bytes of the results in {@link #committed}. */
@@ -83,7 +82,7 @@ public final class SessionTable {
     return session != null || changed.containsKey(id) ? session : committed.get(id);
   }
 
-  /** Opens a session; where there are too many, those go that were not used for the longest. */
+  /** Adds a session, evicting the least recently used sessions if the table is full. */
   public void add(Session session) {
     if (count >= limits.sessionsMax()) {
       removeAll(
@@ -110,10 +109,9 @@ public final class SessionTable {
   }
 
   /**
-   * Makes the time of the sessions start anew that hold named locks.
+   * Renews the leases of all sessions that hold named locks.
    *
-   * @param before the replica's clock at the entry before: who had lost its locks then has lost
-   *     them
+   * @param before the clock at the previous entry; leases that had expired by then stay expired
    */
   public void renewLockHolders(long before, long clockMillis) {
     if (locks.count() == 0) {
@@ -151,7 +149,7 @@ public final class SessionTable {
     removeAll(all().stream().filter(session -> session.lastUsedMillis() < clockMillis).toList());
   }
 
-  /** Whoever was last used later than now would keep its locks until then. */
+  /** Caps each session's last use at the new time, so that its locks can still expire. */
   public void clockWentBack(long clockMillis) {
     all().stream()
         .filter(session -> session.lastUsedMillis() > clockMillis)

@@ -10,9 +10,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Entries of the log that an operator has every node record as failed, without running them,
- * because no node survives them. They stand in a file beside the state, an index in each line. All
- * nodes must have the same.
+ * Log entries that crash every node, and that an operator has marked to fail without running. A
+ * file beside the state lists one index per line, and must be identical on all nodes.
  */
 public final class SkippedEntries {
   private static final String SUFFIX = ".skipped";
@@ -20,9 +19,9 @@ public final class SkippedEntries {
   private SkippedEntries() {}
 
   /**
-   * Adds one.
+   * Adds an index to the file.
    *
-   * @param state the directory of the generations, of no open replica
+   * @param state the state directory of a closed replica
    */
   public static void add(Path state, long index) throws IOException {
     Set<Long> all = new TreeSet<>(read(state));

@@ -75,7 +75,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   /** The format that the cluster has agreed on, as of the last commit. */
   private int committedFormat;
 
-  /** The same with what is open. */
+  /** The agreed format, including a change by the open transaction. */
   private int format;
 
   private StateConnection(SqliteWriter writer) throws SQLException {
@@ -257,14 +257,14 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   }
 
   /**
-   * The schema and the statistics that a connection holds after DDL and ANALYZE, or after their
-   * rollback, are not quite those that it would read from the file; plans, and so the order of
-   * rows, depend on them. All nodes must have what a node has that was just restarted.
+   * Reloads the schema after DDL or ANALYZE, even if rolled back. SQLite's cached schema and
+   * statistics can differ from those in the file, which changes plans and row order. Every node
+   * must behave like a freshly restarted one.
    */
   private void forgetSchema() throws SQLException {
     if (schemaTouched) {
       writer.forgetSchema();
-      // It may have come or gone with what is over now.
+      // The finished transaction may have stored or rolled back the random key.
       writer.readRandomKey();
       schemaTouched = false;
     }
@@ -287,7 +287,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
     return false;
   }
 
-  /** Begins something that can be undone alone; such may be nested. */
+  /** Begins a savepoint. Savepoints may be nested. */
   public void savepoint() throws SQLException {
     writer.control(SAVEPOINT);
   }
@@ -324,7 +324,7 @@ public final class StateConnection implements SchemaAccess, AutoCloseable {
   public void rollbackToSavepoint(int number) throws SQLException {
     undoing();
     writer.control(numbered(number).rollback());
-    // Made anew: SQLite keeps the journal of one that is rolled back to, and plays it every time.
+    // Recreate the savepoint: SQLite would keep its journal and replay it on every rollback.
     writer.control(numbered(number).release());
     savepoint(number);
   }

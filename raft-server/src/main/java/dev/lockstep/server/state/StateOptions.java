@@ -5,7 +5,7 @@ import dev.lockstep.server.log.SnapshotRules;
 import java.nio.file.Path;
 
 /**
- * What must be known to open a state.
+ * The settings for opening a database's state.
  *
  * @param directory the directory of the generations, {@code <data>/<database>/state}
  * @param clusterId the cluster that the state must belong to
@@ -16,7 +16,7 @@ import java.nio.file.Path;
 public record StateOptions(
     Path directory, String clusterId, String database, long snapshotBytesPerSecond, int formatMax) {
 
-  /** Of this version of the product, with the default rate of snapshots. */
+  /** Creates options with this version's format and the default snapshot rate. */
   public StateOptions(Path directory, String clusterId, String database) {
     this(
         directory,

@@ -8,7 +8,7 @@ import java.sql.Statement;
 import java.util.HashSet;
 import java.util.Set;
 
-/** What applying must know of the users' schema. For the thread that has the connection. */
+/** Schema queries needed for applying commands. Confined to the thread that owns the connection. */
 public final class StoredSchema {
   private final SqliteWriter writer;
 
@@ -62,10 +62,9 @@ public final class StoredSchema {
   }
 
   /**
-   * A foreign key to a table behind a virtual table makes its module fail in the middle of a write,
-   * or while a transaction commits: FTS5 then says that the file is damaged, or calls itself until
-   * the process has no stack left, because its own statements need a savepoint then, and a
-   * savepoint makes it write.
+   * Returns a table with a foreign key to a shadow table, or null. Such a key breaks the virtual
+   * table during a write or commit. FTS5 then reports corruption or overflows the stack: its own
+   * statements need a savepoint, and each savepoint makes it write again.
    */
   String referringToShadowTable() throws SQLException {
     if (!schemaHas("type = 'table' AND rootpage = 0") || !schemaHas("sql LIKE '%references%'")) {

@@ -67,7 +67,7 @@ public final class StoredSessions {
 
   void writeSession(Session session) throws SQLException {
     if (session.result() == null && session.lastSequence() > 0) {
-      // Its result stands in the file alone and is as it was.
+      // The result is unchanged and not cached in memory, so update only the timestamp.
       touchSession.setLong(1, session.lastUsedMillis());
       touchSession.setLong(2, session.opened());
       touchSession.execute();

@@ -12,15 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves the WAL's content into the database file, which costs two fsyncs, on a thread of its own.
- * While commits go on such a checkpoint never reaches the WAL's end, so that the WAL would grow for
- * ever; beyond a limit the applying thread copies what little is left, and SQLite begins the WAL
- * anew.
+ * Checkpoints the WAL on a background thread, since a checkpoint costs two fsyncs. Under steady
+ * commits such a checkpoint never reaches the end of the WAL. Above a size limit the apply thread
+ * therefore copies the small remainder, which lets SQLite reset the WAL.
  *
- * <p>While a reader pins a state, a snapshot that is being copied above all, the WAL cannot begin
- * anew and grows as long as that takes. What has come together is then copied in the background
- * too: the applying thread never copies more than a little, but is slowed down where it writes
- * faster than that.
+ * <p>The WAL keeps growing while a reader, such as a snapshot copy, pins a state. That backlog is
+ * also copied in the background, and the apply thread is throttled if it gets too far ahead.
  */
 public final class WalCheckpoints implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WalCheckpoints.class);
@@ -34,7 +31,7 @@ public final class WalCheckpoints implements AutoCloseable {
   /** Pages that the WAL grows by between two checkpoints in the background: 16 MiB. */
   private static final int BACKGROUND_PAGES = 4_096;
 
-  /** Pages in the WAL after which it is to begin anew: 64 MiB. */
+  /** The size above which the WAL should be reset: 64 MiB. */
   private static final int LONG_PAGES = 16_384;
 
   /** Pages that the applying thread copies itself at most: 16 MiB. */
@@ -54,7 +51,7 @@ public final class WalCheckpoints implements AutoCloseable {
   private int commits;
   private volatile boolean walLong;
 
-  /** Pages in the WAL when the background was last asked. */
+  /** The WAL's size in pages when the last background checkpoint was requested. */
   private long requestedAt;
 
   /**
@@ -116,7 +113,7 @@ public final class WalCheckpoints implements AutoCloseable {
         monitor.wait(left);
       }
     } catch (InterruptedException e) {
-      // Whoever interrupts the applying thread is heard there.
+      // Leave the interrupt for the apply loop to handle.
       Thread.currentThread().interrupt();
     }
   }
@@ -160,9 +157,8 @@ public final class WalCheckpoints implements AutoCloseable {
   }
 
   /**
-   * Without room in the file, or memory, what is committed stays in the WAL. After a failed write
-   * or fsync nobody knows what is on the disk; a second try could succeed without having written
-   * it.
+   * Ignores a full disk or lack of memory, which leave the commits safe in the WAL. Rethrows other
+   * errors: after a failed write or fsync, a retry could succeed without storing the data.
    */
   private static void tolerate(SQLException e, Path file) throws SQLException {
     if (SqlErrors.classify(e).kind() != SqlFailure.Kind.DISK_FULL && !SqlErrors.isNoMemory(e)) {

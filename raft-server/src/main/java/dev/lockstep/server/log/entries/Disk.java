@@ -22,7 +22,7 @@ public interface Disk {
   /** Makes the names of the files durable. */
   void syncDirectory() throws IOException;
 
-  /** Whether there is so much free space that the log may hold some in advance. */
+  /** Whether there is enough free space to preallocate segments. */
   boolean hasSpaceToSpare();
 
   /** An open file. */
@@ -40,7 +40,7 @@ public interface Disk {
     /** Makes content and length durable. */
     void sync() throws IOException;
 
-    /** Never fails: what matters has been synced. */
+    /** Never throws, because all needed data has already been synced. */
     @Override
     void close();
 

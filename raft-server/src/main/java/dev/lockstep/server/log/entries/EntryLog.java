@@ -28,7 +28,7 @@ public final class EntryLog implements AutoCloseable {
   private final SegmentSupply supply;
   private final Segments segments = new Segments();
 
-  /** Segments that the start has not read. Belongs to the thread that maintains the log. */
+  /** Segments not verified at startup. Used only by the maintenance thread. */
   private final Deque<Segment> unverified = new ArrayDeque<>();
 
   private volatile long firstIndex;
@@ -177,7 +177,7 @@ public final class EntryLog implements AutoCloseable {
     if (!writable) {
       throw new IOException("the log is closed, or a write has failed before");
     }
-    // Without memory for this, the caller may try again.
+    // Allocate first, so that the log stays writable after an OutOfMemoryError.
     writer.reserve(entries.size());
     writable = false;
     if (!writer.fits(entries)) {
@@ -233,7 +233,7 @@ public final class EntryLog implements AutoCloseable {
     supply.deleteSurplus();
   }
 
-  /** Verifies one of the segments that the start has not read, if any is left. */
+  /** Verifies the next segment that was skipped at startup, if any. */
   void verifyNext() throws IOException {
     if (!unverified.isEmpty()) {
       unverified.getLast().verify();

@@ -16,12 +16,14 @@ import org.slf4j.LoggerFactory;
 public final class FileDisk implements Disk {
   private static final Logger LOG = LoggerFactory.getLogger(FileDisk.class);
 
-  /** Twice what a node keeps free, like the next one: preallocation never causes a refusal. */
+  /**
+   * This and {@link #FREE_PART} double the node's reserve, so preallocation never blocks writes.
+   */
   private static final long FREE_BYTES_MIN = 512L << 20;
 
   private static final long FREE_PART = 10;
 
-  /** The JVM copies through native memory of the size of a read. */
+  /** Limits the native buffer that the JVM allocates for each read. */
   private static final int READ_BYTES_MAX = 64 << 10;
 
   private final Path directory;

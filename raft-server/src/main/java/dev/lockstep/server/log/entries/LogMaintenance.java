@@ -38,7 +38,7 @@ public final class LogMaintenance implements AutoCloseable {
           log.verifyNext();
         }
       } catch (OutOfMemoryError e) {
-        // Others give memory back, and the next tick tries again.
+        // Memory may be available again at the next tick.
       } catch (IOException | RuntimeException e) {
         whenFailed.accept(e);
         return;

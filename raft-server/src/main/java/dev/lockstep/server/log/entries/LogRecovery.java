@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.NavigableSet;
 
 /**
- * Finds the log in its files, and changes none. It reads the newest segment that has a batch, whose
- * last batch says where the log begins, and then the tables of older ones back to there. Files
- * before those are free, whatever they contain.
+ * Recovers the log from its files without modifying them. The last batch of the newest non-empty
+ * segment gives the log's first index. The offset tables of older segments are read back to that
+ * index. Any earlier files are free for reuse.
  */
 final class LogRecovery {
   private final Disk disk;

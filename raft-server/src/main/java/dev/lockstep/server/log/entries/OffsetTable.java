@@ -13,7 +13,7 @@ final class OffsetTable {
   /** Index of the first entry; greater than any index until the segment has a batch. */
   private long base = Long.MAX_VALUE;
 
-  /** Negated for configurations, which a start must find without reading the segment. */
+  /** File offsets, negated for configuration entries so that startup finds them without a scan. */
   private int[] offsets = new int[0];
 
   private int count;
@@ -63,7 +63,7 @@ final class OffsetTable {
     return indexes;
   }
 
-  /** The encoded size with so many more entries. */
+  /** Returns the table's encoded size after adding {@code more} entries. */
   synchronized int bytesWith(int more) {
     return Long.BYTES + (count + more) * Integer.BYTES;
   }

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * What stands before the data of an entry.
+ * The header that precedes an entry's data.
  *
  * @param length of the data
  * @param checksum CRC-32C of the segment's generation, the other fields and the data
@@ -26,7 +26,7 @@ record RecordHeader(int length, long index, long term, Entry.Type type, int chec
     out.putInt(length).putLong(index).putLong(term).put((byte) type.code).putInt(checksum);
   }
 
-  /** Returns null unless it is the header of this entry, and the record has at most this size. */
+  /** Returns null unless the header has this index and its record fits in {@code bytesMax}. */
   static RecordHeader decode(ByteBuffer in, long index, int bytesMax) {
     RecordHeader header =
         new RecordHeader(

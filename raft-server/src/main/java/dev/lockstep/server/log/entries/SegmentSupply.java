@@ -20,7 +20,7 @@ final class SegmentSupply {
   private static final int FREE_FILES_MAX = 4;
   private static final byte[] ZEROS = new byte[16 << 10];
 
-  /** The writer's syncs wait behind at most so many zeros. */
+  /** Limits the unsynced zeros that an fsync of the writer may have to wait for. */
   private static final int UNSYNCED_BYTES_MAX = 1 << 20;
 
   private final Disk disk;
@@ -74,7 +74,7 @@ final class SegmentSupply {
     if (ready != null && ready.bytes() >= bytesMin) {
       return ready;
     }
-    // Entries are waiting, and would overwrite the zeros at once.
+    // Skip the zero fill: waiting entries would overwrite it at once.
     return make(begun, Math.max(bytesMin, sizes.after(current.bytes())), false);
   }
 
@@ -97,7 +97,7 @@ final class SegmentSupply {
       }
       file.setLength(bytes);
       file.write(0, header.encode());
-      // A start writes this block, and should not need free space for it.
+      // Allocate the seal block now, so that startup can write it on a full disk.
       file.write(header.sealPosition(), Blocks.empty());
       file.sync();
     }
@@ -115,12 +115,12 @@ final class SegmentSupply {
     }
   }
 
-  /** Takes a closed file whose entries are all dropped, durably. */
+  /** Marks a closed segment as reusable. All its entries must have been durably dropped. */
   synchronized void recycle(long number) {
     free.addLast(number);
   }
 
-  /** Deletes the free files but a few, or all if space is short. The writer need not wait. */
+  /** Deletes all but a few free files, or all if space is short. Does not block the writer. */
   void deleteSurplus() {
     for (Long number = takeSurplus(); number != null; number = takeSurplus()) {
       try {

@@ -12,7 +12,7 @@ final class SegmentWriter implements AutoCloseable {
   /** Larger batches take several writes, and still one sync. */
   private static final int BUFFER_BYTES = 256 << 10;
 
-  /** Entries leave this much, so that an empty batch seldom needs a new segment. */
+  /** Space kept free after entries, so that an empty batch seldom needs a new segment. */
   private static final int SLACK_BYTES = 2 * Blocks.BYTES;
 
   private final SegmentHeader segment;
@@ -20,7 +20,7 @@ final class SegmentWriter implements AutoCloseable {
   private final ByteBuffer buffer;
   private final Disk.Handle file;
 
-  /** Where the buffer's content goes. Between batches, all before it is synced. */
+  /** The file offset for the buffer's content. Between batches, all earlier bytes are synced. */
   private int position;
 
   SegmentWriter(Disk disk, String name, SegmentHeader segment, OffsetTable table, int position)
@@ -41,7 +41,7 @@ final class SegmentWriter implements AutoCloseable {
     return segment;
   }
 
-  /** Allocates what the table needs for so many more entries. */
+  /** Grows the offset table to hold this many additional entries. */
   void reserve(int entries) {
     table.reserve(entries);
   }

@@ -8,13 +8,13 @@ import java.util.concurrent.TimeUnit;
 
 /** The open segments of a log, and which of them has an entry. Safe for use by several threads. */
 final class Segments implements AutoCloseable {
-  /** The engine looks an index up under its lock and reads it later, when it may be dropped. */
+  /** How long dropped segments stay readable: the engine may read an index after it was dropped. */
   static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /** The oldest first. */
   private final List<Segment> open = new ArrayList<>();
 
-  /** Since when no entry of a segment is needed, by its number. */
+  /** The time at which each segment became unused, by segment number. */
   private final Map<Long, Long> unusedSinceNanos = new HashMap<>();
 
   synchronized void addOldest(Segment segment) {

@@ -10,16 +10,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Up to where the other members had the log when this one led, now or earlier. Only committed
- * entries count, which are in every later log: who has less when it starts was given an older copy
- * of its files. One thread looks, any may read the text.
+ * The highest index that each peer acknowledged while this member was leader. Only committed
+ * entries count, since every later log contains them. A peer that restarts with a shorter log must
+ * have been restored from old files. One thread updates; any thread may read.
  */
 final class Acknowledgements {
   private final Map<PeerId, Long> indexes = new ConcurrentHashMap<>();
 
-  /**
-   * @param others those that this member leads
-   */
+  /** Records the current progress of the followers. */
   void look(List<PeerId> others, ReplicatorGroup replicators, long committedIndex) {
     indexes.keySet().retainAll(others);
     for (PeerId other : others) {
@@ -40,7 +38,7 @@ final class Acknowledgements {
         .collect(Collectors.joining(" "));
   }
 
-  /** What the text of another member says of one at this address; 0 if nothing. */
+  /** Returns the index for an address in the output of {@link #toString}, or 0 if absent. */
   static long indexIn(String text, String address) {
     for (String member : text.split(" ")) {
       if (member.startsWith(address + "=")) {

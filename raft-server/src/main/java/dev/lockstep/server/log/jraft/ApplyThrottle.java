@@ -9,10 +9,10 @@ import java.util.function.LongSupplier;
  * which is as much as ten small writes. For the engine's thread that applies.
  */
 final class ApplyThrottle {
-  /** So far apart such batches begin at least. */
+  /** The minimum interval between throttled batches. */
   static final long APART_NANOS = TimeUnit.MILLISECONDS.toNanos(30);
 
-  /** So long after a read the next one is expected. */
+  /** How long a read suspends throttling. */
   static final long READ_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final LongSupplier nanoTime;

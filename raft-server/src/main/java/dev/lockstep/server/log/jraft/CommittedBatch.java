@@ -12,9 +12,9 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * Cuts what the engine has committed into batches of bounded size. The engine's iterator stands on
- * an entry; it is moved only when the next one is asked for, so that at the end of a batch it still
- * stands on the batch's last entry and can be told that this one is applied.
+ * Splits the engine's committed entries into bounded batches. The engine's iterator advances
+ * lazily, so at the end of a batch it still points to the last entry, which can then be marked as
+ * applied.
  */
 final class CommittedBatch implements Iterator<CommittedEntry> {
   static final int ENTRIES_MAX = 1_024;
@@ -60,7 +60,7 @@ final class CommittedBatch implements Iterator<CommittedEntry> {
       engine.next();
       standsOnGiven = false;
     }
-    // What becomes durable a moment later is of the next batch.
+    // Entries that become durable later belong to the next batch.
     ended = !engine.hasNext() || !log.isDurable(engine.getIndex());
     return !ended;
   }
@@ -81,7 +81,7 @@ final class CommittedBatch implements Iterator<CommittedEntry> {
     return new CommittedEntry(lastIndex, engine.getTerm(), command, proposal);
   }
 
-  /** The bytes as they are, where the buffer is just an array; a copy else. */
+  /** Returns the backing array if the buffer covers all of it, otherwise a copy. */
   private static byte[] bytesOf(ByteBuffer data) {
     if (data.hasArray() && data.arrayOffset() == 0 && data.remaining() == data.array().length) {
       return data.array();

@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The state machine as the engine sees it. All methods are called by the engine's one thread for
- * the group; only the copying of a snapshot goes on beside, on a thread given for it.
+ * Adapts the state machine to the Raft engine's callbacks, which all run on the group's apply
+ * thread. Only snapshots are copied on a separate thread.
  */
 final class EngineCallbacks extends StateMachineAdapter implements EntryAdmission {
   private static final Logger LOG = LoggerFactory.getLogger(EngineCallbacks.class);
@@ -50,7 +50,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   private final Runnable snapshotDue;
   private final ApplyThrottle pace = new ApplyThrottle(System::nanoTime, LockSupport::parkNanos);
 
-  /** Not asked for each batch: that takes a system call. */
+  /** The size of the state, cached to avoid a system call per batch. */
   private final Supplier<Long> stateBytes;
 
   /** Set once the engine has started: from then on a loaded snapshot came from the leader. */
@@ -63,7 +63,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   /** Index of the last snapshot that was begun or loaded; the next one is counted from it. */
   private long snapshotIndex;
 
-  /** Bytes of the commands since then. */
+  /** The total size of the commands applied since {@link #snapshotIndex}. */
   private long bytesSinceSnapshot;
 
   EngineCallbacks(
@@ -95,7 +95,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     started = true;
   }
 
-  /** Has somebody told up to where all commands are applied. */
+  /** Sets the listener that receives the applied index after each batch. */
   void whenApplied(LongConsumer listener) {
     onApplied = listener;
   }
@@ -144,7 +144,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     }
   }
 
-  /** What is left out counts towards the next snapshot with the room that it takes in the log. */
+  /** Skips entries that are already applied. Their size still counts towards the next snapshot. */
   private void skipApplied(Iterator engine) {
     long first = engine.getIndex();
     AppliedEntries.skip(engine, machine.resumeIndex());
@@ -154,8 +154,8 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   }
 
   /**
-   * Members wait for a quarter more of the log than the member before them, so that they do not all
-   * copy at once: a commit needs only a majority whose disks are free.
+   * Staggers snapshots by raising the threshold by a quarter for each position in the member list.
+   * Members then do not all copy at once, and a majority's disks stay free for commits.
    */
   private boolean isSnapshotDue(long index) {
     int quarters = 4 + peers.position();
@@ -211,7 +211,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     Path directory = Path.of(reader.getPath());
     try {
       if (started) {
-        // It has just come over the network, and the engine does not force it.
+        // The engine does not fsync a snapshot that it has received.
         SnapshotFiles.force(directory);
       }
       machine.loadSnapshot(
@@ -232,8 +232,8 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   }
 
   /**
-   * The engine closes the reader of the snapshot that it starts from, but not that of one that it
-   * received, and would keep the files of that one for ever.
+   * Closes the reader of a received snapshot. The engine leaks it, and would never delete the
+   * snapshot's files.
    */
   private static void closeReceived(SnapshotReader reader) {
     try {
@@ -291,10 +291,10 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
 
   @Override
   public void onShutdown() {
-    // The log that closes the engine tells whoever must know.
+    // JRaftLog does the notifying when it closes the engine.
   }
 
-  /** The engine only logs what a callback throws, and would go on. */
+  /** Stops the member if the callback throws. The engine would only log the exception. */
   private void guarded(String callback, Runnable call) {
     try {
       call.run();

@@ -13,7 +13,7 @@ import dev.lockstep.server.log.jraft.storage.EngineStorage;
 import dev.lockstep.server.log.jraft.transport.Peers;
 import java.nio.file.Path;
 
-/** What the engine is told for one member, with the reasons. */
+/** Configures the Raft engine for one member. */
 final class EngineOptions {
   /** Commands that the engine appends and replicates together; more save rounds under load. */
   private static final int APPEND_ENTRIES_MAX = 128;
@@ -22,7 +22,7 @@ final class EngineOptions {
   private static final long ENTRIES_IN_MEMORY_BYTES_MAX =
       Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 4);
 
-  /** Requests on their way to one member, and entries in each; see also {@link SendWindow}. */
+  /** Limits in-flight requests per follower; see also {@link SendWindow}. */
   private static final int REQUESTS_MAX = 32;
 
   private static final int REQUEST_ENTRIES_MAX = 256;
@@ -60,7 +60,7 @@ final class EngineOptions {
     // Snapshots are begun by the log, see SnapshotRules.
     engine.setSnapshotIntervalSecs(0);
     engine.setSnapshotThrottle(new SnapshotRateLimiter(pace));
-    // Whoever reaches the port could change the members by it.
+    // The engine's CLI service would let anyone who reaches the port change the membership.
     engine.setDisableCli(true);
     engine.setEnableMetrics(false);
     // A full queue refuses, and never blocks an event loop. The log counts proposals itself, so
@@ -95,8 +95,8 @@ final class EngineOptions {
     // A round of heartbeats for each read index; a lease would depend on clocks.
     raft.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe);
     raft.setOpenStatistics(false);
-    // It is computed byte by byte, several times and under locks that heartbeats wait for: 12 MB
-    // take a tenth of a second each time. Messages and the log's files have checksums of their own.
+    // The engine computes its checksum byte by byte, repeatedly, under locks that heartbeats need:
+    // 100 ms for 12 MB. Messages and log files have their own checksums.
     raft.setEnableLogEntryChecksum(false);
     return raft;
   }

@@ -63,12 +63,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member of a SOFAJRaft group. Used by any thread; {@link #close} must not be called from within
- * the state machine, for whose end it waits.
+ * A member of a SOFAJRaft group. Thread-safe. The state machine must not call {@link #close}, which
+ * waits for it.
  *
- * <p>The engine forgets proposals and reads on some of its paths (a task that is published while it
- * stops, a pool that rejects). So each is kept here until it is ended, and what is left at the end
- * is failed.
+ * <p>The engine sometimes drops proposals and reads, for example during shutdown or when a pool
+ * rejects a task. This class tracks each until it completes, and fails the remainder on close.
  */
 public final class JRaftLog implements ReplicatedLog {
   private static final Logger LOG = LoggerFactory.getLogger(JRaftLog.class);
@@ -78,13 +77,13 @@ public final class JRaftLog implements ReplicatedLog {
   /** How long closing waits for commands that are on their way. */
   private static final long DRAIN_MILLIS = 1_000;
 
-  /** Shorter than anybody waits for a change of the members. */
+  /** Caps the wait before the quorum check, to stay below the timeouts for membership changes. */
   private static final int LOOK_FOR_MAJORITY_MILLIS_MAX = 5_000;
 
   private static final long THREAD_IDLE_SECONDS = 30;
   private static final long FAILED_START_WAIT_MILLIS = 500;
 
-  /** Members that can stand for election one after another before the timeout has them do so. */
+  /** How many members can stand for election in turn within one election timeout. */
   private static final int TURNS_IN_ELECTION_TIMEOUT = 3;
 
   private final LogOptions options;
@@ -101,7 +100,7 @@ public final class JRaftLog implements ReplicatedLog {
   private final EngineStorage storage;
   private final RaftNode node;
 
-  /** Of the thread that sweeps, both. */
+  /** This field and {@link #stalled} are used only by the sweep thread. */
   private final SilentMembers silent = new SilentMembers();
 
   private final StalledMembers stalled;
@@ -115,7 +114,7 @@ public final class JRaftLog implements ReplicatedLog {
   private final AtomicBoolean closing = new AtomicBoolean();
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  /** Set when no proposal may be given to the engine any more; it may forget it. */
+  /** Set during shutdown, when the engine might drop new proposals. */
   private volatile boolean refusing;
 
   private JRaftLog(LogOptions options, StateMachine machine, PeerAccess access) throws IOException {
@@ -202,10 +201,10 @@ public final class JRaftLog implements ReplicatedLog {
   }
 
   /**
-   * What a member says of itself tells how much others have acknowledged to it.
+   * Reads from a peer's status the last index that {@code member} has acknowledged to that peer.
    *
-   * @param values as by {@link #describe}
-   * @return index of the last entry that the member at this address had; 0 if that is not known
+   * @param values the peer's output of {@link #describe}
+   * @return the index, or 0 if unknown
    */
   public static long acknowledgedIn(Map<String, String> values, LogMembers.Address member) {
     return Acknowledgements.indexIn(
@@ -213,7 +212,7 @@ public final class JRaftLog implements ReplicatedLog {
         Peers.peers(List.of(member)).get(0).toString());
   }
 
-  /** As {@link #open(LogOptions, StateMachine)}, with a say in how it talks to the others. */
+  /** Like {@link #open(LogOptions, StateMachine)}, with access settings for peer connections. */
   public static JRaftLog open(LogOptions options, StateMachine machine, PeerAccess access)
       throws IOException {
     EngineVersion.check();
@@ -225,9 +224,8 @@ public final class JRaftLog implements ReplicatedLog {
   }
 
   /**
-   * Replaces the snapshot of a member that is closed by a newer one: what happens when the leader
-   * sends one, for a state that came by another way. On failure, or a crash at any point, the
-   * member has the former one or the new one.
+   * Installs a newer snapshot in a closed member, as if the leader had sent it. The replacement is
+   * atomic, even across a crash.
    *
    * @param state directory with the state machine's files of the snapshot; they are moved away
    * @param index the last entry that they hold
@@ -260,7 +258,7 @@ public final class JRaftLog implements ReplicatedLog {
     }
   }
 
-  /** The engine cannot be joined when it has not started: it would wait for what never ran. */
+  /** Cleans up after a failed start. Joining an engine that never started would hang. */
   private void shutDownFailedStart() {
     callbacks.closing();
     CountDownLatch done = new CountDownLatch(1);
@@ -278,7 +276,7 @@ public final class JRaftLog implements ReplicatedLog {
     copier.shutdown();
   }
 
-  /** Not on the thread that has found it out, which may hold locks that others wait for. */
+  /** Stops the member asynchronously, because the caller may hold locks that other threads need. */
   private void stopMember(String reason) {
     RaftException failure =
         new RaftException(ErrorType.ERROR_TYPE_LOG, RaftError.EIO, "%s", reason);
@@ -292,7 +290,7 @@ public final class JRaftLog implements ReplicatedLog {
     proposals.sweep();
     lookAtOthers();
     LogStatus known = board.get();
-    // The engine tells by the thread that applies, which waits while the disk is full.
+    // The engine reports leader changes on the apply thread, which blocks while the disk is full.
     if (known.leads() && !node.isLeader(false)) {
       board.replace(known, new LogStatus(LogStatus.Role.FOLLOWER, known.term(), leader()));
     } else if (known.role() == LogStatus.Role.FOLLOWER && !known.leader().equals(leader())) {
@@ -305,7 +303,7 @@ public final class JRaftLog implements ReplicatedLog {
     return node;
   }
 
-  /** What sends entries to the others, while this member leads. */
+  /** Returns the engine's replicators, which exist while this member leads. */
   List<ThreadId> replicators() {
     return connections.replicators().listReplicators();
   }
@@ -319,7 +317,7 @@ public final class JRaftLog implements ReplicatedLog {
           .look(names(node.listPeers()), names(node.listAlivePeers()), System.nanoTime())
           .forEach(news -> LOG.warn("{}: {}", options.group(), news));
     } catch (IllegalStateException e) {
-      // The engine tells its leader alone.
+      // The engine lists peers only on the leader.
       silent.forget();
     }
   }
@@ -329,10 +327,10 @@ public final class JRaftLog implements ReplicatedLog {
   }
 
   /**
-   * Begins an election if this member follows and is in the term, by the message with which a
-   * leader that resigns has another one elected (Raft thesis, 3.10).
+   * Starts an election by sending TimeoutNow (Raft thesis, 3.10) to this member, if it is a
+   * follower in the given term.
    *
-   * @return the term that this member is in, if it is another one; else the given one
+   * @return the member's term, if that differs; otherwise the given term
    */
   private long stand(long term) {
     if (refusing || !callbacks.hasRoom()) {
@@ -369,7 +367,7 @@ public final class JRaftLog implements ReplicatedLog {
     append(term, proposal);
   }
 
-  /** Leaves it to the engine to find out whether this member leads. */
+  /** Proposes without checking leadership first; the engine does that check. */
   public void append(long term, Proposal proposal) {
     PendingProposal open = proposals.add(term, proposal);
     if (open == null) {
@@ -378,14 +376,14 @@ public final class JRaftLog implements ReplicatedLog {
       return;
     }
     if (refusing) {
-      // Closed since the look above: what was open then may have been failed already, without it.
+      // A concurrent close may have missed this proposal when it failed the pending ones.
       open.fail(EngineFailures.stopped("the log of " + options.group() + " is closed"));
       return;
     }
     proposals.pass(open);
   }
 
-  /** Not in the {@link #background}, which may wait for the engine's locks. */
+  /** Schedules on the event loop, because {@link #background} may block on the engine's locks. */
   private void after(long nanos, Runnable task) {
     try {
       var unused = alarms.schedule(task, nanos, TimeUnit.NANOSECONDS);
@@ -447,14 +445,14 @@ public final class JRaftLog implements ReplicatedLog {
       storage.log().describe(values);
       storage.snapshots().describe(values);
     } catch (IllegalStateException e) {
-      // The engine has stopped. Why, the status says in other values.
+      // The engine has stopped. Other status values give the reason.
       LOG.debug("the indexes of {} are not available", options.group(), e);
     }
   }
 
   @Override
   public void snapshot(Completion completion) {
-    // Elsewhere, because the engine takes locks and waits for room in its queue.
+    // Run in the background: the engine takes locks and blocks if its queue is full.
     inBackground(completion, () -> node.snapshot(status -> end(completion, status)));
   }
 
@@ -480,9 +478,9 @@ public final class JRaftLog implements ReplicatedLog {
   }
 
   /**
-   * Has another member lead, and waits until it does.
+   * Transfers leadership and waits for the new leader.
    *
-   * @return null if it does
+   * @return the failure, or null on success
    */
   private LogFailure handOver(String targetMember) {
     PeerId target = targetMember.isEmpty() ? PeerId.ANY_PEER : peers.peerOf(targetMember);
@@ -515,7 +513,7 @@ public final class JRaftLog implements ReplicatedLog {
     try {
       return Optional.of(Peers.members(node.listPeers(), node.listLearners()));
     } catch (IllegalStateException e) {
-      // The engine tells its leader alone.
+      // The engine lists peers only on the leader.
       return Optional.empty();
     }
   }
@@ -530,7 +528,7 @@ public final class JRaftLog implements ReplicatedLog {
       node.changePeers(next, status -> end(completion, status));
       return;
     }
-    // Those with whom a connection has just begun, or ended, count as answering for so long.
+    // Wait first: a peer that has just connected or disconnected counts as alive for this long.
     int waitMillis = Math.min(options.electionTimeoutMillis(), LOOK_FOR_MAJORITY_MILLIS_MAX);
     inBackground(
         completion,
@@ -553,8 +551,8 @@ public final class JRaftLog implements ReplicatedLog {
   }
 
   /**
-   * Whether nothing would be committed any more, the end of the change included. Those who are new
-   * have answered just before.
+   * Whether the new configuration lacks a live majority, so that not even the change itself could
+   * commit. New voters count as alive, since they have just responded.
    */
   private boolean leavesNoMajority(Configuration next) {
     try {
@@ -566,7 +564,7 @@ public final class JRaftLog implements ReplicatedLog {
               .count();
       return answering <= next.getPeers().size() / 2;
     } catch (IllegalStateException e) {
-      // It does not lead any more; the engine's own answer says so.
+      // This member no longer leads, which the engine will report.
       return false;
     }
   }
@@ -646,7 +644,7 @@ public final class JRaftLog implements ReplicatedLog {
         node.join();
         break;
       } catch (InterruptedException e) {
-        // Files are in use until the end: go on waiting, and tell afterwards.
+        // The engine uses its files until it ends, so keep waiting and restore the interrupt later.
         interrupted = true;
       }
     }

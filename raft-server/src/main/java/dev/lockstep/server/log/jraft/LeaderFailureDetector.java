@@ -16,24 +16,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that the leader's process has ended, long before the election timeout does: its
- * connections break, and its port refuses new ones, which an operating system does for a process
- * that is gone and not for one that is slow, paused or cut off. This member stands for election
- * then; members wait for those before them in the list, so that votes are not split. Whatever it
- * believes, the votes decide: a mistake costs a change of the leader, not more.
+ * Detects a dead leader process long before the election timeout. The sign is that its connections
+ * close and its port refuses new ones, which does not happen for a slow, paused or partitioned
+ * process. Followers then stand for election in list order, to avoid split votes. A false alarm
+ * costs only a leader change.
  *
- * <p>{@link #connectionClosed} may be called by any thread, the rest runs on the given one.
+ * <p>Any thread may call {@link #connectionClosed}; everything else runs on the given executor.
  */
 final class LeaderFailureDetector {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderFailureDetector.class);
 
-  /** A port is closed a moment before or after the connections are. */
+  /** The number of probes, since the port may close slightly after the connections. */
   private static final int LOOKS = 6;
 
   private static final int LOOK_MILLIS = 50;
   private static final int CONNECT_MILLIS = 100;
 
-  /** The second is for the case that the member before this one was not elected. */
+  /** A second attempt covers the case that the preceding member loses its election. */
   private static final int ATTEMPTS = 2;
 
   private final Supplier<LogStatus> known;
@@ -102,7 +101,7 @@ final class LeaderFailureDetector {
     LOG.info("the leader {} is gone: this member stands for election", dead);
     long current = candidate.stand(term);
     if (current > term && attempts > 1) {
-      // Somebody else stands, or did. Not at once, for the votes may be on their way.
+      // Another member has started an election. Retry later, as its votes may be in flight.
       later(() -> stand(current, dead, attempts - 1), 2 * staggerMillis);
     }
   }
@@ -114,7 +113,7 @@ final class LeaderFailureDetector {
         : null;
   }
 
-  /** Whether nobody listens there, by the word of the machine itself. */
+  /** Whether the host actively refuses connections to the port. */
   static boolean refusesConnections(Endpoint address) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(address.getIp(), address.getPort()), CONNECT_MILLIS);

@@ -3,13 +3,13 @@ package dev.lockstep.server.log.jraft;
 import com.alipay.sofa.jraft.rpc.Connection;
 import com.alipay.sofa.jraft.rpc.RpcContext;
 
-/** For a request that a member makes to itself, and whose answer nobody wants. */
+/** An RPC context that discards the response, for requests that a member sends to itself. */
 enum NoAnswer implements RpcContext {
   INSTANCE;
 
   @Override
   public void sendResponse(Object response) {
-    // Nobody waits for it.
+    // The response is not needed.
   }
 
   @Override

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Members that a leader hears nothing from: news once when it has lasted, and once when it is over.
- * For one thread.
+ * Tracks followers that do not respond to the leader, and reports each outage and each recovery
+ * once. Not thread-safe.
  */
 final class SilentMembers {
   /** Longer than a restart of the process or a pause of its machine should take. */
@@ -21,10 +21,10 @@ final class SilentMembers {
   private final Set<String> told = new HashSet<>();
 
   /**
-   * @param members all of them
-   * @param alive those that have answered just now
-   * @param nowNanos the time, by any clock that never goes back
-   * @return what is new, one line each
+   * Returns one message for each new outage or recovery.
+   *
+   * @param alive the members that have responded recently
+   * @param nowNanos the time on a monotonic clock
    */
   List<String> look(Collection<String> members, Collection<String> alive, long nowNanos) {
     silentSinceNanos.keySet().retainAll(members);
@@ -46,7 +46,7 @@ final class SilentMembers {
     return news;
   }
 
-  /** This member does not lead: it cannot know. */
+  /** Clears the state when this member is not the leader. */
   void forget() {
     silentSinceNanos.clear();
     told.clear();

@@ -14,10 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Gives a member that is closed another snapshot than the one it has: what the engine does when it
- * is sent one by the leader (Raft, section 7: InstallSnapshot), but with files that came by another
- * way. The log stays as it is: when the member starts it keeps the entries after the snapshot, or
- * drops them if they are not of the snapshot's history. Term and vote are not touched.
+ * Installs a snapshot from local files in a closed member, like Raft's InstallSnapshot (section 7).
+ * Log, term and vote are unchanged. On startup the member keeps the entries after the snapshot
+ * unless they conflict with it.
  */
 final class SnapshotReplacement {
   private SnapshotReplacement() {}
@@ -35,7 +34,7 @@ final class SnapshotReplacement {
       throws IOException {
     Path directory = EngineOptions.snapshotsOf(options);
     RaftOptions engine = new RaftOptions();
-    // The former snapshot goes with the end of the new one's writer.
+    // Sync the metadata, because closing the writer deletes the previous snapshot.
     engine.setSyncMeta(true);
     LocalSnapshotStorage storage = new LocalSnapshotStorage(directory.toString(), "", engine);
     if (!storage.init(null)) {

@@ -13,20 +13,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that a leader goes on sending entries to each member. If anything is thrown while the
- * engine makes a request, for want of memory for example, it forgets that member for good: writes
- * hang, or the member lags for ever, while heartbeats go on as if all were well. For one thread.
+ * Restarts stalled replication. If the engine throws while building a request, for example on
+ * running out of memory, it never sends entries to that follower again, although heartbeats
+ * continue. Writes then hang, or the follower lags forever. Not thread-safe.
  */
 final class StalledMembers {
   private static final Logger LOG = LoggerFactory.getLogger(StalledMembers.class);
 
-  /** So often in a row a member must be seen waiting for entries that nobody sends. */
+  /** The number of consecutive checks that must find a follower stalled. */
   private static final int LOOKS = 10;
 
   private final RaftNode node;
   private final MemberOptions options;
 
-  /** How often, by member. */
+  /** The number of consecutive checks that found each follower stalled. */
   private final Map<PeerId, Integer> seen = new HashMap<>();
 
   StalledMembers(RaftNode node, MemberOptions options) {
@@ -56,7 +56,7 @@ final class StalledMembers {
         }
       }
     } catch (IllegalStateException e) {
-      // The engine tells its leader alone.
+      // The engine lists peers only on the leader.
       seen.clear();
     }
   }

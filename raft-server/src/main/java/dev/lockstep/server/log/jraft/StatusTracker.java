@@ -4,7 +4,7 @@ import dev.lockstep.server.log.LogStatus;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** What this member knows of itself; written by the engine's thread, read and awaited by any. */
+/** Holds this member's Raft status. The engine's thread writes it; any thread may read or wait. */
 final class StatusTracker {
   private volatile LogStatus status = new LogStatus(LogStatus.Role.FOLLOWER, 0, "");
 
@@ -13,14 +13,14 @@ final class StatusTracker {
   }
 
   synchronized void set(LogStatus changed) {
-    // Nothing comes after the end.
+    // STOPPED is a final state.
     if (status.role() != LogStatus.Role.STOPPED) {
       status = changed;
       notifyAll();
     }
   }
 
-  /** Corrects what is known, unless it has changed meanwhile. */
+  /** Sets the status to {@code corrected} if it still equals {@code known}. */
   synchronized void replace(LogStatus known, LogStatus corrected) {
     if (status.equals(known)) {
       set(corrected);

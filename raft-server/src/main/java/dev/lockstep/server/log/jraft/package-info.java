@@ -1,2 +1,2 @@
-/** SOFAJRaft behind the port: the only package that knows it. */
+/** Implements the replicated log with SOFAJRaft, called the engine. No other code depends on it. */
 package dev.lockstep.server.log.jraft;

@@ -13,12 +13,12 @@ import org.slf4j.LoggerFactory;
 public final class RocksDbLibrary {
   private RocksDbLibrary() {}
 
-  /** To be called before any class of RocksDB; only the first call in a JVM does anything. */
+  /** Loads the library once per JVM. Call before using any RocksDB class. */
   public static void load(Path directory) {
     try {
       NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
     } catch (IOException | RuntimeException | UnsatisfiedLinkError e) {
-      // Such as on a disk from which nothing may be executed. RocksDB goes its own way then.
+      // For example on a noexec mount. RocksDB then falls back to its default location.
       LoggerFactory.getLogger(RocksDbLibrary.class)
           .debug("RocksDB is not loaded from {}", directory, e);
     }

@@ -81,7 +81,8 @@ final class WriteAheadLog {
           }
         }
         if (damage >= 0) {
-          // A write that has begun after one that is not whole: that one was complete before.
+          // A later write proves that the broken record was once complete, and so is not a torn
+          // write.
           int from = start <= damage ? (int) (damage - start) + 1 : 0;
           if (complete || hasBeginning(from, length)) {
             return damage;

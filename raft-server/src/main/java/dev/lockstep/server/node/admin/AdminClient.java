@@ -22,15 +22,15 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 
 /**
- * A connection to a node as its clients have one, for the cluster's own business. One request at a
- * time; blocks. For one thread, except {@link #close}, which ends a request in progress.
+ * A blocking connection to a node's client port, for administrative requests. Not thread-safe,
+ * except for {@link #close}, which aborts a running request.
  */
 public final class AdminClient implements Closeable {
   private static final int CONNECT_MILLIS = 2_000;
 
   private final Socket socket = new Socket();
 
-  /** The same, with TLS around it if that was wanted. */
+  /** The socket used for I/O: {@link #socket} or its TLS wrapper. */
   private Socket stream = socket;
 
   private final String where;
@@ -41,10 +41,10 @@ public final class AdminClient implements Closeable {
     this.where = host + ":" + port;
   }
 
-  /** What a node says when a client comes. */
+  /** A new connection and the node's handshake response. */
   public record Opened(AdminClient client, ServerMessage.Welcome welcome) {}
 
-  /** As {@link #open(PeerLogin, String, int, String, int)}, as nobody and in plain text. */
+  /** Connects anonymously and without TLS. */
   public static Opened open(String host, int port, String database, int timeoutMillis)
       throws IOException {
     return open(PeerLogin.NOBODY, host, port, database, timeoutMillis);
@@ -64,9 +64,7 @@ public final class AdminClient implements Closeable {
     return open(login, new InetSocketAddress(host, port), database, timeoutMillis);
   }
 
-  /**
-   * As the other one, at the very address that is given: its name may stand for several machines.
-   */
+  /** Connects to exactly this address, even if its host name resolves to several. */
   public static Opened open(
       PeerLogin login, InetSocketAddress address, String database, int timeoutMillis)
       throws IOException {
@@ -167,7 +165,7 @@ public final class AdminClient implements Closeable {
         in.readFully(content);
         Frame frame = Frame.decodeFromServer(content);
         if (frame.requestId() != id && !(frame.message() instanceof ServerMessage.Failure)) {
-          // A changed topology.
+          // Skip an unsolicited topology update.
           continue;
         }
         if (frame.message() instanceof ServerMessage.Failure failure) {
@@ -185,7 +183,7 @@ public final class AdminClient implements Closeable {
     socket.close();
   }
 
-  /** The node does not do what it was asked. */
+  /** Signals that the node answered a request with a failure. */
   public static final class RefusedException extends IOException {
     private static final long serialVersionUID = 1L;
 

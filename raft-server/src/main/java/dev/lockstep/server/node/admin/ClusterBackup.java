@@ -46,18 +46,18 @@ public final class ClusterBackup {
   private static final int ANSWER_MILLIS = 30_000;
   private static final String UNFINISHED = ".part";
 
-  /** What stands behind the target's name in those of its unfinished files. */
+  /** Matches the suffixes of a backup's temporary files. */
   private static final String LEFT_BEHIND_NAME =
       "(\\.[0-9a-f-]{36})?\\.part(\\.manifest|-journal|-wal|-shm)?";
 
-  /** How long a file that is not written any more is taken for one that still is. */
+  /** The age at which an unmodified temporary file counts as abandoned. */
   private static final Duration LEFT_FOR = Duration.ofDays(1);
 
   private final Request request;
   private final Progress progress;
 
   /**
-   * What is wanted.
+   * The parameters of a backup.
    *
    * @param login of an administrator, if the cluster has users
    * @param address any node's address for clients
@@ -75,7 +75,7 @@ public final class ClusterBackup {
       boolean anyState,
       long bytesPerSecond) {}
 
-  /** Hears what is going on; called often. */
+  /** Receives frequent progress reports. */
   public interface Progress {
     /**
      * @param doing in words
@@ -103,7 +103,7 @@ public final class ClusterBackup {
       throw new BackupException("there is no directory " + target.getParent());
     }
     removeLeft(target);
-    // A name of its own: another backup may be made as the same file at the same time.
+    // Use a unique name, since a concurrent backup may have the same target.
     Path unfinished =
         target.resolveSibling(target.getFileName() + "." + UUID.randomUUID() + UNFINISHED);
     Path unfinishedManifest = BackupManifest.pathFor(unfinished);
@@ -123,8 +123,8 @@ public final class ClusterBackup {
   }
 
   /**
-   * The manifest first: where the database file is, the backup is complete. Only one can make it,
-   * and thereby has the database file's name for itself, too.
+   * Publishes the manifest and then the database file, whose presence marks a complete backup.
+   * Creating the manifest exclusively also reserves the target's name.
    */
   private static void putInPlace(Path unfinished, Path target) throws IOException {
     Path manifest = BackupManifest.pathFor(target);
@@ -147,7 +147,7 @@ public final class ClusterBackup {
     Fsync.force(target.getParent());
   }
 
-  /** What killed backups of this name have left, and nobody writes any more. */
+  /** Deletes abandoned temporary files of earlier backups to this target. */
   private static void removeLeft(Path target) {
     Pattern left =
         Pattern.compile(Pattern.quote(target.getFileName().toString()) + LEFT_BEHIND_NAME);
@@ -156,7 +156,7 @@ public final class ClusterBackup {
       for (Path file : files.toList()) {
         if (left.matcher(file.getFileName().toString()).matches()
             && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-            // Others end meanwhile.
+            // Does not throw if a concurrent backup has removed the file.
             && file.toFile().lastModified() < old) {
           Files.deleteIfExists(file);
         }
@@ -199,7 +199,7 @@ public final class ClusterBackup {
     throw failure;
   }
 
-  /** Followers first: the leader has enough to do. */
+  /** Lists the nodes to download from, with followers first to spare the leader. */
   private List<InetSocketAddress> sources() throws IOException {
     if (request.anyState()) {
       return List.of(request.address());
@@ -228,7 +228,7 @@ public final class ClusterBackup {
       if (leader != null) {
         sources.add(leader);
       }
-      // As it was given, for one who does not reach the nodes by the addresses that they know.
+      // Fall back to the given address, in case the advertised ones are unreachable from here.
       sources.add(address);
       return sources;
     }
@@ -276,10 +276,7 @@ public final class ClusterBackup {
     }
   }
 
-  /**
-   * What the node has applied once it has everything that is committed now: a linearizable read
-   * waits for that, and adds nothing to the log.
-   */
+  /** Returns an applied index that covers all commits so far, by running a linearizable read. */
   private static long readIndex(AdminClient client) throws IOException {
     return client
         .ask(

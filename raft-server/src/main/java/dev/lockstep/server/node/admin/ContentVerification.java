@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Compares what the nodes have kept of their content at one index: part by part by their digests,
- * and within a part that differs by halving it, down to the first row that differs.
+ * Compares the content that the nodes have pinned at one log index. Compares digests chunk by
+ * chunk, and bisects a differing chunk to find the first differing row.
  */
 public final class ContentVerification {
   private static final byte[] BEGINNING = new byte[0];
@@ -26,16 +26,16 @@ public final class ContentVerification {
   }
 
   /**
-   * What came out.
+   * The result of the comparison.
    *
-   * @param text for a person
+   * @param text a human-readable description
    */
   public record Outcome(boolean same, String text) {}
 
   /**
-   * Compares all.
+   * Compares the whole content.
    *
-   * @throws IOException if a node does not answer, or has not kept its content
+   * @throws IOException if a node does not answer, or has not pinned its content
    */
   public Outcome run() throws IOException {
     byte[] place = BEGINNING;

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** What helps to find out what is wrong with a node, without anybody's data or secrets. */
+/** Collects diagnostic files about a node. They contain no user data or secrets. */
 public final class Diagnosis {
   /** Which ports of the other nodes this one reaches: lines of {@link PeerPorts#report}. */
   public static final String REACH = "reach.txt";
@@ -28,7 +28,7 @@ public final class Diagnosis {
 
   private Diagnosis() {}
 
-  /** What the node of a connection says, by the names of files. */
+  /** Fetches a node's diagnostic files, by file name. */
   public static Map<String, StringBuilder> ask(AdminClient client) throws IOException {
     Map<String, StringBuilder> files = new LinkedHashMap<>();
     client
@@ -75,7 +75,7 @@ public final class Diagnosis {
     StringBuilder digests = new StringBuilder();
     history.digests().forEach((index, digest) -> digests.append(index + " " + digest + "\n"));
     files.put(DIGESTS, digests.toString());
-    // Secrets do not show themselves as texts.
+    // Secrets are masked by their toString().
     files.put("settings.txt", config.toString().replace(", ", ",\n  ") + "\n");
     files.put(REACH, PeerPorts.report(others));
     files.put("threads.txt", threads());
@@ -107,7 +107,7 @@ public final class Diagnosis {
     return text.toString();
   }
 
-  /** Not the arguments of the JVM, which may have passwords in them. */
+  /** Describes the JVM and machine. Omits JVM arguments, which may contain passwords. */
   private static String machine() {
     Runtime runtime = Runtime.getRuntime();
     StringBuilder text = new StringBuilder();

@@ -20,7 +20,7 @@ import java.util.Set;
 public final class LeaderCall {
   private LeaderCall() {}
 
-  /** As the other one, as nobody and in plain text. */
+  /** Sends a request to the leader, anonymously and without TLS. */
   public static <T extends ServerMessage> T ask(
       List<InetSocketAddress> nodes, Class<T> expected, ClientMessage request, int timeoutMillis)
       throws IOException {
@@ -101,7 +101,7 @@ public final class LeaderCall {
     return new InetSocketAddress(host, port);
   }
 
-  /** A name of several machines stands for all of them. */
+  /** Resolves each host name to all its addresses. */
   public static List<InetSocketAddress> resolved(List<InetSocketAddress> nodes) throws IOException {
     List<InetSocketAddress> all = new ArrayList<>();
     IOException failure = null;

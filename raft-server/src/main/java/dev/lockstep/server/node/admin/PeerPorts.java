@@ -26,9 +26,9 @@ public final class PeerPorts {
   private PeerPorts() {}
 
   /**
-   * Tries them; blocks for a second at most, unless a name takes longer to be looked up.
+   * Probes the addresses. Blocks for at most a second, plus the time for DNS lookups.
    *
-   * @return why not, by the address; the empty text for one that accepts
+   * @return the error for each address, or an empty string if it accepted the connection
    */
   public static Map<InetSocketAddress, String> attempt(List<InetSocketAddress> addresses)
       throws InterruptedException {
@@ -51,7 +51,7 @@ public final class PeerPorts {
 
   private static String attempt(InetSocketAddress address) {
     try (Socket socket = new Socket()) {
-      // Looked up here: the node's own address for it may be old.
+      // Resolve the name again, since an earlier result may be stale.
       socket.connect(
           new InetSocketAddress(address.getHostString(), address.getPort()), CONNECT_MILLIS);
       return "";

@@ -28,12 +28,12 @@ public final class StateDownload {
   private final TransferThrottle pace;
   private final Progress progress;
 
-  /** Hears how far it is. */
+  /** Receives progress reports. */
   public interface Progress {
     /**
-     * The first part is here, and nothing is written yet.
+     * Called before the first chunk is written.
      *
-     * @throws IOException if there is no room for so much
+     * @throws IOException if there is not enough disk space
      */
     void begins(long totalBytes) throws IOException;
 

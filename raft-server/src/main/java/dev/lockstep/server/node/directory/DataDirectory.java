@@ -21,9 +21,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A node's data directory, for this process alone while it is open. It belongs to one node of one
- * cluster for good: what it is stands in {@code node.properties}, written on the first start.
- * Nothing in it is touched before that was compared.
+ * A node's data directory, locked exclusively while open. Its owner is recorded in {@code
+ * node.properties} on the first start, and checked before anything is modified.
  */
 public final class DataDirectory implements AutoCloseable {
   /** Layout of the directory; a node refuses a newer one. */
@@ -34,7 +33,7 @@ public final class DataDirectory implements AutoCloseable {
   static final String LIBRARIES = "node.libraries";
   private static final String NEW_IDENTITY_FILE = "node.properties.new";
 
-  /** What may be in a directory that is nobody's yet; the last is in each new ext4 volume. */
+  /** Files allowed in an unused directory. Every new ext4 volume has a lost+found. */
   private static final Set<String> IN_EMPTY_ONES =
       Set.of(LOCK_FILE, LIBRARIES, NEW_IDENTITY_FILE, "lost+found");
 
@@ -60,7 +59,7 @@ public final class DataDirectory implements AutoCloseable {
     String database = config.database();
     try {
       createDirectories(path);
-      // Looked at before the lock, too: locking leaves a file behind, which strangers need not get.
+      // Also check before locking, to avoid leaving a lock file in an unrelated directory.
       checkIdentity(path, cluster, node);
       checkDatabase(path, database);
       FileChannel lock = lock(path);
@@ -82,7 +81,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Opens the directory of a node that does not run, whichever that is.
+   * Opens the directory of a stopped node, without checking which node owns it.
    *
    * @throws NodeStartException if it is not a node's, does not keep the database, or is in use
    */
@@ -103,8 +102,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Opens a directory that is to become that of a new node: nobody takes it for one before {@link
-   * #become} is called.
+   * Opens an empty directory for a new node. It has no identity until {@link #become} is called.
    *
    * @throws NodeStartException if there is something in it, it is in use, or cannot be written
    */
@@ -125,9 +123,9 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Whose a directory is.
+   * Reads the identity of a directory's owner.
    *
-   * @return null if it is nobody's yet
+   * @return null if the directory has no owner yet
    * @throws NodeStartException if it cannot be read, or is of a newer format
    */
   public static Identity identityIn(Path path) throws NodeStartException {
@@ -167,20 +165,20 @@ public final class DataDirectory implements AutoCloseable {
     return identity;
   }
 
-  /** Makes the directory that of another identity, on the disk too when it returns. */
+  /** Durably replaces the directory's identity. */
   public void become(Identity changed) throws IOException {
     writeIdentity(path, changed);
     identity = changed;
   }
 
-  /** Makes the directory nobody's again, if its node has not kept anything in it yet. */
+  /** Deletes the identity file, unless the database's directory already exists. */
   public void disown(String database) throws IOException {
     if (!Files.exists(databaseOf(database))) {
       Files.deleteIfExists(path.resolve(IDENTITY_FILE));
     }
   }
 
-  /** Who the members of a database's cluster were when this node last heard of it. */
+  /** Returns the path of the file with the last known member list. */
   public static Path membersOf(Path path, String database) {
     return path.resolve(database).resolve("members");
   }
@@ -200,7 +198,7 @@ public final class DataDirectory implements AutoCloseable {
     return path.resolve(database).resolve("log");
   }
 
-  /** Where a state is collected that comes from another node. */
+  /** Returns the directory into which another node's state is downloaded. */
   public Path receivedOf(String database) {
     return path.resolve(database).resolve("received");
   }
@@ -215,7 +213,7 @@ public final class DataDirectory implements AutoCloseable {
     return path.resolve(database).resolve("copies");
   }
 
-  /** Where files are until the archive's store has them. */
+  /** Returns the directory for archive files that await upload. */
   public Path spoolOf(String database) {
     return path.resolve(database).resolve("spool");
   }
@@ -250,7 +248,7 @@ public final class DataDirectory implements AutoCloseable {
         return channel;
       }
     } catch (OverlappingFileLockException e) {
-      // Another node of this very process has it.
+      // Another node in this process holds the lock.
     } catch (IOException e) {
       channel.close();
       throw e;
@@ -261,9 +259,7 @@ public final class DataDirectory implements AutoCloseable {
         "data directory " + path + " is in use by another process: is the node running already?");
   }
 
-  /**
-   * @return null if the directory has no identity yet, else the right one
-   */
+  /** Verifies and returns the directory's identity, or returns null if it has none yet. */
   private static Identity checkIdentity(Path path, String cluster, String node)
       throws IOException, NodeStartException {
     if (!Files.exists(path.resolve(IDENTITY_FILE))) {
@@ -314,7 +310,7 @@ public final class DataDirectory implements AutoCloseable {
         return version;
       }
     } catch (NumberFormatException e) {
-      // Told below.
+      // Reported below.
     }
     throw foreign(path, "its " + IDENTITY_FILE + " has no format version: '" + format + "'");
   }
@@ -340,9 +336,7 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /**
-   * A node keeps one database for now: under another name it would start empty, beside its data.
-   */
+  /** Rejects a different database name: the node would start empty, next to its real data. */
   private static void checkDatabase(Path path, String database)
       throws IOException, NodeStartException {
     if (Files.exists(path.resolve(database))) {

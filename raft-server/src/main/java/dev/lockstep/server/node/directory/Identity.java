@@ -9,15 +9,14 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Whose a data directory is: what stands in its {@code node.properties}.
+ * The owner of a data directory, as stored in {@code node.properties}.
  *
- * @param clusterId tells clusters of the same name apart
- * @param formerIds ids that the cluster had before a node went on alone
- * @param incarnation drawn with the directory: a node that has lost its data is another one
- * @param joined whether the node was added to a cluster that existed, so that it counts with nobody
- *     until the log says whom
- * @param alone whether the node is to count with itself alone, because the others are lost; until
- *     the log says so too
+ * @param clusterId distinguishes clusters of the same name
+ * @param formerIds the cluster's ids before recoveries from quorum loss
+ * @param incarnation a random id of the directory, which changes if the node loses its data
+ * @param joined whether the node joined an existing cluster, and so starts with an empty Raft
+ *     configuration
+ * @param alone whether the node must force itself to be the only voter, until the log records that
  */
 public record Identity(
     String cluster,
@@ -32,7 +31,7 @@ public record Identity(
     formerIds = List.copyOf(formerIds);
   }
 
-  /** That of a node which begins now. */
+  /** Creates the identity of a new node. */
   public static Identity of(NodeConfig config) {
     String given = config.origin().clusterId();
     return new Identity(
@@ -45,7 +44,7 @@ public record Identity(
         false);
   }
 
-  /** Alike on all nodes that found a cluster together, without a word between them. */
+  /** Derives a cluster id that all bootstrapping nodes compute alike without communicating. */
   private static String derivedId(NodeConfig config) {
     String members =
         config.members().stream()
@@ -57,7 +56,7 @@ public record Identity(
         .toString();
   }
 
-  /** Goes on as a cluster of this node alone, which the others' data does not belong to. */
+  /** Returns the identity after a quorum loss: a one-node cluster with a new id. */
   public Identity goingOnAlone() {
     List<String> former = new ArrayList<>(formerIds);
     former.add(clusterId);
@@ -65,17 +64,17 @@ public record Identity(
         cluster, node, UUID.randomUUID().toString(), former, incarnation, joined, true);
   }
 
-  /** The log knows that the node is alone. */
+  /** Clears {@code alone}, once the log has recorded the one-node configuration. */
   public Identity settled() {
     return new Identity(cluster, node, clusterId, formerIds, incarnation, joined, false);
   }
 
-  /** The cluster for people and for drivers, which take no other one for the same. */
+  /** Returns the cluster's name and id, for display and for drivers to tell clusters apart. */
   public String label() {
     return cluster + " (" + clusterId + ")";
   }
 
-  /** Whether a state with this id of its cluster is this node's; one without an id is. */
+  /** Whether a state with this cluster id belongs to this node. An empty id is accepted. */
   public boolean accepts(String stateClusterId) {
     return stateClusterId.isEmpty()
         || stateClusterId.equals(clusterId)

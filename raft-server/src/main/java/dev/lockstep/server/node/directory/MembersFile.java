@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a node last knew of the members, in a file beside its state: it must know whom to talk to
- * before the state is open, and also without one. A line for the list, then one for each member.
+ * Stores the last known member list outside the state, because a node needs its peers before the
+ * state is open, or without one. The file has a header line and one line per member.
  */
 public final class MembersFile {
   private static final String NOTHING = "-";
@@ -24,9 +24,9 @@ public final class MembersFile {
   }
 
   /**
-   * What the file says.
+   * The content of the file.
    *
-   * @param seen whether the node itself was in a list that the cluster has agreed on
+   * @param seen whether this node has ever appeared in a committed member list
    */
   public record Content(MemberList list, boolean seen) {}
 
@@ -58,7 +58,7 @@ public final class MembersFile {
     }
   }
 
-  /** On the disk when it returns. */
+  /** Replaces the file atomically and durably. */
   public void write(Content content) throws IOException {
     MemberList list = content.list();
     StringBuilder text = new StringBuilder();

@@ -28,7 +28,7 @@ public final class RebuildMark {
     }
   }
 
-  /** Sets the mark, on the disk when it returns. */
+  /** Writes the mark durably. */
   public void write(String reason) throws IOException {
     Files.createDirectories(file.getParent());
     AtomicFile.write(file, unfinished(), reason + "\n");
@@ -43,7 +43,7 @@ public final class RebuildMark {
     Files.deleteIfExists(unfinished());
   }
 
-  /** Removes the mark, on the disk too when it returns. */
+  /** Removes the mark durably. */
   public void remove() throws IOException {
     Files.deleteIfExists(file);
     Fsync.force(file.getParent());

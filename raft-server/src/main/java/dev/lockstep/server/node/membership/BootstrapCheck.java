@@ -8,22 +8,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Why members that found a cluster together may be unable to elect a leader, though a majority of
- * them runs: one that has no data has no vote for those who have. It cannot be told from one that
- * has lost its disk, and with it what only the one that is missing has too. So a person decides.
+ * Explains why a bootstrapped cluster cannot elect a leader although a majority is running. A
+ * member with an empty log does not vote for members with data: it might have lost its disk, and
+ * with it entries that only an absent member still has. An operator must decide.
  */
 final class BootstrapCheck {
-  /** With a log that ends here nobody has written anything: then all vote for all. */
+  /** A log that ends at this index has no client data, so any member may vote for its owner. */
   private static final long BEGINNING = 1;
 
   private BootstrapCheck() {}
 
   /**
-   * Looks at a cluster without a leader.
+   * Diagnoses a cluster without a leader.
    *
-   * @param members the list of the members
-   * @param logs index of the last entry in the log of each member that answers, by its id
-   * @return for whom the cluster waits, and what to do; empty if that is not what it lacks
+   * @param logs the last log index of each responding member, by id
+   * @return a message that names the missing members and the remedy; empty if the cause is
+   *     different
    */
   static Optional<String> obstacle(List<ClusterMember> members, Map<String, Long> logs) {
     List<String> voters =

@@ -14,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares this node's clock with those of the other members, on a thread of its own, {@code
- * lockstep-clock-<database>}: often while it leads and writes get its time, and sometimes
- * otherwise, to know better when it is elected. A clock that is doubtful is compared at once: a
- * node may be elected a second after its start, and its read-only transactions have a time, too.
+ * Compares this node's clock with those of the other members, on the thread {@code
+ * lockstep-clock-<database>}. A busy leader compares often, since it timestamps writes; other nodes
+ * compare occasionally. A suspect clock is checked at once, because the node may soon be elected,
+ * and read-only transactions use the clock too.
  */
 public final class ClockSkewMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClockSkewMonitor.class);
@@ -35,7 +35,7 @@ public final class ClockSkewMonitor implements AutoCloseable {
   private final Thread thread;
   private final CountDownLatch closing = new CountDownLatch(1);
 
-  // Of the thread alone.
+  // When the clocks were last compared. Confined to the monitor thread.
   private long comparedNanos = System.nanoTime() - FOLLOWER_NANOS;
   private long comparedIndex = -1;
 
@@ -83,7 +83,7 @@ public final class ClockSkewMonitor implements AutoCloseable {
   }
 
   private boolean isDue() {
-    // A node alone has nobody to ask, and waits whether its clock comes back.
+    // A single node has no peers to ask, and waits to see whether its clock jumps back.
     boolean doubtful = !members.isAlone() && clock.isDoubtful();
     // To ask the others keeps all of them busy, so an idle leader with a right clock seldom does.
     boolean matters = members.isAlone() || wrong != 0 || appliedIndex.getAsLong() != comparedIndex;
@@ -101,7 +101,7 @@ public final class ClockSkewMonitor implements AutoCloseable {
     int count = members.others().size() + 1;
     for (PeerStatus status : statuses.ask().values()) {
       if (status.belongsTo(members.identity().clusterId()) && status.clockMillis().isPresent()) {
-        // It was told within the last second.
+        // The peer's reading is at most a second old.
         ahead.add(status.clockMillis().getAsLong() - System.currentTimeMillis());
       }
     }

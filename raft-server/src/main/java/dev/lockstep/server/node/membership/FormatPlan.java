@@ -18,7 +18,7 @@ public record FormatPlan(int format, List<String> holding) {
   }
 
   /**
-   * Finds it.
+   * Computes the plan.
    *
    * @param agreed the format that the cluster has agreed on
    * @param newest the format that the leader reads

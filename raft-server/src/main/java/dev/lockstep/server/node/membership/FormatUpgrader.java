@@ -11,9 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the cluster agree on a newer format when all members read it, while this node leads. Nothing
- * is kept between two looks but who was waited for, so any leader goes on with it. For one thread,
- * except {@link #waitsFor}.
+ * On the leader, raises the cluster's format once all members can read a newer one. Each check is
+ * independent, so any leader can continue. Only {@link #waitsFor} is thread-safe.
  */
 public final class FormatUpgrader {
   private static final Logger LOG = LoggerFactory.getLogger(FormatUpgrader.class);
@@ -38,7 +37,7 @@ public final class FormatUpgrader {
     this.statuses = statuses;
   }
 
-  /** Who kept the cluster from a newer format at the last look, and why. */
+  /** Describes the members that blocked the upgrade at the last check. */
   String waitsFor() {
     return String.join(", ", waitsFor);
   }
@@ -51,7 +50,7 @@ public final class FormatUpgrader {
       waitsFor = List.of();
       return;
     }
-    // Before the members are asked: one that is added meanwhile was not.
+    // Read the list first, so that its version reveals a member added during the poll.
     MemberList list = replica.members();
     FormatPlan plan = FormatPlan.of(agreed, newest, list.members(), reads());
     if (!plan.holding().equals(waitsFor)) {

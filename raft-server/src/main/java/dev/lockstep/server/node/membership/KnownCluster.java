@@ -30,12 +30,12 @@ import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a node need not be told on its start, because others or its own directory know it. */
+/** Derives a node's configuration from its data directory or from the cluster it joins. */
 public final class KnownCluster {
   private static final Logger LOG = LoggerFactory.getLogger(KnownCluster.class);
   private static final int ANSWER_MILLIS = 5_000;
 
-  /** Nodes that are started together are not there at the same moment. */
+  /** How long to wait for the cluster, whose nodes may still be starting. */
   private static final long JOIN_MILLIS = 30_000;
 
   private static final long PAUSE_MILLIS = 250;
@@ -43,8 +43,7 @@ public final class KnownCluster {
   private KnownCluster() {}
 
   /**
-   * Learns from a member what a new node must know to join. Waits for half a minute until one is
-   * there.
+   * Fetches a joining node's configuration from any member, retrying for up to 30 seconds.
    *
    * @param login how the node makes itself known to the others
    * @param nodes addresses for clients of any members; each stands for all machines of its name
@@ -119,11 +118,11 @@ public final class KnownCluster {
   }
 
   /**
-   * Asks each once.
+   * Asks each node once for the member list.
    *
-   * @param failures what they answer is added here
-   * @return null if none can tell yet
-   * @throws NodeStartException if one refuses to tell
+   * @param failures collects the error messages
+   * @return null if no node can answer yet
+   * @throws NodeStartException if a node refuses the request
    */
   private static ServerMessage.Members ask(
       PeerLogin login, List<InetSocketAddress> nodes, List<String> failures)
@@ -160,7 +159,7 @@ public final class KnownCluster {
       failures.add(e.getMessage());
     }
     if (!distrust.isEmpty() && distrust.size() == failures.size()) {
-      // Certificates do not change while one waits.
+      // Retrying cannot fix a certificate error.
       throw new NodeStartException(
           Reason.FAILED, "cannot join: " + String.join("; ", failures), distrust.get(0));
     }
@@ -179,7 +178,7 @@ public final class KnownCluster {
   }
 
   /**
-   * What a node's directory says of it.
+   * Reads a node's configuration from its data directory.
    *
    * @return null if the directory is no node's yet
    * @throws NodeStartException if it cannot be read

@@ -10,15 +10,16 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * What a cluster is known by, whatever its name and its addresses: the data directories of its
- * members. Each draws an incarnation when it is made, and the list that the cluster agrees on has
- * them. Members come and go one by one, so that two lists of one cluster share some, and those of
- * two clusters none. At first a list has that of the first leader alone. Who missed the others, and
- * then the removal of that leader, is taken for a stranger: it loses nothing that the others do not
- * have. To let a stranger in could end the cluster. Safe for use by several threads.
+ * Identifies a cluster by the incarnations (random data directory ids) of its members, regardless
+ * of names and addresses. Members change one at a time, so two member lists of the same cluster
+ * share an incarnation, and lists of different clusters do not. Thread-safe.
+ *
+ * <p>The first list has only the first leader's incarnation. A member that misses all updates until
+ * that leader is removed is wrongly rejected. That loses no data, whereas admitting a foreign
+ * member could destroy the cluster.
  */
 public final class Lineage implements ClusterIdentityCheck {
-  /** Enough of an incarnation to tell it from all others; a text of all members stays short. */
+  /** The length of an incarnation prefix, which is unique enough and keeps the lineage short. */
   private static final int PREFIX_LENGTH = 13;
 
   private static final int COUNT_MAX = 70;
@@ -47,7 +48,7 @@ public final class Lineage implements ClusterIdentityCheck {
     return mayInclude(text(version, members));
   }
 
-  /** The empty text as long as nothing was agreed on. */
+  /** Encodes a lineage. Returns "" until a member list has been committed. */
   private static String text(long version, List<ClusterMember> members) {
     if (version == 0) {
       return "";

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether this machine takes its own name for itself alone, as Debian's line {@code 127.0.1.1 NAME}
- * in /etc/hosts has it: the node then listens where no other machine reaches it.
+ * Detects that the node's host name resolves to a loopback address, as with Debian's {@code
+ * 127.0.1.1 NAME} in /etc/hosts. Other machines then cannot reach the node.
  */
 final class LoopbackNameCheck {
   private LoopbackNameCheck() {}
@@ -44,7 +44,7 @@ final class LoopbackNameCheck {
         }
       }
     } catch (UnknownHostException e) {
-      // Another trouble, which the ports tell.
+      // A different problem, which is reported when the ports are used.
     }
     return Optional.empty();
   }

@@ -24,9 +24,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What operators and joining nodes ask to be changed: refused here if it makes no sense or would do
- * harm, else written to the {@link MembershipProposer}. {@link MembershipReconciler} does the rest.
- * Safe for use by several threads.
+ * Validates membership changes requested by operators and joining nodes, and passes them to the
+ * {@link MembershipProposer}. {@link MembershipReconciler} then carries them out. Thread-safe.
  */
 public final class MemberChanges implements Membership {
   private static final int CONNECT_MILLIS = 2_000;
@@ -160,7 +159,7 @@ public final class MemberChanges implements Membership {
     }
   }
 
-  /** Whom the log counts with, which its leader knows. */
+  /** Returns the current Raft configuration, or throws if this node is not the leader. */
   private LogMembers counted() throws MemberChangeException {
     return log.members()
         .orElseThrow(
@@ -169,7 +168,7 @@ public final class MemberChanges implements Membership {
                     new LogFailure(Kind.NOT_LEADER, "this node does not lead any more")));
   }
 
-  /** Two with a copy of the same data would take the place from each other for ever. */
+  /** Rejects a move while the old instance runs: the two would displace each other forever. */
   private void checkGone(ClusterMember former, ClusterMember moved) throws MemberChangeException {
     PeerStatus there = statusOf(former);
     boolean runs =
@@ -219,7 +218,7 @@ public final class MemberChanges implements Membership {
     return replaced(list, member.withRole(Role.LEAVING));
   }
 
-  /** Those who are left must be able to agree without the one who leaves. */
+  /** Checks that the remaining voters can form a quorum. */
   private void checkMajorityWithout(MemberList list, ClusterMember leaving, boolean force)
       throws MemberChangeException {
     LogMembers present = counted();
@@ -297,7 +296,7 @@ public final class MemberChanges implements Membership {
         .toList();
   }
 
-  /** Throws if it is no address, or the id no name. */
+  /** Validates the member's id and address. */
   private static void checkAddress(ClusterMember member) throws MemberChangeException {
     try {
       new NodeConfig.Member(member.id(), member.host(), member.raftPort(), member.clientPort());
@@ -317,7 +316,7 @@ public final class MemberChanges implements Membership {
     }
   }
 
-  /** The log would stop a member that cannot read it. */
+  /** Rejects a member that cannot read the cluster's format. */
   private void checkReads(ClusterMember member, PeerStatus status) throws MemberChangeException {
     int reads = status.format();
     if (reads < ledger.format()) {
@@ -351,10 +350,10 @@ public final class MemberChanges implements Membership {
   }
 
   /**
-   * Looks whether the node is where it says, seen from here: an address that is only good on its
-   * own machine is found out before the log counts with it.
+   * Verifies that the node is reachable from here at its advertised address, before that address
+   * enters the Raft configuration.
    *
-   * @param status what answers there says of itself
+   * @param status the status of the node that answers at the address
    * @return the member, with its incarnation
    */
   private ClusterMember answering(ClusterMember member, PeerStatus status)

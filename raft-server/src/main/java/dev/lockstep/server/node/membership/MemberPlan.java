@@ -12,29 +12,28 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What the leader does next so that the log counts with those whom the cluster has agreed on. One
- * small step at a time, each found from what is there: whoever leads after a crash goes on,
- * whatever had been done.
+ * The leader's next step in bringing the Raft configuration in line with the replicated member
+ * list. Each step is derived from the current state, so a new leader can continue after a crash.
  */
 sealed interface MemberPlan {
 
-  /** The log is to count with these. */
+  /** Change the Raft configuration to these members. */
   record Change(LogMembers members) implements MemberPlan {}
 
   /** Another member is to lead, because this one does not belong to the cluster (any more). */
   record HandOver() implements MemberPlan {}
 
-  /** These members have left: the list can do without them. */
+  /** Remove these members from the list, since they have left the Raft configuration. */
   record Forget(List<ClusterMember> members) implements MemberPlan {}
 
   /**
    * Finds the next step.
    *
-   * @param agreed the list of the members
-   * @param present whom the log counts with
-   * @param self where the leader is
-   * @param isCaughtUp whether a member answers, and has nearly all entries
-   * @return empty if there is nothing to do, or nothing that can be done now
+   * @param agreed the replicated member list
+   * @param present the current Raft configuration
+   * @param self the leader's address
+   * @param isCaughtUp whether a member responds and has nearly all entries
+   * @return empty if nothing needs to be done, or can be done now
    */
   static Optional<MemberPlan> next(
       List<ClusterMember> agreed,
@@ -72,10 +71,11 @@ sealed interface MemberPlan {
             .map(MemberPlan::address)
             .collect(Collectors.toCollection(LinkedHashSet::new));
     if (addresses.stream().anyMatch(present.learners()::contains)) {
-      // Not at once: the engine would go on not counting what these members acknowledge.
+      // Remove the learners first. After a direct promotion the engine would ignore their
+      // acknowledgements.
       return Optional.of(new Change(present.without(addresses)));
     }
-    // The last ones take with them whom nobody knows: their own former addresses, if they moved.
+    // With the last new voters, also drop unlisted addresses, such as those of moved members.
     LogMembers next = ready.size() == waiting.size() ? present.without(strangers) : present;
     for (Address address : addresses) {
       next = next.withVoter(address);
@@ -83,7 +83,7 @@ sealed interface MemberPlan {
     return Optional.of(new Change(next));
   }
 
-  /** Whether the log counts with exactly those that the cluster has agreed on. */
+  /** Whether the Raft configuration matches the replicated member list. */
   static boolean isSettled(List<ClusterMember> agreed, LogMembers present) {
     return agreed.stream()
             .allMatch(
@@ -97,10 +97,10 @@ sealed interface MemberPlan {
   }
 
   /**
-   * Whether the log still counts with somebody else at a member's address: the member would have
-   * the other one's vote without its data.
+   * Whether the member's address still belongs to another node in the Raft configuration. The
+   * member would inherit that node's vote without its data.
    *
-   * @param agreed the list before the member is there
+   * @param agreed the member list before the change
    */
   static boolean isAnothers(List<ClusterMember> agreed, LogMembers present, ClusterMember member) {
     Address address = address(member);
@@ -112,8 +112,7 @@ sealed interface MemberPlan {
     if (former.isEmpty() || address(former.get()).equals(address)) {
       return former.isEmpty();
     }
-    // It may come back to where it was before the log has followed it, if nobody else is on the
-    // way.
+    // A member may move back to its old address, unless another member's change is pending too.
     return agreed.stream()
         .anyMatch(other -> !other.id().equals(member.id()) && !present.contains(address(other)));
   }
@@ -127,7 +126,7 @@ sealed interface MemberPlan {
     return addresses.contains(self) ? new HandOver() : new Change(present.without(addresses));
   }
 
-  /** Addresses that the log counts with, and which are no member's. */
+  /** Returns the addresses in the Raft configuration that are not in the member list. */
   private static Set<Address> strangers(List<ClusterMember> agreed, LogMembers present) {
     Set<Address> strangers = new LinkedHashSet<>(present.voters());
     strangers.addAll(present.learners());

@@ -28,14 +28,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who belongs to the cluster, as this node knows it: first what it was started with, then what the
- * cluster has agreed on, which outlives the process. Where this node itself is it knows best. Safe
- * for use by several threads.
+ * This node's view of the cluster's members: first from its configuration, later from the
+ * replicated list, which is persisted. The node's own address always comes from its configuration.
+ * Thread-safe.
  */
 public final class Members implements ReplicaListener {
   private static final Logger LOG = LoggerFactory.getLogger(Members.class);
 
-  /** Where all found the cluster together the others may not be there yet. */
+  /** A short timeout for startup, when the other bootstrapping nodes may not be running yet. */
   private static final int FIRST_ANSWER_MILLIS = 500;
 
   private static final int ANSWER_MILLIS = 1_000;
@@ -44,7 +44,7 @@ public final class Members implements ReplicaListener {
   private final DataDirectory directory;
   private final MembersFile file;
 
-  /** Told of each change; replaced when the node's parts are. */
+  /** Notified of each change. Replaced when the node is reopened. */
   private volatile Runnable listener = () -> {};
 
   private final String start = UUID.randomUUID().toString();
@@ -71,7 +71,7 @@ public final class Members implements ReplicaListener {
   }
 
   /**
-   * Reads what the directory knows; what the node was started with counts for a new one.
+   * Loads the member list from the data directory, or from the configuration on a first start.
    *
    * @throws NodeStartException if the node was removed from its cluster
    */
@@ -117,7 +117,7 @@ public final class Members implements ReplicaListener {
     }
     Optional<String> loss = identity().alone() ? Optional.empty() : loss();
     if (loss.isPresent()) {
-      // An empty directory stays one, in which the node can join.
+      // Leave a new directory empty, so that the node can still join with it.
       directory.disown(config.database());
       throw new NodeStartException(Reason.FAILED, loss.get());
     }
@@ -127,12 +127,12 @@ public final class Members implements ReplicaListener {
   }
 
   /**
-   * A node that founds the cluster with the others may vote at once. One that has done so before,
-   * and has lost its data, must not: it has forgotten what it acknowledged, and whom it voted for.
-   * The others know it by its incarnation; blocks until they have answered, or half a second each.
+   * Checks whether a bootstrapping node has in fact lost its data. Such a node has forgotten its
+   * acknowledgements and its vote, and must not take part. Asks each peer, with a half-second
+   * timeout, for the incarnation it has on record.
    *
-   * @return what is wrong, and what to do; empty if nobody knows this node with other data, or
-   *     knows a cluster without it
+   * @return the problem and its remedy; empty unless a member list has another incarnation of this
+   *     node, or lacks the node
    */
   Optional<String> loss() {
     MemberList known = list;
@@ -161,7 +161,7 @@ public final class Members implements ReplicaListener {
           members.stream().filter(member -> member.id().equals(config.node())).findFirst();
       String former = own.map(ClusterMember::incarnation).orElse("");
       if (own.isEmpty() && belonged) {
-        // It has its data, and learns from the others that it was removed.
+        // The node still has its data, and will learn from its peers that it was removed.
         return Optional.empty();
       }
       if (own.isEmpty()) {
@@ -189,8 +189,8 @@ public final class Members implements ReplicaListener {
   }
 
   /**
-   * Whether the others may not be able to carry out the removal without this node's vote: as long
-   * as it has a row in the list, the log may count with it. It serves nobody then.
+   * Whether the cluster may need this removed node's vote to complete the removal. The node then
+   * starts, but serves no clients.
    */
   private boolean mayBeNeeded() {
     return rowIn(list).isPresent()
@@ -201,7 +201,7 @@ public final class Members implements ReplicaListener {
                         && known.members().stream().anyMatch(m -> m.id().equals(config.node())));
   }
 
-  /** What others of this cluster say of its members; those who do not answer are left out. */
+  /** Collects the member lists of the peers that respond and belong to this cluster. */
   private List<ServerMessage.Members> answers(List<Member> nodes) {
     List<ServerMessage.Members> answers = new ArrayList<>();
     for (Member other : nodes) {
@@ -220,7 +220,7 @@ public final class Members implements ReplicaListener {
     return answers;
   }
 
-  /** What another node says of the members of its cluster, whichever that is. */
+  /** Fetches a node's member list, which may be that of another cluster. */
   ServerMessage.Members ask(String host, int port) throws IOException {
     return ask(host, port, ANSWER_MILLIS);
   }
@@ -240,7 +240,7 @@ public final class Members implements ReplicaListener {
     return lineage;
   }
 
-  /** This node, where it is now. */
+  /** Describes this node with its current address. */
   private ClusterMember own(Role role) {
     Member self = config.self();
     return new ClusterMember(
@@ -278,8 +278,8 @@ public final class Members implements ReplicaListener {
   }
 
   /**
-   * Whether the member that this node took for itself, as long as nobody had noted its data, is the
-   * one that it was before it lost its own: see {@link #loss}.
+   * Whether the new list reveals that the entry with this node's id, so far without an incarnation,
+   * belongs to a lost data directory. See {@link #loss}.
    */
   private boolean isFormerSelf(MemberList changed) {
     return rowIn(list).filter(member -> member.incarnation().isEmpty()).isPresent()
@@ -305,7 +305,7 @@ public final class Members implements ReplicaListener {
     try {
       file.write(new MembersFile.Content(changed, seen));
     } catch (IOException e) {
-      // It is known again from the log.
+      // The list can be recovered from the log.
       LOG.warn("the members of {} are not noted on the disk", config.cluster(), e);
     }
     list = changed;
@@ -319,7 +319,8 @@ public final class Members implements ReplicaListener {
   }
 
   /**
-   * Has somebody told of each change, and now; on the thread that applies, so it must not block.
+   * Sets the listener, and calls it at once. Later calls come from the apply thread and must not
+   * block.
    */
   public void replaceListener(Runnable newListener) {
     listener = newListener;
@@ -331,24 +332,24 @@ public final class Members implements ReplicaListener {
     clientPort = port;
   }
 
-  /** Tells this process from another one with a copy of the same data. */
+  /** Returns a random id that distinguishes this process from one using a copy of its data. */
   public String start() {
     return start;
   }
 
-  /** As the leader of a term this node knows that the log counts with the members of a list. */
+  /** Records, as leader, that the Raft configuration matches this version of the member list. */
   void settle(long term, long version) {
     settled = new Settled(term, version);
   }
 
-  /** Whether the log counts with exactly the members of the present list, known in this term. */
+  /** Whether the Raft configuration was found to match the current member list in this term. */
   boolean isSettled(long term) {
     return list.version() > 0 && settled.equals(new Settled(term, list.version()));
   }
 
   private record Settled(long term, long version) {}
 
-  /** What the cluster has agreed on, or what the node began with. */
+  /** Returns the committed member list, or the initial one if there is none yet. */
   MemberList list() {
     return list;
   }
@@ -358,11 +359,7 @@ public final class Members implements ReplicaListener {
     return Optional.ofNullable(removal);
   }
 
-  /**
-   * What the cluster is to know of this node.
-   *
-   * @return empty if it does
-   */
+  /** Returns this node's entry if the committed list lacks it or has an outdated address. */
   Optional<ClusterMember> unpublished() {
     Optional<ClusterMember> row = rowIn(list);
     Role role = config.origin().learner() ? Role.LEARNER : Role.VOTER;
@@ -383,7 +380,7 @@ public final class Members implements ReplicaListener {
     return seen;
   }
 
-  /** The list, with this node where it is: that may not be agreed on yet. */
+  /** Returns the member list with this node's current address, which may not be committed yet. */
   List<ClusterMember> withOwnAddress() {
     Member self = self();
     return list.members().stream()
@@ -395,7 +392,6 @@ public final class Members implements ReplicaListener {
         .toList();
   }
 
-  /** All nodes. */
   public List<Member> all() {
     List<Member> all = new ArrayList<>();
     boolean hasSelf = false;
@@ -442,10 +438,10 @@ public final class Members implements ReplicaListener {
   }
 
   /**
-   * What the others know this node to have had in its log: it has less if its directory was put
-   * back from a copy. Blocks until they have answered, or a second.
+   * Asks the peers for the highest index that this node has acknowledged, to detect a directory
+   * restored from an old copy. Blocks for up to a second.
    *
-   * @return index of the last entry; 0 if nobody knows
+   * @return the index, or 0 if unknown
    */
   public long acknowledgedIndex(PeerStatuses statuses) {
     if (list.version() == 0 || beginning() == Beginning.ALONE) {
@@ -459,7 +455,7 @@ public final class Members implements ReplicaListener {
         .orElse(0);
   }
 
-  /** Whom the log is to count with when it is opened now. */
+  /** Returns how the log should choose its Raft configuration if it is opened now. */
   public Beginning beginning() {
     if (identity().alone() || isSoleAndMoved()) {
       return Beginning.ALONE;
@@ -467,7 +463,7 @@ public final class Members implements ReplicaListener {
     return identity().joined() ? Beginning.ADDED : Beginning.TOGETHER;
   }
 
-  /** There is nobody who could disagree, and the log knows this node by its former address. */
+  /** Whether this node is the only member and has changed its address. */
   private boolean isSoleAndMoved() {
     Optional<ClusterMember> row = rowIn(list);
     return list.members().size() == 1
@@ -477,7 +473,7 @@ public final class Members implements ReplicaListener {
             && row.get().raftPort() == config.self().raftPort());
   }
 
-  /** The log knows that this node is alone. */
+  /** Ends a quorum loss recovery, once the log has recorded the one-node configuration. */
   void settleAlone() throws IOException {
     if (identity().alone()) {
       directory.become(identity().settled());

@@ -21,9 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Has the cluster agree on another list of its members, or on a newer format for all of them. The
- * leader alone writes it, one change after the other, each made of what was agreed on before: so
- * none is lost. Safe for use by several threads, which wait for each other.
+ * Proposes member list changes and format upgrades on the leader. Changes are serialized, and each
+ * is computed from the committed list, so none is lost. Thread-safe; callers block.
  */
 public final class MembershipProposer {
   private static final long PATIENCE_MILLIS = 10_000;
@@ -32,7 +31,7 @@ public final class MembershipProposer {
   private final ReplicatedLog log;
   private final Replica replica;
 
-  /** The last change; another one could undo it while it is not known what becomes of it. */
+  /** The latest change. No new change may start while its outcome is unknown. */
   private CompletableFuture<LogFailure> last = CompletableFuture.completedFuture(null);
 
   public MembershipProposer(String database, ReplicatedLog log, Replica replica) {
@@ -41,7 +40,7 @@ public final class MembershipProposer {
     this.replica = replica;
   }
 
-  /** Makes the new list of the one that is agreed on. */
+  /** Computes a new member list from the committed one. */
   interface Change {
     /**
      * @return null to leave it as it is
@@ -65,8 +64,8 @@ public final class MembershipProposer {
   }
 
   /**
-   * Raises the format; all members have it when this returns, or will. Nothing is done if the list
-   * has changed since they were asked whether they read it: the next look is soon.
+   * Raises the cluster's format. Does nothing if the member list has changed since the members were
+   * polled; the caller will check again soon.
    *
    * @param listVersion of the list whose members read the format
    * @throws MemberChangeException if this node does not lead, or the change fails
@@ -118,7 +117,7 @@ public final class MembershipProposer {
     }
   }
 
-  /** What is to be agreed on, on its way through the log. */
+  /** A proposed command that completes a future. */
   private static final class Entry implements CommandProposal {
     private final byte[] command;
     private final CompletableFuture<LogFailure> end;

@@ -38,32 +38,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes what the cluster has agreed on come true, on a thread of its own. While this node leads:
- * has the log count with the members of the list, step by step ({@link MemberPlan}). While it does
- * not: tells the leader where it is, if the list does not say so, and finds out whether it was
- * removed.
+ * Reconciles membership on a background thread. A leader moves the Raft configuration towards the
+ * replicated member list, one {@link MemberPlan} at a time. A follower reports its address to the
+ * leader if the list is outdated, and detects its own removal.
  */
 public final class MembershipReconciler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MembershipReconciler.class);
   private static final int LOOK_MILLIS = 100;
 
-  /** Of a follower that has a leader and is where the list says, unless something happens. */
+  /** The poll interval of an idle follower that has a leader and a correct address. */
   private static final int REST_MILLIS = 1_000;
 
-  /** After something that did not work. */
+  /** The delay before a retry. */
   private static final int PAUSE_MILLIS = 1_000;
 
   private static final int ANSWER_MILLIS = 15_000;
   private static final int CHANGE_SECONDS = 10;
   private static final int CLOSE_MILLIS = 2_000;
 
-  /** Without a leader for so long a member asks whether it still is one. */
+  /** After this time without a leader, a member asks its peers whether it was removed. */
   private static final long LEADERLESS_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** How often the leader asks what it does not know of the members. */
+  /** How often the leader polls members for missing incarnations and supported formats. */
   private static final long QUESTIONS_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  /** How often a member that the others may know with other data asks them. */
+  /** How often a follower checks whether it has lost its data; see {@link Members#loss}. */
   private static final long LOSS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** Entries that a member may lack when it begins to vote. */
@@ -88,13 +87,13 @@ public final class MembershipReconciler implements AutoCloseable {
   private long questionsNanos = System.nanoTime();
   private long lossNanos = System.nanoTime() - LOSS_NANOS;
 
-  /** What the leader knows of those that do not vote yet, by id; replaced as a whole. */
+  /** The catch-up progress of joining members, by id. Replaced as a whole. */
   private volatile Map<String, String> joining = Map.of();
 
-  /** Ids of those whose votes count, while this node leads; else the empty text. */
+  /** The comma-separated ids of the voters. Valid while this node leads. */
   private volatile String voters = "";
 
-  /** What keeps this node from being where it should be; the empty text if nothing does. */
+  /** The current membership problem, or an empty string. */
   private volatile String trouble = "";
 
   /** Why this node has stopped to take part, if it has lost its data; else the empty text. */
@@ -123,7 +122,7 @@ public final class MembershipReconciler implements AutoCloseable {
     thread.start();
   }
 
-  /** What it can say of itself, by name. */
+  /** Adds membership values to the node's status. */
   public void describe(Map<String, String> values) {
     values.put("members.version", String.valueOf(members.list().version()));
     values.put(
@@ -146,9 +145,7 @@ public final class MembershipReconciler implements AutoCloseable {
     values.put("format.waitsFor", log.status().leads() ? formats.waitsFor() : "");
   }
 
-  /**
-   * @param values what the log says of itself
-   */
+  /** Returns a warning if the log's status values show that it was restored from an old copy. */
   private static Optional<String> olderCopy(Map<String, String> values) {
     return Optional.ofNullable(values.get("log.lost"))
         .map(
@@ -193,7 +190,7 @@ public final class MembershipReconciler implements AutoCloseable {
     boolean goOn =
         pace.rest(
             log.status().leads() ? TimeUnit.NANOSECONDS.toMillis(untilQuestions) + 1 : REST_MILLIS);
-    // The loss of the leader ends a rest.
+    // Losing the leader would have ended the wait, so the leader was there until now.
     leaderSeenNanos = System.nanoTime();
     return goOn;
   }
@@ -247,7 +244,7 @@ public final class MembershipReconciler implements AutoCloseable {
       carryOut(plan.get());
     } else if (!members.isSettled(log.status().term())
         && MemberPlan.isSettled(agreed.members(), present.get())) {
-      // The log says whom it is changing to; that it has done so it says when asked for the same.
+      // The engine reports a new configuration before it commits. Requesting it again confirms it.
       long term = log.status().term();
       await(completion -> log.changeMembers(present.get(), completion));
       members.settle(term, agreed.version());
@@ -262,9 +259,9 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   /**
-   * Those who founded the cluster together do not know each other's.
+   * Records the incarnations of bootstrap members, which do not know each other's at first.
    *
-   * @return which of them has the data of another cluster, and what to do; empty if none does
+   * @return a message if a member has another cluster's data
    */
   private Optional<String> learnIncarnations(MemberList agreed) throws MemberChangeException {
     Map<String, String> learnt = new HashMap<>();
@@ -297,9 +294,7 @@ public final class MembershipReconciler implements AutoCloseable {
     return stranger;
   }
 
-  /**
-   * @return empty if it does not answer now
-   */
+  /** Whether a member has this cluster's lineage; empty if it does not respond. */
   private Optional<Boolean> isKin(ClusterMember member) {
     try {
       ServerMessage.Members said = members.ask(member.host(), member.clientPort());
@@ -317,10 +312,10 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   /**
-   * The list with what this node knows better: all of it before the cluster is founded, or when
-   * this node goes on alone; else where it is itself.
+   * Corrects the committed list: entirely after bootstrap or quorum loss, otherwise only this
+   * node's address.
    *
-   * @return null if the list is right
+   * @return null if the list needs no correction
    */
   private List<ClusterMember> corrected(MemberList agreed) {
     boolean founded = agreed.clusterId().equals(members.identity().clusterId());
@@ -342,7 +337,7 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   /**
-   * @param waiting how much a member has is added here, if it answers and lacks much
+   * @param waiting receives the download progress of a member that responds but lags
    */
   private boolean isCaughtUp(ClusterMember member, long version, Map<String, String> waiting) {
     if (member.id().equals(config.node())) {
@@ -379,7 +374,7 @@ public final class MembershipReconciler implements AutoCloseable {
     }
   }
 
-  /** Something that the log does, and says when. */
+  /** An asynchronous log operation. */
   private interface Action {
     void begin(ReplicatedLog.Completion completion);
   }
@@ -445,8 +440,8 @@ public final class MembershipReconciler implements AutoCloseable {
         throw e;
       }
       if (joins) {
-        // The log may take long to say it. A member that is removed before would ask to be added
-        // again, and again.
+        // Fetch the list now, as replication may be slow. A node removed before it sees itself in
+        // the list would otherwise keep asking to be added.
         askOthers();
       }
       // The list comes through the log.
@@ -491,7 +486,9 @@ public final class MembershipReconciler implements AutoCloseable {
     return last;
   }
 
-  /** Whoever was removed while it was away is sent no entry that says so. */
+  /**
+   * Fetches the member list from peers. A node removed while offline gets no log entry about it.
+   */
   private void askOthers() throws IOException {
     for (Member other : members.others()) {
       ServerMessage.Members said;
@@ -516,9 +513,8 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   /**
-   * Why this node takes no part: the data of the others' cluster and its own have nothing in
-   * common. That is also so for the first leader of a cluster that was removed before it knew the
-   * others.
+   * Explains that this node's lineage does not match the cluster's. That also happens to a first
+   * leader that was removed before it had learned the other incarnations.
    */
   static String strangerText(Identity own, ServerMessage.Members said) {
     if (said.members().stream().noneMatch(member -> member.id().equals(own.node()))) {

@@ -110,7 +110,7 @@ public final class PeerStatuses implements NodeStatuses {
     }
   }
 
-  /** Asks one node how it is; empty if it does not answer. */
+  /** Fetches a node's status; empty if it does not respond. */
   static Optional<PeerStatus> ask(PeerLogin login, String id, String host, int clientPort) {
     return ask(login, id, host, clientPort, PeerStatuses::status);
   }

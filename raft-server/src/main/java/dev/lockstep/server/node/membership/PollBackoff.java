@@ -6,12 +6,11 @@ import dev.lockstep.server.state.MemberList;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The pauses of a thread that looks after something: short ones while things happen, and long ones
- * on an idle node, which end when the leader or the members change. One thread pauses; any may stir
- * or close.
+ * Paces a polling thread: short intervals after activity, and long ones on an idle node. A leader
+ * or membership change ends a long wait. One thread waits; any may call {@link #stir} or close.
  */
 public class PollBackoff implements ReplicaListener {
-  /** What follows from an event may be seen only a moment after it is told. */
+  /** The number of fast polls after an event, whose effects may become visible with a delay. */
   static final int BRISK_LOOKS = 10;
 
   private final long briskMillis;
@@ -26,7 +25,9 @@ public class PollBackoff implements ReplicaListener {
     this.briskMillis = briskMillis;
   }
 
-  /** Something has happened. Costs one read while the pauses are as short as can be. */
+  /**
+   * Signals activity, and wakes the polling thread. Costs one volatile read if already signalled.
+   */
   public final void stir() {
     if (brisk < BRISK_LOOKS) {
       synchronized (this) {
@@ -50,7 +51,7 @@ public class PollBackoff implements ReplicaListener {
   }
 
   /**
-   * Pauses whatever happens.
+   * Sleeps for the given time, ignoring activity.
    *
    * @return false if the thread is to end
    */

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands the leadership over whenever a member with a wrong state gets it: such a member leads
- * nobody, but its log may be the one that must win. Safe for use by several threads.
+ * Transfers leadership away whenever a member with a wrong state is elected. Such a member cannot
+ * serve clients, but may have to win the election because its log is the longest. Thread-safe.
  */
 public final class CondemnedLeader implements ReplicaListener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CondemnedLeader.class);

@@ -35,7 +35,7 @@ public final class DivergenceDetector implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DivergenceDetector.class);
   private static final int LOOK_MILLIS = 100;
 
-  /** While nothing is applied and nothing is being compared. */
+  /** The poll interval while nothing is applied or being compared. */
   private static final int REST_MILLIS = 1_000;
 
   private static final int ANSWER_MILLIS = 2_000;
@@ -43,7 +43,7 @@ public final class DivergenceDetector implements AutoCloseable {
   /** How long the others are waited for at one checkpoint. */
   private static final long PATIENCE_NANOS = 10_000_000_000L;
 
-  /** How long a checkpoint is put off for transactions that nobody else disturbs. */
+  /** The longest time a checkpoint is postponed for open transactions on an otherwise idle node. */
   static final long YIELDS_MILLIS_MAX = 600_000;
 
   private final NodeConfig config;
@@ -55,7 +55,7 @@ public final class DivergenceDetector implements AutoCloseable {
   private final DivergenceSearch search;
   private final Thread thread;
 
-  /** Checkpoint that is being compared, and what the members say of it. */
+  /** The checkpoint being compared, or null. {@link #heard} has the members' digests for it. */
   private CheckpointReport open;
 
   private final Map<String, String> heard = new TreeMap<>();
@@ -66,7 +66,7 @@ public final class DivergenceDetector implements AutoCloseable {
 
   private volatile String undecided = "";
 
-  /** Checkpoints at which all members were heard, and said the same. */
+  /** The number of checkpoints at which all members reported the same digests. */
   private final AtomicLong alike = new AtomicLong();
 
   /** The last checkpoint of this node as a leader; 0 while its index is not known. */
@@ -79,10 +79,10 @@ public final class DivergenceDetector implements AutoCloseable {
   private long proposedTerm = -1;
   private byte[] proposedPlace = new byte[0];
 
-  /** Last change that the pass over the content that is going on will have seen. */
+  /** The index of the last write that the current pass over the content covers. */
   private long passIndex = -1;
 
-  /** Last change that a whole pass has seen. */
+  /** The index of the last write that a completed pass has covered. */
   private long coveredIndex = -1;
 
   private final PollBackoff pace =
@@ -110,7 +110,7 @@ public final class DivergenceDetector implements AutoCloseable {
     this.thread = DaemonThreads.create("lockstep-divergence-" + config.database(), this::run);
   }
 
-  /** Begins, if there is anybody to compare with, and has not begun; else there will be. */
+  /** Starts the thread once the node has peers. May be called repeatedly. */
   public synchronized void start() {
     if (!members.isAlone() && thread.getState() == Thread.State.NEW && !pace.isClosed()) {
       replica.addListener(pace);
@@ -118,7 +118,7 @@ public final class DivergenceDetector implements AutoCloseable {
     }
   }
 
-  /** What it can say of itself, by name. */
+  /** Adds checkpoint values to the node's status. */
   public void describe(Map<String, String> values) {
     values.put("checkpoint.settled", String.valueOf(settled));
     values.put("checkpoint.alike", String.valueOf(alike.get()));
@@ -158,7 +158,7 @@ public final class DivergenceDetector implements AutoCloseable {
   private void compare() {
     List<CheckpointReport> reports = replica.contents().reports();
     if (open == null) {
-      // The newest: older ones said less.
+      // The newest checkpoint supersedes older ones.
       CheckpointReport newest = reports.isEmpty() ? null : reports.get(reports.size() - 1);
       if (newest == null || newest.index() <= settled) {
         return;
@@ -205,7 +205,7 @@ public final class DivergenceDetector implements AutoCloseable {
   }
 
   /**
-   * @param done whether to wait for nobody any more
+   * @param done whether to finish this checkpoint without waiting for more members
    */
   private void settle(boolean done, String why) {
     if (!why.equals(undecided)) {

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out from which index a diverged replica differs, and records it. Checkpoints that were
- * alike give a range. If results differ, another node's {@link ResultHistory} narrows the range to
- * one entry. For the thread of {@link DivergenceDetector}.
+ * Finds and records the log index at which a replica diverged. Matching checkpoints give a range.
+ * If results differ, another node's {@link ResultHistory} narrows the range to one entry. Confined
+ * to the thread of {@link DivergenceDetector}.
  */
 public final class DivergenceSearch {
   private static final Logger LOG = LoggerFactory.getLogger(DivergenceSearch.class);
@@ -53,7 +53,7 @@ public final class DivergenceSearch {
     this.condemned = condemned;
   }
 
-  /** This replica is like the majority at a checkpoint. May be told more than once. */
+  /** Records that this replica matches the majority at a checkpoint. Idempotent. */
   void alike(CheckpointReport report) {
     if (report.index() == resultsAlikeIndex) {
       return;
@@ -87,7 +87,9 @@ public final class DivergenceSearch {
     condemned.note(divergence.values(led));
   }
 
-  /** Empty if none of the members tells its history, as those of earlier releases do not. */
+  /**
+   * Fetches the result digests of any of the members. Empty if none sends them, as in old versions.
+   */
   private NavigableMap<Long, Digest> digestsOfOne(List<Member> members) {
     for (Member member : members) {
       try (AdminClient client =

@@ -6,21 +6,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What follows for this node from the digests of all members at one checkpoint. More than half of
- * all members are right.
+ * The result of comparing the members' digests at one checkpoint. The majority is taken to be
+ * right.
  *
  * @param digests those of the majority; empty if there is none
  */
 record DivergenceVerdict(Kind kind, String reason, String digests) {
-  /** What is known. */
   enum Kind {
-    /** This node is one of a majority that is alike. */
+    /** This node matches the majority. */
     ALIKE,
-    /** A majority is alike, and this node is not one of it. */
+    /** A majority agrees, and this node differs from it. */
     DIVERGED,
-    /** All members were heard, and no majority is alike. */
+    /** All members have reported, and no majority agrees. */
     NO_MAJORITY,
-    /** Members are missing that could decide. */
+    /** Undecided until more members report. */
     OPEN
   }
 

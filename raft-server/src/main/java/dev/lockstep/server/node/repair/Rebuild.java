@@ -60,7 +60,7 @@ public final class Rebuild implements AutoCloseable {
      */
     StateCopy receive() throws IOException, SQLException;
 
-    /** What it is doing, in words; empty if it is not receiving. */
+    /** Describes the download's progress; empty if there is no download. */
     String progress();
 
     /** Removes what was received and not used. */
@@ -87,10 +87,7 @@ public final class Rebuild implements AutoCloseable {
     this.installation = installation;
   }
 
-  /**
-   * Begins, or begins once more after the installation that is going on: each state is condemned
-   * once at most. Returns at once.
-   */
+  /** Starts a rebuild, or queues another one after the running rebuild. Does not block. */
   public synchronized void begin(String reason) {
     if (closed) {
       return;
@@ -108,7 +105,7 @@ public final class Rebuild implements AutoCloseable {
     thread.start();
   }
 
-  /** What it is doing, in words; empty if there is nothing to do. */
+  /** Describes the rebuild's progress; empty if there is no rebuild. */
   public String progress() {
     String receiving = source.progress();
     return receiving.isEmpty() ? doing : receiving;
@@ -174,12 +171,14 @@ public final class Rebuild implements AutoCloseable {
     return false;
   }
 
-  /** What was condemned so far is about to be replaced. */
+  /** Drops a queued rebuild, because the state it refers to is about to be replaced. */
   private synchronized void expectNone() {
     next = null;
   }
 
-  /** Why the new state is to be replaced in its turn; null, and the thread's end, if it is not. */
+  /**
+   * Returns the reason for the queued rebuild, or marks the thread as finished and returns null.
+   */
   private synchronized String nextOrEnd() {
     String reason = next;
     next = null;
@@ -199,7 +198,7 @@ public final class Rebuild implements AutoCloseable {
     return closed;
   }
 
-  /** Waits a moment for the log, which is to come to an index, or until it is closed. */
+  /** Pauses briefly while the log catches up to {@code index}, and shows that in the status. */
   public void awaitLog(long reached, long index) {
     doing = "waiting for entries: the log is at index " + reached + ", the state at " + index;
     pause(LOOK_MILLIS);

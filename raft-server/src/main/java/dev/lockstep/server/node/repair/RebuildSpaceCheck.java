@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * Whether a node's disks have room for another node's state. It is there twice in the end, as a
- * snapshot beside the log and as the state, which takes the place of the former one.
+ * Checks that there is disk space for a rebuild. The new state is stored twice: as the log's
+ * snapshot, and as the database file that replaces the old one.
  */
 final class RebuildSpaceCheck {
   private final Path received;
@@ -20,10 +20,10 @@ final class RebuildSpaceCheck {
   private final CondemnedStates condemned;
 
   /**
-   * @param received where the new state is collected, an existing directory
-   * @param log where it goes then
-   * @param state where the state is that it replaces
-   * @param condemned give up their room if it is needed
+   * @param received the existing download directory
+   * @param log the log directory, which receives the snapshot
+   * @param state the directory of the state to be replaced
+   * @param condemned discarded states, which are deleted if their space is needed
    */
   RebuildSpaceCheck(Path received, Path log, Path state, CondemnedStates condemned) {
     this.condemned = condemned;
@@ -33,7 +33,7 @@ final class RebuildSpaceCheck {
   }
 
   /**
-   * Looks, before anything is written.
+   * Checks for space before the download is written.
    *
    * @throws DiskFullException if there is too little
    */

@@ -38,7 +38,7 @@ public final class StateReceiver implements Rebuild.Source {
   private final StateOptions options;
   private final RebuildSpaceCheck room;
 
-  /** Leaves disk and network to the clients. */
+  /** Limits the download rate, to leave disk and network bandwidth for clients. */
   private final TransferThrottle pace;
 
   private final SecureRandom random = new SecureRandom();
@@ -86,7 +86,7 @@ public final class StateReceiver implements Rebuild.Source {
         try {
           return receiveFrom(member, entry.index());
         } catch (DiskFullException e) {
-          // Of this node itself: the others' states are no smaller.
+          // The local disk is full, so another source would not help.
           throw e;
         } catch (IOException e) {
           LOG.warn("copying the state of {} failed: {}", member.id(), e.getMessage());
@@ -144,7 +144,7 @@ public final class StateReceiver implements Rebuild.Source {
     }
   }
 
-  /** The followers first: the leader has enough to do. */
+  /** Lists the nodes to download from, with followers first to spare the leader. */
   private List<Member> sources(String leader) {
     List<Member> sources = new ArrayList<>(others());
     sources.sort((a, b) -> Boolean.compare(a.id().equals(leader), b.id().equals(leader)));
@@ -218,7 +218,7 @@ public final class StateReceiver implements Rebuild.Source {
     }
   }
 
-  /** Ends what is going on; nothing is received any more. */
+  /** Aborts the current download, and prevents further ones. */
   @Override
   public void close() {
     AdminClient open;

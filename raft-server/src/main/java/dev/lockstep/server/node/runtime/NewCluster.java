@@ -23,9 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the data directory of the first node of a new cluster, with the content of a database file.
- * This node alone is the cluster, and so has a majority, until it takes in others: whatever else is
- * started, with an empty directory or an old one, has no vote in it.
+ * Creates the data directory for the first node of a new cluster from a database file. The node is
+ * the only voter until others join, so no node with an empty or old directory can outvote it.
  */
 public final class NewCluster {
   private static final Logger LOG = LoggerFactory.getLogger(NewCluster.class);
@@ -96,7 +95,7 @@ public final class NewCluster {
     return state;
   }
 
-  /** So that the node can be started without being told anything but its directory. */
+  /** Writes the member list, so that the node can start from its directory alone. */
   private static void writeMember(NodeConfig config, DataDirectory directory, Identity identity)
       throws IOException {
     Files.createDirectories(directory.stateOf(config.database()));

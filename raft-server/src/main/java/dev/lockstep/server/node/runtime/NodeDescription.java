@@ -19,7 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** What an open node says of itself. Safe for use by several threads. */
+/** Collects the status and diagnostics of an open node. Thread-safe. */
 final class NodeDescription implements OwnStatus {
   private final NodeConfig config;
   private final Members members;
@@ -45,7 +45,7 @@ final class NodeDescription implements OwnStatus {
     this.measurements = measurements;
   }
 
-  /** Has a part of the node add its values from now on. */
+  /** Registers a component that contributes status values. */
   void add(Consumer<Map<String, String>> part) {
     parts.add(part);
   }

@@ -11,7 +11,7 @@ import dev.lockstep.server.request.ServiceLimits;
 import dev.lockstep.server.request.ServiceOptions;
 import dev.lockstep.server.state.StateOptions;
 
-/** A node's settings, as each of its parts takes them. */
+/** Derives the options of each component from the node's configuration. */
 public final class PartOptions {
   private PartOptions() {}
 

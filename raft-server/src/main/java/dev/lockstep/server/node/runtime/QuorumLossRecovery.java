@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a node go on alone when a majority of the members is lost for good. What only the others had
- * acknowledged is gone then, so a person must want it.
+ * Turns a surviving node into a one-node cluster after the permanent loss of a majority. Commits
+ * stored only on the lost members are gone, so an operator must request this.
  */
 public final class QuorumLossRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(QuorumLossRecovery.class);
@@ -30,7 +30,7 @@ public final class QuorumLossRecovery {
   private QuorumLossRecovery() {}
 
   /**
-   * What a stopped node has.
+   * The state of a stopped node.
    *
    * @param node its id
    * @param appliedIndex last entry of the log in its state; the log may have more
@@ -40,7 +40,7 @@ public final class QuorumLossRecovery {
       String node, String cluster, long appliedIndex, long appliedTerm, long unfinishedIndex) {}
 
   /**
-   * Looks at a stopped node.
+   * Reads the state of a stopped node.
    *
    * @throws NodeStartException if the directory is not that of a stopped node
    */

@@ -9,7 +9,7 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Carries what happens to the replica to those who must know: the analyzer and the clients. */
+/** Forwards replica events: schema changes to the analyzer, and leader changes to the clients. */
 final class TopologyPush implements ReplicaListener {
   private static final Logger LOG = LoggerFactory.getLogger(TopologyPush.class);
 
@@ -17,7 +17,7 @@ final class TopologyPush implements ReplicaListener {
   private final StatementAnalyzer analyzer;
   private final Executor background;
 
-  /** Tells the clients; null until there can be some. */
+  /** Sends the topology to all clients; null until the client listener is open. */
   private volatile Runnable push;
 
   TopologyPush(String node, StatementAnalyzer analyzer, Executor background) {

@@ -81,7 +81,7 @@ public final class CondemnedStates {
     }
     List<Path> generations = StateDirectory.numberedIn(state);
     if (!generations.isEmpty()) {
-      // First, or a former generation would count as the state after a crash.
+      // Delete older generations first, or one of them would become the state after a crash.
       for (Path former : generations.subList(0, generations.size() - 1)) {
         disk.deleteTree(former);
       }

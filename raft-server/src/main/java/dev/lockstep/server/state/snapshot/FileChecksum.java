@@ -33,7 +33,7 @@ public record FileChecksum(long bytes, String crc) {
   }
 
   /**
-   * @throws StateException if the file is another one
+   * @throws StateException if the file's length or checksum differs
    */
   public void check(Path file) throws IOException {
     FileChecksum found = of(file);

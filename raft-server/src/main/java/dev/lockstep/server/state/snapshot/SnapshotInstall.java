@@ -27,7 +27,7 @@ public final class SnapshotInstall {
   }
 
   /**
-   * Compares what the snapshot says of itself with what is expected.
+   * Checks the manifest against this database and the log's snapshot metadata.
    *
    * @param index the last entry that the log says the snapshot holds; its own may be smaller,
    *     because the state machine does not see the engine's entries
@@ -48,7 +48,7 @@ public final class SnapshotInstall {
     }
   }
 
-  /** Whether it is of this database. */
+  /** Checks that the snapshot belongs to this cluster and database. */
   public void check() {
     expect("cluster", manifest.clusterId(), options.clusterId());
     expect("database", manifest.database(), options.database());

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a snapshot says of itself, in a file of lines {@code name=value}.
+ * A snapshot's metadata, stored as {@code name=value} lines.
  *
- * @param content what its file of the state must be
+ * @param content the expected length and checksum of the database file
  */
 public record SnapshotManifest(
     String clusterId, String database, AppliedState state, FileChecksum content) {

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** What became of the snapshots that this replica took. Safe for use by several threads. */
+/** Statistics about the snapshots that this replica has taken. Thread-safe. */
 public final class SnapshotStatus {
   private String failure;
   private long taken;
@@ -30,7 +30,7 @@ public final class SnapshotStatus {
     failed++;
   }
 
-  /** Why there was none the last time. */
+  /** Returns why the latest snapshot failed, or empty if it succeeded. */
   public synchronized Optional<String> failure() {
     return Optional.ofNullable(failure);
   }

@@ -43,8 +43,7 @@ public record StateCopy(Path directory, AppliedState state) {
   }
 
   /**
-   * Makes a copy of a database file that was received. Whatever goes wrong, the copy is not to be
-   * used.
+   * Verifies a downloaded database file and adds its manifest. Discard the file on any failure.
    *
    * @param expected what the sender said that it holds
    * @throws StateException if it is not the state it should be

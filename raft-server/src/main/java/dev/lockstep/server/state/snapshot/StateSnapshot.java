@@ -14,7 +14,7 @@ import java.sql.SQLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A fixed state on its way into a snapshot's directory. */
+/** Writes a pinned state into a snapshot directory. */
 public final class StateSnapshot implements StateMachine.SnapshotWriter {
   private static final Logger LOG = LoggerFactory.getLogger(StateSnapshot.class);
 

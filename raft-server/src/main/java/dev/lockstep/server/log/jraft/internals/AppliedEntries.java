@@ -21,8 +21,8 @@ public final class AppliedEntries {
   private AppliedEntries() {}
 
   /**
-   * Lets the iterator stand on an applied entry, or on its own last one if that comes first. Nobody
-   * waits for the entries before: they were applied before the engine started.
+   * Advances the iterator to the applied index, or to its last entry if that is earlier. The
+   * skipped entries have no pending proposals: they were applied before the engine started.
    */
   public static void skip(Iterator engine, long appliedIndex) {
     if (appliedIndex > engine.getIndex()) {

@@ -4,11 +4,11 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 
-/** Reaches what the engine keeps private. A version of it that lacks a field fails at the start. */
+/** Gives reflective access to the engine's private fields. A missing field fails at startup. */
 public final class EngineFields {
   private EngineFields() {}
 
-  /** Finds all of them now, instead of in the middle of the first write. */
+  /** Resolves all fields eagerly, rather than during the first write. */
   public static void findAll() {
     try {
       for (Class<?> user : List.of(AppliedEntries.class, RaftNode.class, TaskQueue.class)) {

@@ -17,9 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the engine runs beside its own threads for one group. New entries are sent to the other
- * members on the event loop of the connections to them, where they go out without another change of
- * threads; everything else may wait, and has a pool.
+ * The engine's executor for one Raft group. Tasks that send new entries run on the peer
+ * connections' event loop, which saves a thread switch. Other tasks may block, and run in a pool.
  */
 public final class GroupThreads extends ThreadPoolExecutor {
   private static final Logger LOG = LoggerFactory.getLogger(GroupThreads.class);
@@ -27,14 +26,14 @@ public final class GroupThreads extends ThreadPoolExecutor {
   private static final int THREADS_MAX = 64;
   private static final long THREAD_IDLE_SECONDS = 30;
 
-  /** The engine's log has nothing else run but this, and the end of its own thread. */
+  /** Identifies tasks that send entries. The log manager's only other task stops its own thread. */
   private static final String SENDS_ENTRIES =
       "com.alipay.sofa.jraft.storage.impl.LogManagerImpl$$Lambda";
 
-  /** The engine keeps them for as long as the JVM lives. */
+  /** The executors by group name. The engine keeps them for the life of the JVM. */
   private static final Map<String, GroupThreads> OF_GROUP = new ConcurrentHashMap<>();
 
-  /** Of the group's members in this process: one, but in tests. */
+  /** The event loops of the group's members in this process. Only tests have more than one. */
   private final List<EventLoop> eventLoops = new CopyOnWriteArrayList<>();
 
   private GroupThreads() {
@@ -47,7 +46,7 @@ public final class GroupThreads extends ThreadPoolExecutor {
         new NamedThreadFactory("JRaft-Group-Executor-", true));
   }
 
-  /** Those of the group, which the engine uses from now on. */
+  /** Returns the group's executor, and registers it with the engine on first use. */
   public static GroupThreads of(String group) {
     return OF_GROUP.computeIfAbsent(
         group,

@@ -7,14 +7,14 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The terms of large entries. The engine learns a term by asking for the whole entry, with each
- * heartbeat and under the locks that heartbeats need. For an entry of 32 MiB that was a read and a
- * checksum each time, as long as a member's log ended there. Safe for use by several threads.
+ * Caches the terms of large entries. To learn a term, the engine fetches the whole entry, on every
+ * heartbeat and under locks that heartbeats need. Without this cache it would reread up to 32 MiB
+ * each time a follower's log ends with such an entry. Thread-safe.
  */
 public final class LargeTerms {
   private static final int LARGE_BYTES = 256 << 10;
 
-  /** By index. */
+  /** The terms by log index. */
   private final NavigableMap<Long, Long> terms = new TreeMap<>();
 
   /** How often entries were replaced. */

@@ -36,20 +36,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The engine's node, which tells whether a request of the leader would have to wait, keeps the
- * rules of the {@link ReadLease}, and does not vote with an empty log for whom it may have
- * forgotten.
+ * Extends the engine's node with non-blocking appends, the rules of the {@link ReadLease}, and a
+ * guard against voting after the loss of acknowledged entries.
  */
 public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine {
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
-  /** Looks at a lock that others hold for less than a microsecond at a time. */
+  /** The spin limit for a lock that is normally held for less than a microsecond. */
   private static final int LOOKS_MAX = 200;
 
-  /** More commits than this that are not applied yet might fill the engine's queue of them. */
+  /** An apply backlog above this limit might fill the engine's queue. */
   private static final int BEHIND_MAX = 512;
 
-  /** The entry with which the first leader of a log begins; nothing of a client's is in it. */
+  /** The index of the first leader's initial entry, which holds no client data. */
   private static final long FOUNDING_INDEX = 1;
 
   private static final RequestVoteResponse NO_VOTE =
@@ -68,18 +67,18 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   private final ReadLease lease = new ReadLease(System::nanoTime, System::currentTimeMillis);
   private final LongSupplier storedTerm;
 
-  /** Last entry that the others know this member to have had. */
+  /** The last index that this member has acknowledged, according to its peers. */
   private final long acknowledgedIndex;
 
   private volatile long settledTerm = -1;
 
-  /** The term for which the leader before it has named this member, after giving up its lease. */
+  /** The term handed to this member by a leadership transfer. The old leader gave up its lease. */
   private volatile long inheritedTerm = -1;
 
-  /** Of the request for which the engine's lock is held, or -1. */
+  /** The term of the append request that holds the engine's lock, or -1. */
   private volatile long appendingTerm = -1;
 
-  /** Whether that request is a large one, so that the lock is held for long. */
+  /** Whether the current append request is large, and so holds the lock for long. */
   private volatile boolean appendsLarge;
 
   /**
@@ -110,10 +109,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   }
 
   /**
-   * Members that found a log together vote with an empty one, for each other. If the candidate's is
-   * older than that, this member may have lost its disk, and with it entries that it acknowledged
-   * and the candidate lacks: it has no vote until a leader whom the others elected has sent it
-   * something.
+   * Whether this member must not vote, because it may have lost acknowledged entries that the
+   * candidate lacks. An empty log is normal during bootstrap. Later it suggests a lost disk, so the
+   * member abstains until a leader has sent it entries.
    */
   private boolean mayHaveForgotten(RequestVoteRequest request) {
     long offered = request.getLastLogIndex();
@@ -124,7 +122,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     try {
       last = getLastLogIndex();
     } catch (IllegalStateException e) {
-      // Not active any more; the engine's own answer says so.
+      // The engine has stopped, and its response will say so.
       return false;
     }
     if (last > 0 && (last >= acknowledgedIndex || offered >= acknowledgedIndex)) {
@@ -141,27 +139,26 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   }
 
   /**
-   * Whether entries are missing here that this member has acknowledged, as if its files were an
-   * older copy. It is sent them by a leader that has them; until then nobody may be elected who
-   * lacks them too, and so not this member.
+   * Whether this member lacks entries that it once acknowledged, as after restoring old files. It
+   * must not be elected until a leader has resent them.
    */
   public boolean lacksAcknowledged() {
     try {
       return acknowledgedIndex > 0 && getLastLogIndex() < acknowledgedIndex;
     } catch (IllegalStateException e) {
-      // Not active: it stands for nothing.
+      // A stopped engine does not stand for election.
       return false;
     }
   }
 
   /**
-   * Takes the engine's lock, if handling the request now waits for nobody and writes nothing to the
-   * disk: a new term is written, and the lock may be held by who asks for votes.
+   * Takes the engine's lock if the request can be handled without blocking. A new term needs a disk
+   * write, and an election may hold the lock for long.
    *
-   * @return false if the request has to be handled on a thread that may wait
+   * @return false if the request must be handled on a thread that may block
    */
   public boolean beginAppend(AppendEntriesRequest request) {
-    // To ask the engine how far it has applied waits for the lock, too.
+    // Check appendsLarge first: reading the applied index also needs the lock.
     if (appendsLarge
         || request.getTerm() != settledTerm
         || isFarBehind(request.getCommittedIndex())) {
@@ -181,12 +178,12 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     try {
       return committedIndex - getLastAppliedLogIndex() > BEHIND_MAX;
     } catch (IllegalStateException e) {
-      // Not active any more; the engine's own answer says so.
+      // The engine has stopped, and its response will say so.
       return true;
     }
   }
 
-  /** As {@link #beginAppend}, whatever it waits for. */
+  /** Like {@link #beginAppend}, but blocks until the lock is available. */
   public void awaitAppend(AppendEntriesRequest request) {
     writeLock.lock();
     appendingTerm = request.getTerm();
@@ -194,15 +191,15 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   }
 
   /**
-   * Whether this member is in a term, and takes entries of its leader at this moment: then a
-   * heartbeat need not wait for the lock. To copy 32 MiB takes a busy machine longer than a leader
-   * may be without an answer.
+   * Whether this member is appending entries from the term's leader right now. If so, a heartbeat
+   * can be answered without the lock. On a busy machine, copying 32 MiB can outlast the leader's
+   * timeout.
    */
   public boolean isAppendingIn(long term) {
     return appendingTerm == term && storedTerm.getAsLong() == term && appendingTerm == term;
   }
 
-  /** Gives the lock back. */
+  /** Releases the engine's lock. */
   public void endAppend() {
     appendsLarge = false;
     appendingTerm = -1;
@@ -251,7 +248,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     try {
       return getLastAppliedLogIndex();
     } catch (IllegalStateException e) {
-      // Not active any more; whoever waits is told when the log is closed.
+      // The engine has stopped. Pending reads fail when the log is closed.
       return 0;
     }
   }
@@ -271,7 +268,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
         : ByteBuffer.allocate(0);
   }
 
-  /** Forgets how far another member is, and finds it out anew, if this member leads. */
+  /** Restarts the replicator of a follower, if this member leads. */
   public void replicateAnew(ReplicatorGroup replicators, PeerId other) {
     writeLock.lock();
     try {
@@ -313,8 +310,8 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   }
 
   /**
-   * The last entry that is committed, if this member holds the lease; else -1. It has one only
-   * after a round, for which the engine demands a commit in this term.
+   * Returns the commit index if this member holds the lease, otherwise -1. A lease requires a
+   * read-index round, which in turn requires a commit in this term.
    */
   public long leasedIndex() {
     if (!readLock.tryLock()) {
@@ -329,7 +326,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     }
   }
 
-  /** A vote counts when the lease is over that its voter may have confirmed. */
+  /** Delays counting a vote until any lease that the voter confirmed has expired. */
   @Override
   public void handleRequestVoteResponse(PeerId voter, long term, RequestVoteResponse response) {
     Runnable count = () -> super.handleRequestVoteResponse(voter, term, response);

@@ -4,14 +4,13 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import io.netty.util.concurrent.FastThreadLocal;
 
 /**
- * How much of the log may be on its way to one member. The engine knows a number of requests only,
- * and builds them all at once when a member is behind: with large entries these were hundreds of
- * megabytes, and the member's heartbeats waited meanwhile for the lock under which it does so.
+ * Limits the bytes in flight to one follower. The engine limits only the number of requests, and
+ * builds them all at once for a lagging follower. With large entries that takes hundreds of
+ * megabytes, under a lock that heartbeats need.
  *
- * <p>The engine asks for that number before each request but the first, on the thread that has just
- * sent the one before; so the answer can be for the connection that this one went to. Whoever has
- * an answer for the engine must {@link #forget} first: it compares the same number with another one
- * then.
+ * <p>The engine reads the limit before each further request, on the thread that sent the previous
+ * one, so a thread-local identifies the connection. Call {@link #forget} before delivering a
+ * response, because the engine then uses the limit for a different check.
  */
 public final class SendWindow extends RaftOptions {
   private static final FastThreadLocal<Connection> LAST = new FastThreadLocal<>();

@@ -15,8 +15,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
 /**
- * Puts a group of proposals into the engine's queue at once. Given one by one, the first often
- * wakes the engine and goes alone: with a sync, a message and a SQLite commit of its own.
+ * Enqueues a group of proposals in the engine atomically. If they were enqueued singly, the first
+ * would often be processed alone, with its own fsync, message and SQLite commit.
  */
 public final class TaskQueue {
   private static final VarHandle QUEUE =
@@ -32,9 +32,9 @@ public final class TaskQueue {
   private TaskQueue() {}
 
   /**
-   * Throws nothing: a proposal that the engine does not take fails.
+   * Submits the group. Never throws: rejected proposals are failed instead.
    *
-   * @param before is told of each proposal before the engine has it
+   * @param before called for each proposal before it is submitted
    */
   public static void give(
       NodeImpl node, List<PendingProposal> group, Consumer<PendingProposal> before) {
@@ -62,7 +62,7 @@ public final class TaskQueue {
     if (STOPPING.getVolatile(node) != null || group.size() > queue.getBufferSize()) {
       return false;
     }
-    // Nothing may fail once the places are taken: the engine would wait for them for ever.
+    // Allocate before claiming slots: the engine would wait forever for unpublished slots.
     LogEntry[] entries = new LogEntry[group.size()];
     for (int i = 0; i < entries.length; i++) {
       entries[i] = new LogEntry();

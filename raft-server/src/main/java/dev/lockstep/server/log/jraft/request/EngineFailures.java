@@ -5,7 +5,7 @@ import com.alipay.sofa.jraft.error.RaftError;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogFailure.Kind;
 
-/** What the engine's statuses mean in the words of the port. */
+/** Translates the engine's status codes to {@link LogFailure}. */
 public final class EngineFailures {
   private EngineFailures() {}
 
@@ -39,7 +39,7 @@ public final class EngineFailures {
     };
   }
 
-  /** Of a snapshot or a transfer of the leadership. */
+  /** Translates the failure of a snapshot or a leadership transfer. */
   public static LogFailure ofTask(Status status) {
     Kind kind = status.getRaftError() == RaftError.EBUSY ? Kind.BUSY : Kind.FAILED;
     return new LogFailure(kind, describe(status));

@@ -10,13 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A proposal until it is ended, once, by whoever comes first: the state machine takes it, the
- * engine refuses it, or the log is closed. Used by several threads.
+ * A proposal in progress. It completes once, when the state machine takes it, the engine rejects
+ * it, or the log is closed. Thread-safe.
  */
 public final class PendingProposal implements Closure {
   private static final Logger LOG = LoggerFactory.getLogger(PendingProposal.class);
 
-  /** Where it is, as the gate sees it. */
+  /** The proposal's state in the {@link ProposalBatcher}. */
   enum Place {
     NEW,
     WAITS,
@@ -28,7 +28,7 @@ public final class PendingProposal implements Closure {
   public final byte[] command;
   final CommitDelay delay;
 
-  /** Guarded by the gate. */
+  /** Guarded by the {@link ProposalBatcher}. */
   Place place = Place.NEW;
 
   private final AtomicReference<Proposal> proposal;
@@ -67,7 +67,7 @@ public final class PendingProposal implements Closure {
     }
   }
 
-  /** The engine's word; a success is told by handing the entry to the state machine instead. */
+  /** Called by the engine on failure. On success the entry goes to the state machine instead. */
   @Override
   public void run(Status status) {
     fail(EngineFailures.ofProposal(status));

@@ -6,10 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * All proposals that are not ended. The engine loses some when it is stopped, so they are kept here
- * to be failed at the end. Used by several threads.
- */
+/** Tracks pending proposals so that closing can fail any that the engine drops. Thread-safe. */
 public final class PendingProposals {
   private final Set<PendingProposal> open = ConcurrentHashMap.newKeySet();
   private final AtomicInteger count = new AtomicInteger();
@@ -42,7 +39,7 @@ public final class PendingProposals {
     }
   }
 
-  /** Gives the proposal to the engine, as soon as the gate lets it pass. */
+  /** Submits the proposal to the engine through the batcher. */
   public void pass(PendingProposal proposal) {
     gate.pass(proposal);
   }

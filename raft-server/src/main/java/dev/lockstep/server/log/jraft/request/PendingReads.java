@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The read indexes that are being asked for. The engine's own timeout ticks every millisecond for
- * each JVM; this one looks now and then. Used by several threads.
+ * Tracks pending read-index requests and times them out by polling. This avoids the engine's own
+ * timer, which ticks every millisecond. Thread-safe.
  */
 public final class PendingReads {
   private static final Logger LOG = LoggerFactory.getLogger(PendingReads.class);
@@ -44,7 +44,7 @@ public final class PendingReads {
     }
   }
 
-  /** One of them; ended once, by whoever comes first. */
+  /** A pending read-index request. Only its first completion counts. */
   public final class OpenRead extends ReadIndexClosure {
     private final AtomicReference<ReadIndexCompletion> completion;
     private final long deadlineNanos =

@@ -7,15 +7,14 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Gives proposals to the engine in groups, so that each write to a disk, message and SQLite
- * transaction serves many of them: a proposal waits while more are under way than wait. One that
- * comes alone passes at once; under load the groups grow to about half of what is open, and one is
- * agreed upon while the one before is applied and answered. Proposals with a {@link CommitDelay}
- * wait by that instead, for as long as all in the group allow. Used by several threads; the order
- * of {@link #pass} is kept.
+ * Batches proposals so that they share an fsync, a message and a SQLite transaction. Proposals are
+ * queued while fewer are queued than in flight, so a lone proposal is sent at once. Under load a
+ * batch grows to about half of the pending proposals, and is replicated while the previous batch is
+ * applied. Proposals with a {@link CommitDelay} instead wait until the earliest deadline in the
+ * batch. Thread-safe; preserves the order of {@link #pass}.
  */
 public final class ProposalBatcher {
-  /** Takes the proposals that pass; may end them at once, and throws nothing. */
+  /** Receives batches. May complete proposals synchronously, and must not throw. */
   public interface Engine {
     void accept(List<PendingProposal> group);
   }
@@ -31,19 +30,19 @@ public final class ProposalBatcher {
   private List<PendingProposal> waiting = new ArrayList<>();
   private int underWay;
 
-  /** Of the last one that waits. */
+  /** The delay of the most recently queued proposal. */
   private CommitDelay delay = CommitDelay.NONE;
 
-  /** When the first delay of those that wait is over. */
+  /** The earliest deadline of the queued proposals. */
   private long dueNanos;
 
   /** Whether the alarm is set for {@link #dueNanos}. */
   private boolean alarmSet;
 
-  /** How often those that wait have been seen waiting. */
+  /** The number of sweeps that have seen the current queue. */
   private int sweeps;
 
-  /** Whether a thread is giving proposals to the engine; it takes along what comes meanwhile. */
+  /** Whether a thread is submitting a batch. That thread also handles new arrivals. */
   private boolean open;
 
   public ProposalBatcher(Engine engine, Alarm alarm, LongSupplier nanoTime) {
@@ -69,7 +68,7 @@ public final class ProposalBatcher {
     release(false);
   }
 
-  /** The proposal has come back, or will not. */
+  /** Called when a proposal has committed or failed. */
   void ended(PendingProposal proposal) {
     synchronized (this) {
       Place before = proposal.place;
@@ -83,8 +82,8 @@ public final class ProposalBatcher {
   }
 
   /**
-   * Lets pass what waits since the last call but one. To be called now and then: what the engine
-   * has forgotten must not hold up the others for ever.
+   * Submits proposals that have been queued for two sweeps. Call periodically, so that a proposal
+   * dropped by the engine cannot block the queue forever.
    */
   void sweep() {
     synchronized (this) {
@@ -99,7 +98,7 @@ public final class ProposalBatcher {
   private void release(boolean regardless) {
     List<PendingProposal> group = begin(regardless);
     while (group != null) {
-      // Without the lock: the engine ends proposals, and whoever waits for them has locks too.
+      // Submit outside the lock: the engine may run callbacks that take other locks.
       engine.accept(group);
       group = next();
     }
@@ -131,7 +130,7 @@ public final class ProposalBatcher {
     return group;
   }
 
-  /** Whether those that wait are to wait for more; if so, the alarm is set. */
+  /** Whether the batch should wait for more proposals. If so, sets the alarm. */
   private boolean isDelayed() {
     long nanos = dueNanos - nanoTime.getAsLong();
     if (nanos <= 0 || delay.isServedBy(waiting.size())) {

@@ -20,31 +20,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds read indexes for many reads at a time. The leader asks the others in rounds whether it
- * still leads. A read that comes during a round cannot use that one's answers, and shares the next
- * one with all others that wait by then: a crowd of readers costs the members little more than one.
- * Safe for use by several threads.
+ * Batches read-index requests. The leader confirms its leadership in heartbeat rounds. A read
+ * cannot use a round that has already started, so all waiting reads share the next round. Many
+ * readers then cost little more than one. Thread-safe.
  */
 public final class ReadIndexBatcher {
   private static final Logger LOG = LoggerFactory.getLogger(ReadIndexBatcher.class);
 
-  /** Rounds begin so far apart that each has some reads to share it; but none waits for long. */
+  /** The target interval between rounds, which balances batching against latency. */
   private static final long APART_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
-  /** The engine may forget a round: later ones do not wait for it any longer. */
+  /** After this time a round counts as dropped by the engine, and no longer delays later rounds. */
   private static final long FORGOTTEN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final long LOOK_MILLIS = 1;
 
-  /** The era of reads that need nobody's answer, and so share no round. */
+  /** The era of reads on a sole voter, which need no shared round. */
   private static final int ALONE = -1;
 
   private final Engine engine;
 
-  /** That of the connections to the others, where their answers arrive. */
+  /** The event loop of the peer connections, where responses arrive. */
   private final Executor eventLoop;
 
-  /** Runs something there in a millisecond or so. */
+  /** Runs a task on the event loop after about a millisecond. */
   private final Executor soon;
 
   private final LongSupplier nanoTime;
@@ -52,7 +51,7 @@ public final class ReadIndexBatcher {
   private List<OpenRead> waiting = new ArrayList<>();
   private boolean scheduled;
 
-  /** Rounds without an answer. Those that were forgotten are of an earlier era. */
+  /** The number of unanswered rounds in this era. Giving up on dropped rounds starts a new era. */
   private int open;
 
   private int era;
@@ -67,9 +66,9 @@ public final class ReadIndexBatcher {
   private boolean looking;
   private volatile long appliedIndex;
 
-  /** The member that asks. */
+  /** The Raft operations that the batcher needs. */
   public interface Engine {
-    /** Whether it leads and there are no others, so that their answers need not be waited for. */
+    /** Whether this member is the leader and the only voter. */
     boolean isAlone();
 
     /**
@@ -101,7 +100,7 @@ public final class ReadIndexBatcher {
     this.nanoTime = nanoTime;
   }
 
-  /** Ends the read when its index is known and applied. */
+  /** Queues a read, which completes once its read index is known and applied. */
   public void add(OpenRead read) {
     if (engine.isAlone()) {
       ask(new Round(List.of(read), ALONE));
@@ -113,7 +112,7 @@ public final class ReadIndexBatcher {
     beginIfDue();
   }
 
-  /** To be called now and then, too. */
+  /** Starts a round if one is due. Must also be called periodically. */
   public void beginIfDue() {
     synchronized (this) {
       if (scheduled || waiting.isEmpty() || !isDue(nanoTime.getAsLong())) {
@@ -124,7 +123,7 @@ public final class ReadIndexBatcher {
     try {
       eventLoop.execute(this::begin);
     } catch (RejectedExecutionException e) {
-      // The member is being closed, and says so.
+      // The member is closing, so the round will fail the reads.
       begin();
     }
   }
@@ -180,7 +179,7 @@ public final class ReadIndexBatcher {
     return index <= appliedIndex || index <= engine.appliedIndex();
   }
 
-  /** Ends reads that know their index when that is applied. */
+  /** Completes the reads once the given index is applied. */
   public void whenApplied(long index, List<OpenRead> reads) {
     if (!isApplied(index)) {
       reads.forEach(read -> read.found(index));
@@ -195,7 +194,7 @@ public final class ReadIndexBatcher {
     reads.forEach(read -> read.end(index, null));
   }
 
-  /** The engine applies entries of its own, too, and tells nobody. */
+  /** Schedules a poll, because the engine applies its internal entries without notification. */
   private void lookSoon() {
     if (!looking) {
       looking = true;
@@ -219,7 +218,7 @@ public final class ReadIndexBatcher {
     }
   }
 
-  /** The reads that share the answers of the others. */
+  /** One heartbeat round and the reads that share it. */
   private final class Round extends RpcResponseClosureAdapter<ReadIndexResponse> {
     private final List<OpenRead> reads;
     private final int ofEra;
@@ -247,7 +246,7 @@ public final class ReadIndexBatcher {
     }
 
     /**
-     * @param answered whether it took as long as others do
+     * @param answered whether the round succeeded, so that its duration is a valid sample
      */
     private void end(boolean answered) {
       if (ofEra == ALONE) {
@@ -260,7 +259,7 @@ public final class ReadIndexBatcher {
         ended = true;
         if (answered) {
           long took = nanoTime.getAsLong() - begunNanos;
-          // Slowly longer again, should the network change.
+          // Let the minimum drift upwards, in case the network has become slower.
           long known = shortestNanos == 0 ? took : shortestNanos + shortestNanos / 64;
           shortestNanos = Math.min(known, took);
         }

@@ -19,16 +19,16 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * What has come of a snapshot of another member, in a directory of its own, where the next attempt
- * finds it: also one after a restart of this member. For one thread, but the counts.
+ * A partly downloaded snapshot. It has its own directory, so that the download can resume, even
+ * after a restart. Only the byte counts are thread-safe.
  */
 public final class PartialSnapshot {
-  /** What is forced to the disk at once, and is there after a power failure. */
+  /** The number of bytes between fsyncs. */
   private static final long FORCED_BYTES = 64 << 20;
 
   private static final String IDENTITY = "identity";
 
-  /** Beside a file that is not complete: how much of it was forced. */
+  /** The suffix of a companion file that records how many bytes have been synced. */
   private static final String FORCED = ".forced";
 
   private final Path directory;
@@ -45,9 +45,9 @@ public final class PartialSnapshot {
   }
 
   /**
-   * Goes on with what the directory has, if it is of the same snapshot; else begins anew.
+   * Resumes the download if the directory holds the same snapshot, otherwise starts over.
    *
-   * @param manifest the other member's
+   * @param manifest the sender's list of files
    */
   static PartialSnapshot open(Path directory, ByteString manifest) throws IOException {
     LocalSnapshotMetaTable table = new LocalSnapshotMetaTable(new RaftOptions());
@@ -66,10 +66,7 @@ public final class PartialSnapshot {
     return new PartialSnapshot(directory, table);
   }
 
-  /**
-   * What marks a file of a new snapshot: whoever receives it can tell it from the same file of any
-   * other snapshot, and how long it is.
-   */
+  /** Returns the metadata for a new snapshot file: a unique id and the file's length. */
   public static LocalFileMeta markOf(Path file) throws IOException {
     return LocalFileMeta.newBuilder()
         .setChecksum(UUID.randomUUID() + " " + Files.size(file))
@@ -81,12 +78,14 @@ public final class PartialSnapshot {
     try {
       return Long.parseLong(text.substring(text.indexOf(' ') + 1));
     } catch (NumberFormatException e) {
-      // Of a former version.
+      // Older versions do not record the length.
       return 0;
     }
   }
 
-  /** The empty text if former versions have made it: it could be taken for another one. */
+  /**
+   * Returns the snapshot's unique identity, or "" if an older version wrote it without file ids.
+   */
   private static String identityOf(LocalSnapshotMetaTable table) {
     StringBuilder identity =
         new StringBuilder()
@@ -107,7 +106,7 @@ public final class PartialSnapshot {
     return List.copyOf(new TreeSet<>(manifest.listFiles()));
   }
 
-  /** Bytes that are here. */
+  /** Returns the number of bytes downloaded. */
   long bytes() {
     return bytesComplete + bytesOfPresent;
   }
@@ -117,7 +116,7 @@ public final class PartialSnapshot {
     return bytesExpected;
   }
 
-  /** Opens a file to be gone on with; the last one must be closed. */
+  /** Opens a file for appending. The previous file must have been closed. */
   Part open(String name) throws IOException {
     Path file = directory.resolve(name).normalize();
     if (!file.startsWith(directory.resolve(SnapshotFiles.STATE_DIRECTORY))) {
@@ -156,7 +155,7 @@ public final class PartialSnapshot {
     }
   }
 
-  /** One file, from where it ends here. */
+  /** Appends to one partly downloaded file. */
   final class Part implements AutoCloseable {
     private final Path mark;
     private final FileChannel channel;
@@ -168,7 +167,7 @@ public final class PartialSnapshot {
       this.forced = Files.exists(mark) ? Long.parseLong(Files.readString(mark)) : 0;
       this.channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       this.length = Math.min(forced, channel.size());
-      // What was not forced may have holes.
+      // Data that was not synced may have holes.
       channel.truncate(length);
       channel.position(length);
       bytesOfPresent = length;
@@ -199,16 +198,16 @@ public final class PartialSnapshot {
       Files.move(written, mark, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** All of the file is here. */
+    /** Syncs the file and counts it as complete. */
     void complete() throws IOException {
       force();
-      // Nobody else writes it.
+      // Only this thread writes the field.
       long before = bytesComplete;
       bytesComplete = before + length;
       bytesOfPresent = 0;
     }
 
-    /** Keeps what has come. */
+    /** Syncs the received bytes, so that the download can resume from them. */
     @Override
     public void close() throws IOException {
       try (channel) {

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** A snapshot that another member holds open for this one. Safe for use by several threads. */
 final class RemoteSnapshot {
-  /** Its list of files, as if it were one of them. */
+  /** The pseudo file name under which the snapshot's file list is requested. */
   static final String MANIFEST = "__raft_snapshot_meta";
 
   private static final String SCHEME = "remote://";
@@ -20,7 +20,7 @@ final class RemoteSnapshot {
   private final Endpoint address;
   private final long number;
 
-  /** Why a piece was not given. */
+  /** Signals that a request for a chunk failed. */
   static final class Refused extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -50,7 +50,7 @@ final class RemoteSnapshot {
     this.number = Long.parseLong(uri.substring(slash + 1));
   }
 
-  /** Asks for a piece; the answer may have less, and says whether it is the last one. */
+  /** Requests a chunk of a file. The response may be shorter, and marks the end of the file. */
   CompletableFuture<GetFileResponse> ask(String file, long offset, int bytesMax) {
     CompletableFuture<GetFileResponse> answer = new CompletableFuture<>();
     GetFileRequest request =

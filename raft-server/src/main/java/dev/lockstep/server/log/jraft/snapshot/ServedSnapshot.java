@@ -16,11 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An open snapshot that other members may ask for while it is open, unless this member has found
- * meanwhile that its state is wrong: the snapshot may be of a time when it was wrong already.
+ * An open snapshot that other members can download. Downloads stop if this member finds that its
+ * state is wrong, because the snapshot may be wrong too.
  *
- * <p>The engine hands out the files of an open snapshot to whoever knows its number, of all groups
- * of the process by one service.
+ * <p>The engine serves the snapshots of all groups in the process through one service, by reader
+ * id.
  */
 public final class ServedSnapshot extends LocalSnapshotReader {
   private static final Logger LOG = LoggerFactory.getLogger(ServedSnapshot.class);
@@ -28,8 +28,8 @@ public final class ServedSnapshot extends LocalSnapshotReader {
   private static final Map<Long, ServedSnapshot> OPEN = new ConcurrentHashMap<>();
 
   /**
-   * The engine closes it when this member does not lead any more, though the other one goes on
-   * asking: it stays open until nothing was asked for in this time.
+   * How long a closed snapshot stays available after the last request. The engine closes it on
+   * losing leadership, although a follower may still be downloading.
    */
   private static final long IDLE_SECONDS = 5;
 
@@ -64,7 +64,7 @@ public final class ServedSnapshot extends LocalSnapshotReader {
     return given.trusted.getAsBoolean();
   }
 
-  /** How many can be asked for. */
+  /** Returns the number of snapshots available for download. */
   public static int open() {
     return OPEN.size();
   }
@@ -80,7 +80,7 @@ public final class ServedSnapshot extends LocalSnapshotReader {
     return uri;
   }
 
-  /** Ends those of a member that stops: it would leave their files on the disk. */
+  /** Closes the snapshots of a stopping member, so that their files can be deleted. */
   static void endAll(LocalSnapshotStorage storage) {
     for (ServedSnapshot given : OPEN.values()) {
       if (given.storage == storage) {

@@ -19,12 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives a snapshot of another member, on a thread of its own. In place of the engine's (1.4.1),
- * which begins anew whenever the leader was silent for a moment, and which may still be at its
- * files when the next one begins.
+ * Downloads a snapshot on its own thread. Replaces the engine's copier (1.4.1), which starts over
+ * whenever the leader is briefly silent, and may still use its files when the next download starts.
  *
- * <p>The engine cancels it for a new term, or a leader that it forgot for a moment. Neither makes a
- * snapshot wrong, because it has committed entries only: so it goes on as long as pieces come.
+ * <p>The engine cancels a download when the term or leader changes. A snapshot holds only committed
+ * entries and stays valid, so this class ignores cancellation while chunks keep arriving.
  */
 final class SnapshotDownload extends SnapshotCopier {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotDownload.class);
@@ -33,7 +32,7 @@ final class SnapshotDownload extends SnapshotCopier {
   private static final int PIECES_ASKED_MAX = 8;
   private static final int PAUSE_MILLIS = 250;
 
-  /** Longer than a leader may stand still; then the next offer of a leader counts. */
+  /** The idle timeout. It outlasts a pause of the leader; afterwards a new download can start. */
   private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(15);
 
   private final RemoteSnapshot source;
@@ -115,7 +114,7 @@ final class SnapshotDownload extends SnapshotCopier {
           }
         }
         if (piece == null || piece.getData().size() != PIECE_BYTES) {
-          // What was asked for behind it does not fit.
+          // The pipelined requests now have the wrong offsets.
           asked.clear();
           next = part.length();
         }
@@ -124,8 +123,10 @@ final class SnapshotDownload extends SnapshotCopier {
   }
 
   /**
-   * @return null if it is to be asked for again
-   * @throws RemoteSnapshot.Refused if the other member does not hold the snapshot any more
+   * Waits for a chunk.
+   *
+   * @return null if the request should be retried
+   * @throws RemoteSnapshot.Refused if the sender no longer serves the snapshot
    */
   private GetFileResponse await(CompletableFuture<GetFileResponse> answer)
       throws IOException, RemoteSnapshot.Refused {
@@ -139,7 +140,7 @@ final class SnapshotDownload extends SnapshotCopier {
       try {
         return answer.get(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
       } catch (TimeoutException e) {
-        // Looks again whether somebody still wants it.
+        // Loop to check for cancellation.
       } catch (InterruptedException e) {
         // Nobody interrupts this thread but to end it.
         throw new IOException("it was interrupted", e);
@@ -163,7 +164,7 @@ final class SnapshotDownload extends SnapshotCopier {
     }
   }
 
-  /** Does nothing while pieces come, unless this member is being closed. */
+  /** Ignores the cancellation while chunks keep arriving, unless this member is closing. */
   @Override
   public void cancel() {
     boolean moves = System.nanoTime() - movedNanos < SILENCE_NANOS_MAX;
@@ -183,7 +184,6 @@ final class SnapshotDownload extends SnapshotCopier {
     return isOk() ? target.openReceived() : null;
   }
 
-  /** After its end. */
   @Override
   public void close() {
     // Nothing is open.

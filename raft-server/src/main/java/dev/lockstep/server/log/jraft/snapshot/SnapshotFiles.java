@@ -12,7 +12,7 @@ public final class SnapshotFiles {
   /** The state machine's part of the snapshot directory; the rest is the engine's. */
   public static final String STATE_DIRECTORY = "state";
 
-  /** The engine's directories of snapshots begin with it; the index follows. */
+  /** The prefix of the engine's snapshot directories, which is followed by the log index. */
   private static final String NAME = "snapshot_";
 
   private SnapshotFiles() {}

@@ -5,9 +5,9 @@ import dev.lockstep.server.disk.TransferThrottle;
 import java.io.IOException;
 
 /**
- * Slows the transfer of snapshots down by waiting a little for each piece, on the side that sends
- * and on the one that receives. The engine's own throttle refuses pieces instead, and a refused one
- * is asked for again a second later: of 64 MiB/s it let a tenth pass.
+ * Limits the rate of snapshot transfers by delaying each chunk, on both sender and receiver. The
+ * engine's own throttle rejects chunks, which are retried a second later; it reached only a tenth
+ * of a 64 MiB/s limit.
  */
 public final class SnapshotRateLimiter implements SnapshotThrottle {
   /** The engine asks for pieces of this size, and with no size for the list of files. */
@@ -25,7 +25,7 @@ public final class SnapshotRateLimiter implements SnapshotThrottle {
       pace.pass(Math.min(bytes, PIECE_BYTES_MAX));
       return bytes;
     } catch (IOException e) {
-      // The member stops, and with it the transfer: refused, to be asked for again.
+      // The member is stopping, so reject the chunk.
       return 0;
     }
   }

@@ -9,7 +9,7 @@ import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import com.google.protobuf.Message;
 import java.util.concurrent.Executor;
 
-/** Gives other members pieces of snapshots, of those that are to be trusted. */
+/** Serves snapshot chunks to other members, unless this member's state is known to be wrong. */
 public final class SnapshotRequests extends GetFileRequestProcessor {
   public SnapshotRequests(Executor executor) {
     super(executor);

@@ -21,12 +21,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The snapshots of a member. A received one is looked at by the state machine, and forced to the
- * disk, before it replaces the former one, which is kept if anything is wrong. None is given to
- * others from a state that is known to be wrong.
+ * A member's snapshot storage. A received snapshot is verified and fsynced before it replaces the
+ * previous one. Snapshots of a state that is known to be wrong are not served.
  *
- * <p>The engine by itself replaces it unseen. And if that fails in the end, by a full disk for
- * example, a receiving member opens the former one and takes it for the one it was sent.
+ * <p>The engine's own storage does not verify. If its replacement fails, for example on a full
+ * disk, it mistakes the previous snapshot for the received one.
  */
 public final class VerifiedSnapshots extends LocalSnapshotStorage {
   private static final Logger LOG = LoggerFactory.getLogger(VerifiedSnapshots.class);
@@ -38,10 +37,10 @@ public final class VerifiedSnapshots extends LocalSnapshotStorage {
 
   private final Path directory;
 
-  /** Of a snapshot that has not come as a whole; outlives this process. */
+  /** The directory of an incomplete download, which survives restarts. */
   private final Path receiving;
 
-  /** Null while none is received. */
+  /** The download in progress, or null. */
   private volatile PartialSnapshot partial;
 
   private volatile boolean closing;
@@ -66,15 +65,14 @@ public final class VerifiedSnapshots extends LocalSnapshotStorage {
     address = newAddress;
   }
 
-  /** For this member itself, or for another one that needs it. */
+  /** Opens the latest snapshot, for local loading or for sending to another member. */
   @Override
   public SnapshotReader open() {
     SnapshotReader reader = super.open();
     if (reader == null) {
       return null;
     }
-    // It takes the place of the engine's, which holds nothing but a use of the snapshot; to close
-    // it gives that back.
+    // The new reader takes over the original reader's reference count, and releases it on close.
     ServedSnapshot given =
         new ServedSnapshot(this, throttle, address, options, reader.getPath(), machine::isTrusted);
     return given.init(null) ? given : reader;
@@ -97,26 +95,26 @@ public final class VerifiedSnapshots extends LocalSnapshotStorage {
     }
   }
 
-  /** Ends what is being received, for this time. */
+  /** Aborts the current download, which can resume after a restart. */
   public void closing() {
     closing = true;
   }
 
-  /** The engine has stopped: nobody is given anything any more. */
+  /** Stops serving snapshots, after the engine has stopped. */
   public void closed() {
     ServedSnapshot.endAll(this);
   }
 
-  /** Where a snapshot of another member is collected. */
+  /** Starts or resumes the download of the snapshot with this manifest. */
   PartialSnapshot partial(ByteString manifest) throws IOException {
     partial = PartialSnapshot.open(receiving, manifest);
     return partial;
   }
 
   /**
-   * Has a snapshot that has come as a whole replace the former one.
+   * Verifies a complete download and makes it the current snapshot.
    *
-   * @throws IOException if it is not used; it is gone then
+   * @throws IOException if that fails; the download is then discarded
    */
   void install(PartialSnapshot complete) throws IOException {
     SnapshotWriter created = super.create(true);

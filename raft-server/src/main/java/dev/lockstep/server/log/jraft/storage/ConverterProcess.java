@@ -18,7 +18,9 @@ import java.util.Set;
  * class path, and starts a process for it. An application that has RocksDB converts in its own JVM.
  */
 final class ConverterProcess {
-  /** Their agents, ports and heap sizes are meant for the node. */
+  /**
+   * Variables hidden from the converter: their agents, ports and heap sizes are meant for the node.
+   */
   private static final Set<String> JAVA_VARIABLES =
       Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
@@ -97,7 +99,7 @@ final class ConverterProcess {
     try {
       System.in.transferTo(OutputStream.nullOutputStream());
     } catch (IOException e) {
-      // It has ended as well.
+      // A read error also means that the parent has exited.
     }
     Runtime.getRuntime().halt(1);
   }

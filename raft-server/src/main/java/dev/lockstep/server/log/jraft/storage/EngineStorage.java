@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The stores of one member, which refuse to open what is damaged or incomplete: a member that has
- * lost entries, or its vote, without knowing it breaks what the majority relies on.
+ * Creates a member's log, vote and snapshot stores, and refuses damaged or incomplete ones. A
+ * member that silently loses entries or its vote would break Raft's safety.
  */
 public final class EngineStorage implements JRaftServiceFactory {
   private static final Logger LOG = LoggerFactory.getLogger(EngineStorage.class);
@@ -30,7 +30,10 @@ public final class EngineStorage implements JRaftServiceFactory {
   static final String WHAT_TO_DO =
       "do not start the node from it: see \"A node has lost its log\" in OPERATIONS.md";
 
-  /** With less than this what could not be written may have found no room: some was given back. */
+  /**
+   * A failed write is blamed on a full disk if less is free, as some space may have been freed
+   * since.
+   */
   private static final long WRITTEN_AT_ONCE_BYTES_MAX = 64 << 20;
 
   private final Path directory;
@@ -73,10 +76,7 @@ public final class EngineStorage implements JRaftServiceFactory {
     LOG.error("the member's files cannot be used: {}", reason.getMessage());
   }
 
-  /**
-   * Something could not be written. To be called at once, because the room tells why, and others
-   * may give some back at any moment.
-   */
+  /** Records whether a failed write was due to a full disk. Call at once, before space is freed. */
   void notWritten() {
     if (directory.toFile().getUsableSpace() < WRITTEN_AT_ONCE_BYTES_MAX) {
       outOfRoom = true;
@@ -97,7 +97,7 @@ public final class EngineStorage implements JRaftServiceFactory {
     return EntryLog.open(FileDisk.in(entries), appliedIndex);
   }
 
-  /** Looks for what is missing as a whole. */
+  /** Fails if the log or the vote file is missing entirely. */
   private void check() throws IOException {
     boolean hasVote = Files.exists(metaIn(directory).resolve(VoteFile.NAME));
     if (!hasVote && appliedIndex > 0) {
@@ -116,9 +116,9 @@ public final class EngineStorage implements JRaftServiceFactory {
   }
 
   /**
-   * The state is never ahead of its own log, and what the log has dropped is in a snapshot.
+   * Checks that the log or a snapshot reaches the state's applied index.
    *
-   * @param lastIndex of the log
+   * @param lastIndex the last index of the log
    */
   void checkLast(long lastIndex) throws IOException {
     long known = Math.max(lastIndex, SnapshotFiles.lastIndexIn(snapshotsIn(directory)));
@@ -139,7 +139,7 @@ public final class EngineStorage implements JRaftServiceFactory {
     return log;
   }
 
-  /** The term that this member is in; a later one is stored before it says a word in it. */
+  /** Returns the stored term, or -1. A term is stored before any message is sent in it. */
   public long term() {
     VoteFile known = vote;
     return known == null ? -1 : known.getTerm();
@@ -149,7 +149,7 @@ public final class EngineStorage implements JRaftServiceFactory {
     return snapshots;
   }
 
-  /** Idempotent. The engine does not give back what it did not start. */
+  /** Closes the log store, which the engine leaks after a failed start. Idempotent. */
   public void close() {
     if (log != null) {
       log.shutdown();

@@ -5,25 +5,24 @@ import com.alipay.sofa.jraft.entity.LogId;
 import java.util.List;
 
 /**
- * The newest entries of a log, in memory: the last one always, and those before it while they are
- * small. The engine asks for the last entry with each heartbeat and each read, to learn its term;
- * to read it from the disk for that, and to compute its checksum, took a cluster that did nothing a
- * third of a processor after a write of 12 MB. Safe for use by several threads.
+ * Caches the last log entry, and earlier ones up to a size limit. The engine fetches the last entry
+ * for every heartbeat and read, to learn its term. Without the cache, an idle cluster used a third
+ * of a core after a 12 MB write. Thread-safe.
  */
 final class EntryCache {
   private static final int COUNT_MAX = 256;
   private static final long BYTES_MAX = 4 << 20;
 
-  /** Each at the place of its index, modulo the length. */
+  /** A ring buffer, addressed by log index modulo its length. */
   private final LogEntry[] entries = new LogEntry[COUNT_MAX];
 
-  /** Of the oldest and the newest one that is kept; none if the first is greater. */
+  /** The oldest cached index. The cache is empty if it exceeds {@link #last}. */
   private long first = 1;
 
   private long last;
   private long bytes;
 
-  /** The engine changes the id of an entry that it has appended. */
+  /** Copies an entry, because the engine modifies the id of an entry after appending it. */
   private static LogEntry copyOf(LogEntry entry) {
     LogEntry copy = new LogEntry(entry.getType());
     copy.setId(new LogId(entry.getId().getIndex(), entry.getId().getTerm()));
@@ -79,7 +78,7 @@ final class EntryCache {
     }
   }
 
-  /** Forgets all: for the rare case that the end is cut off. */
+  /** Empties the cache, for example when the log's suffix is truncated. */
   synchronized void clear() {
     removeBefore(Long.MAX_VALUE);
     first = 1;

@@ -28,13 +28,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An {@link EntryLog} as the engine's store. Its disk thread changes the log, and any thread reads.
- * After a failure the member is told why, nobody waits any longer, and all changes are refused.
+ * Adapts an {@link EntryLog} to the engine's storage interface. The engine's disk thread writes,
+ * and any thread may read. A failure notifies the member, wakes all waiters and rejects further
+ * writes.
  */
 public final class EntryStorage implements LogStorage {
   private static final Logger LOG = LoggerFactory.getLogger(EntryStorage.class);
 
-  /** How often entries are written again that found no memory: others give some back. */
+  /** How many times an append is attempted when memory runs out. */
   private static final int MEMORY_TRIES = 50;
 
   private static final long MEMORY_PAUSE_MILLIS = 100;
@@ -49,7 +50,7 @@ public final class EntryStorage implements LogStorage {
 
   private volatile LogMaintenance maintenance;
 
-  /** The engine's; guarded by its locks until it has stopped. */
+  /** The engine's configuration history, guarded by the engine's locks until it has stopped. */
   private ConfigurationManager configurations;
 
   /** Last entry that this member has on its disk. */
@@ -63,9 +64,9 @@ public final class EntryStorage implements LogStorage {
   private int memoryTries = MEMORY_TRIES;
 
   /**
-   * Set under this lock, like the next field; null if all is well. Else entries could not be
-   * written, dropped or read. The engine writes no further one then, and stops the member by the
-   * very thread that may be waiting here.
+   * Why the log has failed, or null. Set under this object's lock, like {@link #whenBroken}.
+   * Waiters must check it: the engine writes nothing after a failure, and needs the waiting thread
+   * to stop the member.
    */
   private volatile String broken;
 
@@ -181,7 +182,7 @@ public final class EntryStorage implements LogStorage {
     return written ? entries.size() : 0;
   }
 
-  /** The log refuses a further try if the one before has begun to write. */
+  /** Appends, retrying when memory runs out. The log rejects a retry after a partial write. */
   private void write(List<LogEntry> entries) throws IOException {
     int tries = 0;
     while (true) {
@@ -201,7 +202,7 @@ public final class EntryStorage implements LogStorage {
     }
   }
 
-  /** For tests, in which no memory will come. */
+  /** Sets the number of attempts when memory runs out. For tests. */
   void tryForMemory(int times) {
     memoryTries = times;
   }
@@ -261,7 +262,7 @@ public final class EntryStorage implements LogStorage {
     listener.accept(reason);
   }
 
-  /** Has somebody told, once, that this member cannot go on from its log. */
+  /** Sets a listener that is called once if the log fails or has already failed. */
   public void whenBroken(Consumer<String> listener) {
     String already;
     synchronized (this) {
@@ -273,7 +274,7 @@ public final class EntryStorage implements LogStorage {
     }
   }
 
-  /** Something that the engine has done to the log, and that ends the member if it fails. */
+  /** Runs a change to the log. On failure, stops the member and returns false. */
   private boolean changed(String what, Change change) {
     if (broken != null) {
       return false;
@@ -281,7 +282,7 @@ public final class EntryStorage implements LogStorage {
     try {
       change.run();
     } catch (IOException | RuntimeException | Error e) {
-      // After a throw the engine would tell nobody what became of their entries.
+      // If this threw, the engine would never complete the pending proposals.
       notWritten(what, e);
       return false;
     }
@@ -289,7 +290,7 @@ public final class EntryStorage implements LogStorage {
     return true;
   }
 
-  /** Tells how often entries were written, many at once, and how long the disk took for it. */
+  /** Adds the number of batch appends and their total duration to the map. */
   public void describe(Map<String, String> values) {
     values.put("log.appends", String.valueOf(appends.get()));
     values.put(
@@ -306,11 +307,11 @@ public final class EntryStorage implements LogStorage {
   }
 
   /**
-   * Waits until this member has the entry on its own disk. The others may be faster: the entry is
-   * committed then, but a state that is ahead of its log could not be told from a log that has lost
-   * something.
+   * Waits until the entry is on this member's disk. Faster members may commit it earlier, but
+   * applying it then would put the state ahead of the log, which looks like data loss after a
+   * crash.
    *
-   * @throws IllegalStateException if that will never be
+   * @throws IllegalStateException if the log has failed
    */
   public void awaitDurable(long index) {
     if (isDurable(index)) {
@@ -347,7 +348,7 @@ public final class EntryStorage implements LogStorage {
         });
   }
 
-  /** Entries go only when the snapshot that stands for them is on the disk under its name. */
+  /** Drops old entries, after making the rename of the snapshot that covers them durable. */
   @Override
   public boolean truncatePrefix(long firstIndexKept) {
     return changed(

@@ -35,7 +35,7 @@ final class VoteFile implements RaftMetaStorage {
   private final EngineStorage owner;
   private Node node;
 
-  /** Read by others, too. */
+  /** Volatile because it is also read without the engine's lock. */
   private volatile long term;
 
   private PeerId vote = PeerId.emptyPeer();
@@ -99,7 +99,7 @@ final class VoteFile implements RaftMetaStorage {
     return String.format("%08x", crc.getValue());
   }
 
-  /** Either the former content or the whole new one is on the disk, whenever the power fails. */
+  /** Replaces the file atomically and durably. */
   private void write(long newTerm, PeerId newVote) throws IOException {
     String termText = Long.toString(newTerm);
     String voteText = newVote.isEmpty() ? "" : newVote.toString();
@@ -109,8 +109,8 @@ final class VoteFile implements RaftMetaStorage {
   }
 
   /**
-   * What could not be stored does not count, and nothing does after it: the engine may ask for the
-   * next vote before it has heard that this member stops.
+   * Stores the term and vote, or returns false. After one failure all calls fail, because the
+   * engine may request another vote before it notices that the member is stopping.
    */
   private boolean store(long newTerm, PeerId newVote) {
     if (broken) {
@@ -159,9 +159,9 @@ final class VoteFile implements RaftMetaStorage {
   }
 
   /**
-   * Whether this member votes for itself, but does not stand any more: a slow disk kept its vote
-   * waiting until the time for the election was over. The engine would count the vote all the same:
-   * a member alone, which needs no other one, would then fail, and not start.
+   * Whether this member voted for itself but is no longer a candidate, because the election timed
+   * out during a slow disk write. The engine would still count the vote, which makes a single node
+   * fail to start.
    */
   private boolean isWithdrawn(PeerId newVote) {
     return newVote.equals(node.getNodeId().getPeerId())

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class AcceptedPeer extends PeerFrames {
   private static final Logger LOG = LoggerFactory.getLogger(AcceptedPeer.class);
 
-  /** Who connects and says nothing is cut off. */
+  /** The time within which a new connection must complete its handshake. */
   private static final long GREETING_MILLIS_MAX = 5_000;
 
   private final PeerServer server;
@@ -25,13 +25,13 @@ final class AcceptedPeer extends PeerFrames {
   private AppendQueue appends;
   private Channel channel;
 
-  /** Null until it is let in. */
+  /** The caller's greeting; null until the handshake succeeds. */
   private volatile PeerGreeting caller;
 
   /** Whether the caller knows which cluster this member is of. */
   private volatile boolean toldLineage;
 
-  /** Who is to prove that it knows the cluster's secret, and the challenge; null if nobody is. */
+  /** The greeting of a caller that was challenged to prove the cluster secret, or null. */
   private PeerGreeting asked;
 
   private String challenge;
@@ -94,7 +94,7 @@ final class AcceptedPeer extends PeerFrames {
     }
   }
 
-  /** From any thread. */
+  /** Forces a reconnect if the caller has yet to learn this member's lineage. Thread-safe. */
   void introduceAnew() {
     PeerGreeting known = caller;
     if (known != null && !toldLineage && !server.lineage(known).isEmpty()) {
@@ -129,7 +129,7 @@ final class AcceptedPeer extends PeerFrames {
     }
   }
 
-  /** Reads only while the caller takes its answers, and what it sends can be handled. */
+  /** Applies backpressure: reads only while the channel is writable and the queue has space. */
   private void readOrWait() {
     channel.config().setAutoRead(channel.isWritable() && appends.hasRoom());
   }

@@ -6,27 +6,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * How much longer than usual members wait for each other while a large entry is under way. The
- * engine copies an entry for each member under the lock that this member's heartbeats need, and a
- * JVM that wants to pause waits for the end of such a copy. On a busy machine 32 MiB take longer
- * than the election timeout. So a leader announces the entry, and all wait in proportion to it.
+ * Extends Raft timeouts while a large entry is in flight. The engine copies an entry for each
+ * follower under a lock that heartbeats need, and JVM safepoints wait for the copy too. On a busy
+ * machine, 32 MiB can outlast the election timeout. The leader therefore announces large entries,
+ * and all members extend their timeouts in proportion to the size.
  *
- * <p>Nothing but the time of a failover depends on this. Safe for use by several threads.
+ * <p>This affects only failover time, not safety. Thread-safe.
  */
 final class AdaptiveTimeout {
   private static final int MILLIS_PER_MIB = 125;
 
-  /** Until the entry is sent, written and applied. */
+  /** How long an extension lasts: enough to send, write and apply the entry. */
   static final long LASTS_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   private static final int LARGE_BYTES = 2 << 20;
 
   private final LongSupplier nanoTime;
 
-  /** When the patience with entries ends, by their size in MiB. */
+  /** When each extension expires, indexed by entry size in MiB. */
   private final long[] untilNanos = new long[(PeerMessage.FRAME_BYTES_MAX >> 20) + 1];
 
-  /** The latest of those, so that the usual case takes no lock. */
+  /** The latest expiry, which lets the common case avoid the lock. */
   private volatile long lastUntilNanos;
 
   AdaptiveTimeout(LongSupplier nanoTime) {
@@ -48,7 +48,7 @@ final class AdaptiveTimeout {
     expect(-ping.getSendTimestamp());
   }
 
-  /** A message or an entry of this size is under way. */
+  /** Extends the timeouts if a message or entry of this size is large. */
   void expect(long bytes) {
     if (isLarge(bytes)) {
       extend((int) Math.min(bytes >> 20, untilNanos.length - 1));

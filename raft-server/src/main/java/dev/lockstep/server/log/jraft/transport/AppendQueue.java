@@ -14,19 +14,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Entries and heartbeats that came by one connection, handled in their order: on its event loop as
- * long as that waits for nobody, else on another thread, while the later ones are kept here. Lives
- * on the event loop.
+ * Handles the AppendEntries requests of one connection in order. A request runs on the event loop
+ * unless it might block; then it runs on another thread while later requests are queued. Confined
+ * to the event loop.
  */
 final class AppendQueue {
   private static final Logger LOG = LoggerFactory.getLogger(AppendQueue.class);
 
-  /** What is kept before no more is read from the connection. */
+  /** The queue size at which reading from the connection pauses. */
   private static final long KEPT_BYTES_MAX = 16 << 20;
 
   private static final int REQUEST_BYTES = 512;
 
-  /** Requests of more take so long that the event loop, with heartbeats, must not wait for them. */
+  /** Larger requests are handled off the event loop, so that they do not delay heartbeats. */
   private static final long LARGE_BYTES = 1 << 20;
 
   private final AppendRequests requests;
@@ -46,14 +46,14 @@ final class AppendQueue {
       return request.getData().size() > LARGE_BYTES;
     }
 
-    /** Unlike those that ask how far a member is. */
+    /** Whether this is a heartbeat, as opposed to entries or a probe of the follower's position. */
     boolean isHeartbeat() {
       return request.getEntriesCount() == 0 && !request.hasData();
     }
   }
 
   /**
-   * @param executor may wait
+   * @param executor runs requests that may block
    * @param whenRoomChanges called when {@link #hasRoom} may have changed
    */
   AppendQueue(

@@ -13,17 +13,16 @@ import com.google.protobuf.Message;
 /**
  * Handles entries and heartbeats from leaders; {@link AppendQueue} keeps them in order.
  *
- * <p>It stands in place of the engine's own (1.4.1), which also keeps the answers in order, by
- * means that stop a follower for 15 seconds when the leader dies under load: while it removes what
- * it kept for the lost connection it holds a lock, and waits for a thread that waits for that lock.
- * The order of answers is not needed: the leader's side sorts them by number.
+ * <p>Replaces the engine's processor (1.4.1), whose response ordering deadlocks a follower for 15
+ * seconds when the leader dies under load. Responses need no ordering, because the leader sorts
+ * them by sequence number.
  */
 final class AppendRequests extends NodeRequestProcessor<AppendEntriesRequest> {
   AppendRequests() {
     super(null, AppendEntriesResponse.getDefaultInstance());
   }
 
-  /** The leader tries again a little later, and goes on with the other members. */
+  /** Responds with EBUSY. The leader retries later, and continues with the other members. */
   void refuse(PeerAnswer answer) {
     answer.sendResponse(busy("all threads for members are busy"));
   }
@@ -32,7 +31,7 @@ final class AppendRequests extends NodeRequestProcessor<AppendEntriesRequest> {
   protected Message processRequest0(
       RaftServerService member, AppendEntriesRequest request, RpcRequestClosure done) {
     if (request.getEntriesCount() > 0 && !hasRoom(member)) {
-      // Heartbeats are answered as ever.
+      // Only entries are rejected; heartbeats still succeed.
       return busy(request.getPeerId() + " of " + request.getGroupId() + " has no room on its disk");
     }
     return member.handleAppendEntriesRequest(request, done);

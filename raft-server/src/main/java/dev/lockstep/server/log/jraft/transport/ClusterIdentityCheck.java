@@ -1,13 +1,13 @@
 package dev.lockstep.server.log.jraft.transport;
 
 /**
- * Tells the members of a cluster from those of a former one, which had the same name, members and
- * addresses: with its longer log such a member could lead the new cluster, and end it. Each member
- * says what it knows to whoever connects to it, who hangs up on a stranger. May be called by
- * several threads, and must not block.
+ * Distinguishes this cluster's members from those of an earlier cluster with the same name and
+ * addresses. With its longer log, such a member could become leader and destroy the new cluster.
+ * Each member sends its lineage to connecting peers, which disconnect on a mismatch.
+ * Implementations must be thread-safe and must not block.
  */
 public interface ClusterIdentityCheck {
-  /** Takes everybody for one of its own, and says nothing. */
+  /** Accepts every peer, and sends no lineage. */
   ClusterIdentityCheck ANYBODY =
       new ClusterIdentityCheck() {
         @Override
@@ -21,12 +21,13 @@ public interface ClusterIdentityCheck {
         }
       };
 
-  /** What this member knows of its cluster: 1,000 characters at most, none if it knows nothing. */
+  /** Returns this member's lineage, of at most 1,000 characters; empty if unknown. */
   String own();
 
   /**
-   * @param other what another member says; the empty text if it knows nothing, or is of a version
-   *     that does not say it
+   * Whether a peer may belong to this cluster.
+   *
+   * @param other the peer's lineage; empty if unknown or if its version sends none
    */
   boolean mayInclude(String other);
 }

@@ -36,13 +36,13 @@ public final class MemberOptions extends NodeOptions {
     return super.getElectionTimeoutMs() + extraMillis();
   }
 
-  /** How long a leader stays without the answers of a majority. No read relies on it. */
+  /** How long a leader stays in office without hearing from a majority. Reads do not rely on it. */
   @Override
   public int getLeaderLeaseTimeoutMs() {
     return super.getLeaderLeaseTimeoutMs() + extraMillis();
   }
 
-  /** The engine has set its timers, which keep for ever what they were told. */
+  /** Enables timeout extensions. Call after the engine has fixed the periods of its timers. */
   public void started() {
     started = true;
   }

@@ -4,18 +4,14 @@ import dev.lockstep.server.tls.NodeTls;
 import java.net.InetSocketAddress;
 
 /**
- * How a member talks to the others of its cluster.
+ * The settings for connections between members. If groups share an address, the first group's
+ * {@code tls} and {@code listener} apply.
  *
- * @param tls certificates of this node, and of the authority that the others' must be signed by;
- *     null for connections in plain text. Of the groups that share an address the first one's
- *     counts
- * @param secret that the members prove to each other to know; null for none, which all must agree
- *     on
- * @param filter whose requests are heard
- * @param listener where the others are accepted, whose way may lead through a translation of
- *     addresses; null for where they know this member to be. Of the groups that share an address
- *     the first one's counts
- * @param kin who is of this member's cluster
+ * @param tls this node's certificate and the authority for its peers; null for plain text
+ * @param secret the shared secret for mutual authentication; null on all members or on none
+ * @param filter decides whose requests are accepted
+ * @param listener the bind address, for example behind NAT; null for the advertised address
+ * @param kin recognizes the members of this cluster
  */
 public record PeerAccess(
     NodeTls tls,
@@ -23,7 +19,7 @@ public record PeerAccess(
     PeerFilter filter,
     InetSocketAddress listener,
     ClusterIdentityCheck kin) {
-  /** All members of its cluster, in plain text. */
+  /** Accepts all members of the cluster, in plain text and without authentication. */
   public static final PeerAccess OPEN = new PeerAccess(null, null, PeerFilter.ALL);
 
   public PeerAccess(NodeTls tls, PeerSecret secret, PeerFilter filter) {

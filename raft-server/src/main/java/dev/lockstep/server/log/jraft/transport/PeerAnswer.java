@@ -5,7 +5,7 @@ import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBufAllocator;
 
-/** Where the answer to a request of another member goes. The engine gives it from any thread. */
+/** Sends the response to a peer's request. The engine may call it from any thread. */
 final class PeerAnswer implements RpcContext {
   private final PeerOutbox outbox;
   private final int number;
@@ -22,13 +22,13 @@ final class PeerAnswer implements RpcContext {
     try {
       outbox.add(PeerMessage.encode(ByteBufAllocator.DEFAULT, number, (Message) response), 0);
     } catch (RuntimeException | Error e) {
-      // Nobody is to wait for an answer that never comes; whoever is hung up on asks again.
+      // Disconnect, so that the peer retries instead of waiting for the lost response.
       PeerWarnings.warn(caller, "cannot be answered, and is disconnected: " + e);
       outbox.closeAfterSending();
     }
   }
 
-  /** Only what this package replaces asks the engine for it. */
+  /** Returns null: only engine classes that this package replaces use the connection. */
   @Override
   public Connection getConnection() {
     return null;

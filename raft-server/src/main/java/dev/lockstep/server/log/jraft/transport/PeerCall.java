@@ -11,9 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A request to another member that waits for its answer. It is ended once, by whoever comes first,
- * and never on the thread that sends it: the engine holds a lock then, and has not noted the
- * request yet. Safe for use by several threads.
+ * A pending request to another member. It completes once, and never on the sending thread, where
+ * the engine holds a lock and has not yet recorded the request. Thread-safe.
  */
 final class PeerCall {
   private final InvokeCallback callback;
@@ -21,10 +20,10 @@ final class PeerCall {
   private final long timeoutNanos;
   private final AtomicBoolean ended = new AtomicBoolean();
 
-  /** Of its frame. */
+  /** The size of the request's frame. */
   private volatile int bytes;
 
-  /** Of the entries that it carries, if any. */
+  /** The index of the first entry in the request, if it has entries. */
   private volatile long firstIndex = Long.MAX_VALUE;
 
   PeerCall(InvokeCallback callback, long timeoutMillis) {
@@ -33,10 +32,10 @@ final class PeerCall {
   }
 
   /**
-   * Whether it has waited too long.
+   * Whether the call has timed out.
    *
-   * @param patient whether it may take longer as long as something moves
-   * @param movedNanos when the connection last took or gave anything
+   * @param patient whether progress on the connection restarts the timeout
+   * @param movedNanos when the connection last sent or received data
    */
   boolean isLate(long nowNanos, boolean patient, long movedNanos) {
     long since = patient && movedNanos - begunNanos > 0 ? movedNanos : begunNanos;
@@ -60,9 +59,8 @@ final class PeerCall {
   }
 
   /**
-   * Gives the answer to the engine; on the event loop. That entries were appended is taken in right
-   * here: it takes some microseconds and no lock that is held for long. Any other answer can have
-   * the engine write its term to the disk, or wait, and goes to the engine's own threads.
+   * Delivers the response; called on the event loop. A successful append is processed inline, as it
+   * takes microseconds. Other responses may block or write to disk, and go to the engine's threads.
    */
   void answered(Message answer) {
     if (!ended.compareAndSet(false, true)) {
@@ -93,14 +91,14 @@ final class PeerCall {
   private void elsewhere(Message answer, Throwable cause) {
     Executor executor = callback.executor();
     if (executor == null) {
-      // Of a caller that waits for a future.
+      // A synchronous call, whose callback only completes a future.
       complete(answer, cause);
       return;
     }
     try {
       executor.execute(() -> complete(answer, cause));
     } catch (RejectedExecutionException e) {
-      // The engine is closed, or its queue is full. Somebody waits all the same.
+      // The engine is closed or its queue is full, but the callback must still run.
       CompletableFuture.runAsync(() -> complete(answer, cause));
     }
   }

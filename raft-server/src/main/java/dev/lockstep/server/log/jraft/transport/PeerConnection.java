@@ -23,11 +23,11 @@ import javax.net.ssl.SSLException;
  * given to it before it is open; if it does not open they fail. Safe for use by several threads.
  */
 final class PeerConnection extends PeerFrames implements SendWindow.Connection {
-  /** What it is for. */
+  /** The kind of traffic that a connection carries. */
   enum Use {
-    /** Short requests, each of which is to be answered in its time. */
+    /** Small requests, each with a fixed timeout. */
     URGENT,
-    /** Long ones: they are late when nothing has moved for that time. */
+    /** Large requests, which time out only when the connection makes no progress. */
     BULK
   }
 
@@ -41,15 +41,15 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
   private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
   /**
-   * Longer than the engine waits for a connection: that of a member which is slow to greet, because
-   * it has just started, is there when the engine asks again.
+   * The handshake timeout. It exceeds the engine's connect timeout, so that the connection to a
+   * slow, freshly started peer is ready when the engine retries.
    */
   private static final int GREETING_MILLIS_MAX = 5_000;
 
   private final Use use;
   private final PeerGreeting greeting;
 
-  /** Null for none. */
+  /** The cluster secret, or null. */
   private final PeerSecret secret;
 
   private final ClusterIdentityCheck kin;
@@ -61,25 +61,25 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
   private final Map<Integer, PeerCall> calls = new ConcurrentHashMap<>();
   private final AtomicInteger lastNumber = new AtomicInteger();
 
-  /** Of the requests that were not answered yet. */
+  /** The total size of the requests that await a response. */
   private final AtomicLong unansweredBytes = new AtomicLong();
 
   private volatile Channel channel;
   private volatile boolean open;
   private volatile long heardNanos = System.nanoTime();
 
-  /** When the socket last took something; of the event loop, like what it had to take then. */
+  /** When the socket last accepted data. Confined to the event loop, like {@link #toTakeBytes}. */
   private long takenNanos = System.nanoTime();
 
   private long toTakeBytes;
 
-  /** What the proofs are about; null until the other side has asked for one. */
+  /** The handshake data that both proofs sign; null until the peer sends a challenge. */
   private PeerSecret.Meeting meeting;
 
   /** Whether the other member reads checksums; not known before it has greeted. */
   private volatile boolean checked;
 
-  /** What the other member says of its cluster. */
+  /** The peer's lineage; see {@link ClusterIdentityCheck}. */
   private volatile String lineage = "";
 
   /** Why it is closed, or null while it is not. */
@@ -111,7 +111,6 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     return open && end == null;
   }
 
-  /** Whether the other member has enough to answer. */
   @Override
   public boolean isFull() {
     return unansweredBytes.get() >= UNANSWERED_BYTES_MAX;
@@ -139,7 +138,7 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     send(request, call, 0);
   }
 
-  /** As {@link #send(Message, PeerCall)}; the request may wait so long for further ones. */
+  /** Like {@link #send(Message, PeerCall)}, but may delay the request to batch it with others. */
   void send(Message request, PeerCall call, long delayNanos) {
     int number = lastNumber.incrementAndGet();
     ByteBuf frame = PeerMessage.encode(ByteBufAllocator.DEFAULT, number, request, checked);
@@ -148,12 +147,12 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     calls.put(number, call);
     outbox.add(frame, delayNanos);
     if (end != null) {
-      // Closed since: nobody else may have seen this call.
+      // A concurrent close may have missed this call.
       failAll();
     }
   }
 
-  /** Null if it was ended before. */
+  /** Removes a pending call. Returns null if it has already completed. */
   private PeerCall remove(int number) {
     PeerCall call = calls.remove(number);
     if (call != null) {
@@ -163,8 +162,8 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
   }
 
   /**
-   * Fails the calls that have waited too long. Hangs up if nothing at all is heard: a network may
-   * forget a connection without telling. On the event loop.
+   * Fails calls that have timed out, and closes a silent connection, which the network may have
+   * dropped without notice. Runs on the event loop.
    */
   void failLate(long nowNanos) {
     long movedNanos = movedNanos(nowNanos);
@@ -183,7 +182,7 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     }
   }
 
-  /** When the other member last took or sent anything, as far as it was looked at. */
+  /** Returns when the connection was last seen to send or receive data. */
   private long movedNanos(long nowNanos) {
     Channel to = channel;
     ChannelOutboundBuffer waiting = to == null ? null : to.unsafe().outboundBuffer();
@@ -195,7 +194,7 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     return takenNanos - heardNanos > 0 ? takenNanos : heardNanos;
   }
 
-  /** Hangs up if the other member is a stranger, by what this one knows now. */
+  /** Closes the connection if the peer turns out to belong to another cluster. */
   void recognize() {
     if (!kin.mayInclude(lineage)) {
       close(FORMER);
@@ -203,9 +202,9 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
   }
 
   /**
-   * Fails all calls, and hangs up.
+   * Fails all pending calls and closes the connection.
    *
-   * @param reason for the first call only; later ones find it closed
+   * @param reason ignored if the connection is already closed
    */
   void close(String reason) {
     synchronized (this) {
@@ -316,7 +315,7 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     if (type.isRequest()) {
       throw new PeerProtocolException("answers with " + type);
     }
-    // None if it comes too late.
+    // Null if the call has already timed out.
     PeerCall call = remove(number);
     if (call != null) {
       call.answered(message);

@@ -21,13 +21,13 @@ final class PeerConnectionPool {
   private final ScheduledFuture<?> lookForLate;
   private volatile boolean closed;
 
-  /** Is told of each connection that is open; on the event loop. */
+  /** Called on the event loop when a connection has opened. */
   interface Opened {
     void to(Endpoint member);
   }
 
   /**
-   * @param lookMillis how often calls that have waited too long are looked for
+   * @param lookMillis the interval between checks for timed-out calls
    */
   PeerConnectionPool(
       MemberOptions options, PeerConnection.Use use, int lookMillis, Opened whenOpen) {
@@ -49,7 +49,7 @@ final class PeerConnectionPool {
     connections.values().forEach(connection -> connection.failLate(now));
   }
 
-  /** Null if none was made, or it was hung up. */
+  /** Returns the existing connection to a member, or null. */
   PeerConnection known(Endpoint to) {
     return connections.get(to);
   }
@@ -85,7 +85,7 @@ final class PeerConnectionPool {
     return connections.values().stream().filter(PeerConnection::isOpen).toList();
   }
 
-  /** Looks at everybody again, because this member knows more of its cluster. */
+  /** Rechecks every peer's lineage after this member's own lineage has changed. */
   void recognize() {
     connections.values().forEach(PeerConnection::recognize);
   }
@@ -97,7 +97,7 @@ final class PeerConnectionPool {
     }
   }
 
-  /** Does not wait for anybody. */
+  /** Closes all connections without blocking. */
   void close() {
     closed = true;
     lookForLate.cancel(false);

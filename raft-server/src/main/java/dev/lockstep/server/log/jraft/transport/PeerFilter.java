@@ -1,12 +1,11 @@
 package dev.lockstep.server.log.jraft.transport;
 
 /**
- * Which members' requests a member hears. Tests cut a cluster into parts with it: a request that is
- * not accepted is lost, as on a broken network, and its sender waits for nothing. May be called by
- * several threads.
+ * Decides whose requests a member accepts, so that tests can simulate network partitions. Rejected
+ * requests are dropped silently. Must be thread-safe.
  */
 public interface PeerFilter {
-  /** Hears everybody. */
+  /** Accepts all requests. */
   PeerFilter ALL = (host, port) -> true;
 
   /**

@@ -12,7 +12,7 @@ import java.util.Set;
  * messages. Memory is taken for bytes that have arrived, never for those that are announced.
  */
 abstract class PeerFrames extends ByteToMessageDecoder {
-  /** How a handshake and an alert of TLS begin: no length of ours does. */
+  /** The first two bytes of a TLS handshake and alert, with which no valid frame length starts. */
   private static final Set<Integer> TLS = Set.of(0x1603, 0x1503);
 
   private boolean greeted;
@@ -37,7 +37,7 @@ abstract class PeerFrames extends ByteToMessageDecoder {
   protected final void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out)
       throws PeerProtocolException {
     if (!context.channel().isActive()) {
-      // Closed because of what came before.
+      // An earlier frame has closed the connection.
       in.skipBytes(in.readableBytes());
       return;
     }

@@ -6,17 +6,17 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 
 /**
- * The first frame of a connection between members: who calls. It is answered by a frame with a text
- * that is empty if the caller is welcome, else the reason why it is not.
+ * The first frame of a peer connection, which identifies the caller. The reply holds the reason for
+ * a refusal, or an empty string.
  *
- * <p>Where the cluster has a secret a challenge follows the empty text. The caller sends a nonce
- * and its proof, and is answered as before, with the other side's proof after the empty text. What
- * the called side knows of its cluster comes last.
+ * <p>If the cluster has a secret, the reply also holds a challenge. The caller then sends a nonce
+ * and its proof, and gets a second reply with the other side's proof. The final reply ends with the
+ * lineage.
  *
- * @param cluster id of the caller's cluster; no other cluster's members are let in
- * @param group the caller's log
- * @param host by which the other members know the caller
- * @param port likewise
+ * @param cluster the caller's cluster id, which must match
+ * @param group the name of the caller's log
+ * @param host the caller's advertised host
+ * @param port the caller's advertised port
  */
 public record PeerGreeting(String cluster, String group, String host, int port) {
   /** "LSPR", and the version of the protocol. */
@@ -59,7 +59,7 @@ public record PeerGreeting(String cluster, String group, String host, int port) 
   }
 
   /**
-   * What follows the greeting.
+   * A handshake frame after the greeting.
    *
    * @param first the refusal or the empty text; of the caller, its nonce
    * @param second a challenge or a proof; empty where there is no secret
@@ -67,14 +67,14 @@ public record PeerGreeting(String cluster, String group, String host, int port) 
    *     neither send nor read it
    */
   record Reply(String first, String second, String third) {
-    /** Reads checksums behind messages. */
+    /** The capability flag for message checksums. */
     private static final String CHECKS = "crc32c";
 
     Reply(String first, String second) {
       this(first, second, "");
     }
 
-    /** The last one of the called side, to whom it lets in. */
+    /** Creates the final reply to an accepted caller. */
     static Reply welcome(String proof, String lineage) {
       return new Reply("", proof, (CHECKS + " " + lineage).strip());
     }

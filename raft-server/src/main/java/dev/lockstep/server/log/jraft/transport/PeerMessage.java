@@ -44,16 +44,16 @@ enum PeerMessage {
   READ_INDEX(11, true, ReadIndexRequest.getDefaultInstance()),
   INDEX_READ(12, false, ReadIndexResponse.getDefaultInstance()),
   PING(13, true, PingRequest.getDefaultInstance()),
-  /** Answers any request that came to nothing, and a ping. */
+  /** The response to a ping or to any failed request. */
   STATUS(14, false, ErrorResponse.getDefaultInstance());
 
-  /** In the code of a message that its CRC-32C follows. */
+  /** A flag in the message code: a CRC-32C follows the message. */
   static final int CHECKED = 0x40;
 
   static final int CHECKSUM_BYTES = 4;
   static final int LENGTH_BYTES = 4;
 
-  /** Code and number. */
+  /** The size of the message code and request number. */
   static final int HEAD_BYTES = 5;
 
   /**
@@ -100,15 +100,15 @@ enum PeerMessage {
     return OF_CODE[code];
   }
 
-  /** The bytes are copied: the engine uses the memory of entries again after the answer. */
+  /** Encodes a frame. Copies the data, because the engine reuses its buffers after the response. */
   static ByteBuf encode(ByteBufAllocator allocator, int number, Message message) {
     return encode(allocator, number, message, false);
   }
 
   /**
-   * As above.
+   * Encodes a frame.
    *
-   * @param checked whether its checksum follows, which former versions do not read
+   * @param checked whether to append a checksum, which older versions cannot read
    */
   static ByteBuf encode(ByteBufAllocator allocator, int number, Message message, boolean checked) {
     PeerMessage type = OF_CLASS.get(message.getClass());
@@ -155,10 +155,10 @@ enum PeerMessage {
   }
 
   /**
-   * Reads the message itself; nothing of the buffer is kept.
+   * Decodes a message body without retaining the buffer.
    *
-   * @param length of it, all of which are readable
-   * @throws PeerProtocolException if they are no such message
+   * @param length the size of the body, which must be fully readable
+   * @throws PeerProtocolException if the body is malformed
    */
   Message decode(ByteBuf in, int length) throws PeerProtocolException {
     try {

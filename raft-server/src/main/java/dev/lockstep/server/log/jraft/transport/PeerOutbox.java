@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Frames on their way to one connection. They wait until it is open; what comes together is flushed
- * together, and wakes the event loop once. Owns the frames. Safe for use by several threads.
+ * The outgoing frames of one connection. Frames are queued until the connection opens, and flushed
+ * in batches with one wakeup of the event loop. Owns the frames. Thread-safe.
  */
 final class PeerOutbox {
   private final Queue<ByteBuf> frames = new ConcurrentLinkedQueue<>();
@@ -20,7 +20,7 @@ final class PeerOutbox {
   private volatile Channel channel;
   private volatile boolean closed;
 
-  /** Lets the frames go, those that wait and all later ones. */
+  /** Starts sending queued and future frames to the channel. */
   void open(Channel to) {
     channel = to;
     schedule();
@@ -32,7 +32,7 @@ final class PeerOutbox {
     releaseAll();
   }
 
-  /** Sends what waits, hangs up, and releases all later frames. */
+  /** Flushes the queue, closes the channel, and discards later frames. */
   void closeAfterSending() {
     Channel to = channel;
     if (to == null) {
@@ -54,7 +54,9 @@ final class PeerOutbox {
   }
 
   /**
-   * @param delayNanos how long it may wait for others; a later frame that may not takes it along
+   * Queues a frame.
+   *
+   * @param delayNanos how long the frame may wait for others; an undelayed frame flushes it earlier
    */
   void add(ByteBuf frame, long delayNanos) {
     try {
@@ -100,7 +102,7 @@ final class PeerOutbox {
   }
 
   private void drain() {
-    // Before the queue is looked at: a frame added later schedules the next round.
+    // Reset before polling, so that a frame added later schedules another drain.
     scheduled.set(false);
     boolean written = false;
     for (ByteBuf frame = frames.poll(); frame != null; frame = frames.poll()) {

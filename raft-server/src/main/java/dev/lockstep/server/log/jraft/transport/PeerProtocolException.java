@@ -2,7 +2,7 @@ package dev.lockstep.server.log.jraft.transport;
 
 import java.io.IOException;
 
-/** The other side does not keep to the protocol of members, or is none; the message says how. */
+/** Signals that the other side has violated the peer protocol or is not a member. */
 final class PeerProtocolException extends IOException {
   private static final long serialVersionUID = 1L;
 

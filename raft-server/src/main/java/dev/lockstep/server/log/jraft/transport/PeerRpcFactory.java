@@ -6,12 +6,14 @@ import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.SPI;
 
-/** Has the engine call other members by {@link RaftRpcClient}; it finds this class by its name. */
+/**
+ * Makes the engine use {@link RaftRpcClient}. The engine loads this class as a service provider.
+ */
 @SPI(name = "lockstep", priority = 1)
 public final class PeerRpcFactory implements RaftRpcFactory {
   @Override
   public void registerProtobufSerializer(String className, Object... arguments) {
-    // PeerMessage knows them all.
+    // PeerMessage already lists all message types.
   }
 
   @Override

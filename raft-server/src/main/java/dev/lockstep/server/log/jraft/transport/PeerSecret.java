@@ -13,8 +13,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * What members without certificates know each other by. Both sides of a connection prove that they
- * have it, without sending it. Safe for use by several threads.
+ * A shared secret with which members authenticate each other without TLS. Both sides prove that
+ * they know it, without sending it. Thread-safe.
  */
 public final class PeerSecret {
   private static final String ALGORITHM = "HmacSHA256";
@@ -34,19 +34,19 @@ public final class PeerSecret {
     return new PeerSecret(new SecretKeySpec(text.getBytes(UTF_8), ALGORITHM));
   }
 
-  /** One that nobody else has: for a member that is to stay alone. */
+  /** Returns a random secret, for a member that must accept no peers. */
   public static PeerSecret ofNobody() {
     return of(newNonce());
   }
 
-  /** Whose proof it is, so that nobody can send a proof back. */
+  /** The side that gives a proof. Signing it prevents reflection attacks. */
   enum Side {
     CALLER,
     CALLED
   }
 
   /**
-   * What one connection's proofs are about, so that they are good for no other one.
+   * The handshake data that the proofs sign, which prevents replay on another connection.
    *
    * @param greeting the caller, as it presents itself
    * @param called address of the member that is called, as the members know it
@@ -55,7 +55,7 @@ public final class PeerSecret {
    */
   record Meeting(PeerGreeting greeting, String called, String challenge, String nonce) {}
 
-  /** A text that nobody can foresee. */
+  /** Returns a cryptographically random nonce. */
   static String newNonce() {
     byte[] nonce = new byte[NONCE_BYTES];
     RANDOM.nextBytes(nonce);
@@ -66,7 +66,7 @@ public final class PeerSecret {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
       PeerGreeting greeting = meeting.greeting;
-      // Each with its length: no two meetings have the same bytes.
+      // Length prefixes make the encoding unambiguous.
       for (String text :
           new String[] {
             side.name(),

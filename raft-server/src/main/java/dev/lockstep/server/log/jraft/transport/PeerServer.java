@@ -63,13 +63,13 @@ public final class PeerServer {
   private static final long THREAD_IDLE_SECONDS = 30;
   private static final int CONNECTIONS_MAX = 1_024;
 
-  /** Said by both sides, each about the other one. */
+  /** The error message with which either side rejects the other's proof. */
   static final String NO_SECRET =
       "it does not know the cluster's secret; all nodes need the same --cluster-secret-file";
 
   private static final long CLOSE_MILLIS = 5_000;
 
-  /** Of answers to another member: beyond it, nothing more is read from there. */
+  /** The limits for buffered responses, above which reading from the peer pauses. */
   private static final WriteBufferWaterMark ANSWERS = new WriteBufferWaterMark(1 << 20, 4 << 20);
 
   private static final Map<Endpoint, PeerServer> OPEN = new HashMap<>();
@@ -117,10 +117,10 @@ public final class PeerServer {
   }
 
   /**
-   * Opens the address for a group, or joins those who have it open.
+   * Registers a group at the address, and starts the server if it is not running yet.
    *
-   * @param cluster whose members are let in, and no others
-   * @throws IOException if it cannot be listened on
+   * @param cluster the id of the only cluster whose members are accepted
+   * @throws IOException if the address cannot be bound
    */
   public static PeerServer acquire(
       Endpoint address, String cluster, String group, PeerAccess access) throws IOException {
@@ -140,7 +140,7 @@ public final class PeerServer {
     }
   }
 
-  /** Gives up one use. */
+  /** Unregisters a group, and stops the server after the last one. */
   public void release(String group) {
     synchronized (OPEN) {
       groups.remove(group);
@@ -242,7 +242,7 @@ public final class PeerServer {
             to.toString(),
             tls != null,
             whenOpen);
-    // Elsewhere, because looking up the name of a host may take its time.
+    // Connect on another thread, because the DNS lookup may block.
     if (!execute(() -> connect(eventLoop, connection, to, timeoutMillis))) {
       connection.close("this member has no thread to connect with");
     }
@@ -281,7 +281,7 @@ public final class PeerServer {
             });
   }
 
-  /** Runs what may wait. False if there is no thread for it. */
+  /** Runs a task that may block. Returns false if no thread is available. */
   boolean execute(Runnable task) {
     try {
       executor.execute(task);
@@ -292,7 +292,7 @@ public final class PeerServer {
     }
   }
 
-  /** One of the event loops, for what takes no time. */
+  /** Returns an event loop, for non-blocking tasks only. */
   EventLoop eventLoop() {
     return eventLoops.next();
   }
@@ -307,7 +307,7 @@ public final class PeerServer {
     return false;
   }
 
-  /** One for all groups here: they share the threads, and the pauses of the JVM. */
+  /** Returns the timeout extension. All groups share it, as they share threads and JVM pauses. */
   AdaptiveTimeout patience() {
     return patience;
   }
@@ -322,7 +322,7 @@ public final class PeerServer {
     if (group == null) {
       return "there is no " + greeting.group() + " here";
     }
-    // Strangers are not told which one.
+    // Do not reveal this cluster's id to the caller.
     return group.cluster.equals(greeting.cluster())
         ? ""
         : "this is a member of another cluster than " + greeting.cluster();
@@ -334,7 +334,7 @@ public final class PeerServer {
     return group != null && group.secret() != null;
   }
 
-  /** This member's proof for a caller whose own one is right; empty if it is not. */
+  /** Verifies the caller's proof, and returns this member's proof, or "" on a mismatch. */
   String proofFor(PeerGreeting greeting, String challenge, PeerGreeting.Reply reply) {
     Group group = groups.get(greeting.group());
     PeerSecret.Meeting meeting =
@@ -346,15 +346,14 @@ public final class PeerServer {
         : "";
   }
 
-  /** What this member tells the caller of its cluster. */
+  /** Returns the lineage to send to the caller. */
   String lineage(PeerGreeting greeting) {
     Group group = groups.get(greeting.group());
     return group == null ? "" : group.access.kin().own();
   }
 
   /**
-   * Hangs up on those who were let in when this member could not say yet which cluster it is of:
-   * when they connect again they are told.
+   * Disconnects peers accepted before this member knew its lineage. They learn it on reconnecting.
    */
   public void introduceAnew() {
     for (Channel channel : accepted) {
@@ -365,7 +364,7 @@ public final class PeerServer {
     }
   }
 
-  /** Whether requests of this member are not lost: always, but in tests. */
+  /** Whether the caller's requests pass the {@link PeerFilter}. Always true outside tests. */
   boolean hears(PeerGreeting caller) {
     Group group = groups.get(caller.group());
     return group != null && group.access.filter().accepts(caller.host(), caller.port());
@@ -394,7 +393,7 @@ public final class PeerServer {
   }
 
   /**
-   * Has somebody told whenever a member's connection to this process has ended.
+   * Adds a listener for closed incoming peer connections.
    *
    * @param listener must not block
    */

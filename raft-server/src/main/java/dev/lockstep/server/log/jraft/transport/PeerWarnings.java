@@ -9,9 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is wrong with who connects, or with who is connected to, in the log. Members try again
- * several times a second, so that the same is said once in a while only. Safe for use by several
- * threads.
+ * Logs warnings about peer connections. Repeated warnings are rate-limited, because members retry
+ * several times a second. Thread-safe.
  */
 final class PeerWarnings {
   private static final Logger LOG = LoggerFactory.getLogger(PeerWarnings.class);
@@ -22,7 +21,7 @@ final class PeerWarnings {
 
   private PeerWarnings() {}
 
-  /** What lies beneath the decoder's own exception. */
+  /** Unwraps a {@link DecoderException}. */
   static Throwable causeOf(Throwable thrown) {
     return thrown instanceof DecoderException && thrown.getCause() != null
         ? thrown.getCause()
@@ -30,7 +29,7 @@ final class PeerWarnings {
   }
 
   /**
-   * @param who without the port of a caller, which is another one each time
+   * @param who the peer, without a caller's ephemeral port
    */
   static void warn(String who, Throwable cause) {
     if (cause instanceof PeerProtocolException) {

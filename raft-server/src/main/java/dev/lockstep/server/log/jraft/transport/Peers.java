@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The names of members on one side, the addresses by which the engine knows them on the other. Safe
- * for use by several threads.
- */
+/** Maps between member ids and the addresses by which the engine knows members. Thread-safe. */
 public final class Peers {
   private final PeerId self;
   private final String member;
@@ -23,7 +20,7 @@ public final class Peers {
   /** Replaced as a whole. */
   private volatile Names names;
 
-  /** Who is who at one time. */
+  /** An immutable version of the mapping. */
   private static final class Names {
     private final Map<String, PeerId> peerOfMember = new HashMap<>();
     private final Map<PeerId, String> memberOfPeer = new HashMap<>();
@@ -47,7 +44,7 @@ public final class Peers {
     this.self = names.peerOfMember.get(member);
   }
 
-  /** Says who is who from now on; this member's own address is what it began with. */
+  /** Replaces the mapping. This member keeps its original address. */
   public void name(List<LogOptions.Member> members) {
     names = new Names(members);
   }
@@ -61,7 +58,7 @@ public final class Peers {
     return Math.max(0, names.places.indexOf(self));
   }
 
-  /** Place of this member among those that are left without the given one, from 0 on. */
+  /** Returns this member's zero-based position in the member list without {@code other}. */
   public int rankWithout(String other) {
     Names now = names;
     int position = Math.max(0, now.places.indexOf(self));
@@ -69,7 +66,7 @@ public final class Peers {
     return without >= 0 && position > without ? position - 1 : position;
   }
 
-  /** All members, which found the log. */
+  /** Returns the bootstrap configuration, in which all members vote. */
   public Configuration configuration() {
     return new Configuration(names.memberOfPeer.keySet());
   }
@@ -81,9 +78,7 @@ public final class Peers {
     return id.equals(member) ? self : names.peerOfMember.get(id);
   }
 
-  /**
-   * @return the empty text if there is no peer, its address if nobody has said who it is
-   */
+  /** Returns a peer's member id, its address if the id is unknown, or "" for no peer. */
   public String memberOf(PeerId peer) {
     if (peer == null || peer.isEmpty()) {
       return "";
@@ -115,7 +110,7 @@ public final class Peers {
     return new PeerId(host.indexOf(':') < 0 ? host : "[" + host + "]", port);
   }
 
-  /** A host as everybody else writes it. */
+  /** Strips the brackets from an IPv6 address. */
   static String plain(String host) {
     return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
   }

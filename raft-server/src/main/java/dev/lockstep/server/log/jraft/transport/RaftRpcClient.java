@@ -23,9 +23,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * How one member calls the others. Entries and pieces of snapshots go by a connection of their own:
- * what is megabytes long must not be ahead of a heartbeat, without which the leader loses its
- * place. Safe for use by several threads.
+ * Sends the engine's requests to other members. Entries and snapshot chunks use a separate
+ * connection, so that megabytes of data cannot delay a heartbeat and cause an election.
+ * Thread-safe.
  */
 public final class RaftRpcClient implements RpcClient {
   private static final int LOOK_FOR_LATE_MILLIS = 50;
@@ -36,7 +36,7 @@ public final class RaftRpcClient implements RpcClient {
   private MemberOptions options;
   private ReplicatorGroup replicators;
 
-  /** For whatever is short: heartbeats, votes, read indexes. */
+  /** The connections for small requests: heartbeats, votes and read indexes. */
   private PeerConnectionPool urgent;
 
   private PeerConnectionPool bulk;
@@ -55,7 +55,7 @@ public final class RaftRpcClient implements RpcClient {
     return true;
   }
 
-  /** Does not wait for anybody: the engine calls it with its lock held. */
+  /** Must not block, because the engine holds its lock during this call. */
   @Override
   public void shutdown() {
     GroupThreads.of(options.group()).remove(bulk.eventLoop());
@@ -68,7 +68,7 @@ public final class RaftRpcClient implements RpcClient {
     replicators = group;
   }
 
-  /** That of the connections for whatever is short. */
+  /** Returns the event loop of the connections for small requests. */
   public EventLoop eventLoop() {
     return urgent.eventLoop();
   }
@@ -92,16 +92,13 @@ public final class RaftRpcClient implements RpcClient {
     return checkConnection(to) && (entries == null || entries.isIdle());
   }
 
-  /** Whether there is one; the engine makes one itself if not, and waits for it. */
+  /** Whether a connection is open. If not, the engine connects and waits. */
   @Override
   public boolean checkConnection(Endpoint to) {
     return isOpen(urgent.known(to));
   }
 
-  /**
-   * Whether something can be sent now; does not wait for a new connection. That entries wait keeps
-   * nothing else from being sent.
-   */
+  /** Whether a request can be sent now, regardless of queued entries. Does not block. */
   @Override
   public boolean checkConnection(Endpoint to, boolean createIfAbsent) {
     return isOpen(createIfAbsent ? urgent.to(to) : urgent.known(to));
@@ -118,8 +115,8 @@ public final class RaftRpcClient implements RpcClient {
   }
 
   /**
-   * Never throws, whatever is missing: the engine has counted the request by then, and would send
-   * nothing to this member any more.
+   * Never throws: the engine has already counted the request as in flight, and would stop
+   * replicating to this member.
    */
   @Override
   public void invokeAsync(
@@ -128,7 +125,7 @@ public final class RaftRpcClient implements RpcClient {
       InvokeContext context,
       InvokeCallback callback,
       long timeoutMillis) {
-    // An answer that is given up as late does not count for the leader.
+    // Extend this timeout too: a late response does not count towards the leader's quorum.
     int extraMillis = options.server().patience().extraMillis();
     PeerCall call = new PeerCall(callback, timeoutMillis + extraMillis);
     if (request instanceof RequestVoteRequest && !options.mayStand()) {
@@ -157,7 +154,7 @@ public final class RaftRpcClient implements RpcClient {
     SendWindow.sent(connection);
   }
 
-  /** Has all members be patient, if entries of this size ask for it. Waits for nobody. */
+  /** Asks all members to extend their timeouts if this size is large. Does not block. */
   public void announce(int bytes) {
     if (!AdaptiveTimeout.isLarge(bytes)) {
       return;
@@ -174,7 +171,7 @@ public final class RaftRpcClient implements RpcClient {
   public Object invokeSync(Endpoint to, Object request, InvokeContext context, long timeoutMillis)
       throws InterruptedException, RemotingException {
     if (options.server().isEventLoop()) {
-      // The answer would come on this thread. The connection is being made; the engine asks again.
+      // Waiting would deadlock the event loop. Start connecting; the engine retries.
       urgent.to(to);
       throw new RemotingException("not connected to " + to + " yet");
     }

@@ -6,15 +6,14 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * Under load, lets the entries gather for one member without which the others commit. It then takes
- * many of them with one message and one sync. If the others stall, commits wait {@link
- * #GATHER_NANOS} longer, once: the member is needed then, and no longer spare. Safe for use by
- * several threads.
+ * Under load, delays the entries for one follower that the quorum does not need, so that it
+ * receives many with one message and one fsync. If the other followers stall, commits wait {@link
+ * #GATHER_NANOS} longer once, and the delay ends. Thread-safe.
  */
 final class SpareMember {
   static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(8);
 
-  /** Fewer entries in a request are no load: the faster of two answers is worth more then. */
+  /** Smaller requests indicate light load, where the faster of two responses matters more. */
   static final int ENTRIES_MIN = 2;
 
   private final LongSupplier nanoTime;
@@ -34,7 +33,7 @@ final class SpareMember {
   synchronized long delayNanos(AppendEntriesRequest request, LongPredicate owesAnswerFor) {
     long committed = request.getCommittedIndex();
     if (request.getPrevLogIndex() + request.getEntriesCount() <= committed) {
-      // It catches up.
+      // The follower is catching up.
       return 0;
     }
     long now = nanoTime.getAsLong();
