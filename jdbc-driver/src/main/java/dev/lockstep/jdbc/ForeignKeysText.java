@@ -42,6 +42,28 @@ record ForeignKeysText(List<Boolean> before, String statements, List<Boolean> af
     return all.size() == 1 && valueIndex(all.get(0)) == all.get(0).size();
   }
 
+  /** Splits a text before each OFF that stands between other statements. */
+  static List<String> splitBeforeOff(String sql) {
+    List<String> parts = new ArrayList<>();
+    int begin = 0;
+    int off = -1;
+    boolean hasStatements = false;
+    for (List<SqlToken> statement : statementsOf(sql)) {
+      Boolean setting = settingOf(statement);
+      if (setting == null) {
+        if (off > begin) {
+          parts.add(sql.substring(begin, off));
+          begin = off;
+        }
+        hasStatements = true;
+      } else if (!setting && hasStatements) {
+        off = start(statement);
+      }
+    }
+    parts.add(sql.substring(begin));
+    return parts;
+  }
+
   boolean switchesOff() {
     return before.contains(false) || after.contains(false);
   }

@@ -20,6 +20,8 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Savepoint;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Executor;
@@ -160,6 +162,14 @@ final class LockstepConnection extends UnsupportedConnection implements Self {
     }
     if (!client.foreignKeys() && ForeignKeysText.isQuestion(sql)) {
       return executeNow(statement, request.with("SELECT 0 AS foreign_keys"));
+    }
+    List<String> parts = ForeignKeysText.splitBeforeOff(sql);
+    if (parts.size() > 1 && request.calls().get(0).parameterCount() == 0) {
+      List<Execution> executions = new ArrayList<>();
+      for (String part : parts) {
+        executions.add(executeText(statement, request.with(part)));
+      }
+      return Execution.concat(executions);
     }
     ForeignKeysText text = ForeignKeysText.of(sql);
     if (text == null || client.foreignKeys() && !text.switchesOff()) {

@@ -58,6 +58,17 @@ public final class Execution {
     return warning;
   }
 
+  /** Joins the results of the parts of one text. */
+  public static Execution concat(List<Execution> parts) {
+    Execution all =
+        new Execution(
+            parts.stream().flatMap(part -> part.results.stream()).toList(),
+            parts.get(0).warning,
+            Map.of());
+    parts.forEach(part -> all.cursors.putAll(part.cursors));
+    return all;
+  }
+
   public List<StatementResult> results() {
     return results;
   }

@@ -90,6 +90,13 @@ final class RebuiltParentIT {
   }
 
   @Test
+  void asOneTextThatSwitchesInItsMiddle() throws SQLException {
+    execute(REBUILD.replace("DROP", "PRAGMA foreign_keys=OFF; DROP") + " PRAGMA foreign_keys=ON;");
+
+    assertRebuilt();
+  }
+
+  @Test
   void asOneText() throws SQLException {
     execute("PRAGMA foreign_keys=OFF; " + REBUILD + " PRAGMA foreign_keys=ON;");
     assertRebuilt();
