@@ -164,7 +164,6 @@ SELECT (1, 2) = (1, 2), (1, 2) < (1, 3), (1, NULL) IS (1, NULL)
 SELECT (1, 2)
 SELECT (1, 2) = (1, 2, 3)
 SELECT 'abc' LIKE 'A%', 'abc' NOT LIKE 'b%', 'a%c' LIKE 'a!%c' ESCAPE '!', 'abc' GLOB 'a*', 'abc' NOT GLOB 'A*'
-SELECT 'a' REGEXP 'b'
 SELECT 'a' MATCH 'b'
 SELECT CASE WHEN 1 THEN 'x' END, CASE 2 WHEN 1 THEN 'a' WHEN 2 THEN 'b' ELSE 'c' END, CASE NULL WHEN NULL THEN 1 ELSE 0 END
 SELECT CAST('12abc' AS INTEGER), CAST(1.9 AS INTEGER), CAST('1e3' AS REAL), CAST(1 AS TEXT), CAST('x' AS BLOB), CAST('2024-01-31' AS DATE), CAST(NULL AS INT)
@@ -312,7 +311,7 @@ ALTER TABLE a DROP COLUMN id
 ALTER TABLE nope RENAME TO x
 ALTER TABLE a RENAME TO b
 ALTER TABLE jj RENAME COLUMN nope TO x
-ALTER TABLE jj ALTER COLUMN xx TYPE INT
+ALTER TABLE jj ALTER COLUMN xx KIND INT
 # create-virtual-table-stmt
 CREATE VIRTUAL TABLE docs USING fts5 (title, body, tokenize = 'porter')
 INSERT INTO docs VALUES ('one', 'quick brown foxes'), ('two', 'lazy dogs')

@@ -114,7 +114,9 @@ final class DateTimes {
     String type = node instanceof SqlUnknownLiteral literal ? literal.tag : Casts.typeOf(node);
     return type != null
         ? type.startsWith("DATE") || type.startsWith("TIME")
-        : node instanceof SqlCall call && SqlNames.same("now", call.getOperator().getName());
+        : node instanceof SqlCall call
+            && (call.getKind() == SqlKind.TIMESTAMP_ADD
+                || SqlNames.same("now", call.getOperator().getName()));
   }
 
   private static InvalidStatementException invalid(String type, String value) {

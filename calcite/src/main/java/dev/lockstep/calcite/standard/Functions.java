@@ -52,7 +52,8 @@ final class Functions {
               "CASE WHEN ?1 < min(?2, ?3) THEN CASE WHEN ?2 < ?3 THEN 0 ELSE (?4) + 1 END"
                   + " WHEN ?1 >= max(?2, ?3) THEN CASE WHEN ?2 < ?3 THEN (?4) + 1 ELSE"
                   + " CASE WHEN ?1 = ?2 THEN 1 ELSE 0 END END"
-                  + " ELSE CAST((((?1) - (?2)) * 1.0 * (?4)) / ((?3) - (?2)) AS INTEGER) + 1 END"),
+                  + " ELSE CAST(floor((((?1) - (?2)) * 1.0 * (?4)) / ((?3) - (?2))) AS INTEGER)"
+                  + " + 1 END"),
           Map.entry("any_value/1", "min(?1)"),
           Map.entry("every/1", "min((?1) <> 0)"),
           Map.entry("bool_and/1", "min((?1) <> 0)"),

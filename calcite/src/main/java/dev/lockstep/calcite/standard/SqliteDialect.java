@@ -2,10 +2,12 @@ package dev.lockstep.calcite.standard;
 
 import java.util.List;
 import org.apache.calcite.sql.SqlCall;
+import org.apache.calcite.sql.SqlDataTypeSpec;
 import org.apache.calcite.sql.SqlDialect;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlOperator;
+import org.apache.calcite.sql.SqlUserDefinedTypeNameSpec;
 import org.apache.calcite.sql.SqlWriter;
 import org.apache.calcite.sql.dialect.SqliteSqlDialect;
 import org.apache.calcite.sql.fun.SqlBetweenOperator;
@@ -97,10 +99,26 @@ final class SqliteDialect extends SqliteSqlDialect {
         writer.keyword("COLLATE");
         writer.identifier(ParserText.collation(call.operand(1)), true);
       }
+      case CAST -> writeCast(writer, call);
       case RLIKE -> writeMatch(writer, call, "GLOB");
       case SIMILAR -> writeMatch(writer, call, "REGEXP");
       default -> super.unparseCall(writer, call, leftPrecedence, rightPrecedence);
     }
+  }
+
+  /** Calcite would quote the types that it does not know, such as TIMESTAMPTZ. */
+  private void writeCast(SqlWriter writer, SqlCall call) {
+    if (!(call.operand(1) instanceof SqlDataTypeSpec type)
+        || !(type.getTypeNameSpec() instanceof SqlUserDefinedTypeNameSpec)
+        || !type.getTypeName().toString().matches("\\w+")) {
+      super.unparseCall(writer, call, 0, 0);
+      return;
+    }
+    SqlWriter.Frame frame = writer.startFunCall("CAST");
+    call.operand(0).unparse(writer, 0, 0);
+    writer.sep("AS");
+    writer.keyword(type.getTypeName().toString());
+    writer.endFunCall(frame);
   }
 
   private static void writeMatch(SqlWriter writer, SqlCall call, String operator) {

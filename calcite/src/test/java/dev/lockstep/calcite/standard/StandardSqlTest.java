@@ -67,7 +67,7 @@ final class StandardSqlTest {
         "SELECT 'ü' FROM t FETCH FIRST ROW ONLY | SELECT 'ü' AS `'ü'` FROM `t` LIMIT 1",
         "SELECT a == 1, a ISNULL, b::text FROM t"
             + " | SELECT `a` = 1 AS `a == 1`, `a` IS NULL AS `a ISNULL`,"
-            + " CAST(`b` AS `text`) AS `b::text` FROM `t`",
+            + " CAST(`b` AS TEXT) AS `b::text` FROM `t`",
         "INSERT INTO t (id, a, b) VALUES (1, 'x', DEFAULT)"
             + " | INSERT INTO `t` (`id`, `a`) VALUES (1, 'x')",
         "DROP TABLE t IF EXISTS | DROP TABLE IF EXISTS t",

@@ -183,7 +183,8 @@ public final class StatementCompiler {
     boolean alters =
         compiled.kind() == StatementKind.DDL
             && StatementShape.of(compiled.sql()).word(0).equals("ALTER");
-    List<String> replacement = alters ? StandardSql.alteration(compiled.sql(), connection) : null;
+    List<String> replacement =
+        alters ? StandardSql.alteration(compiled.sql(), connection, mode.typing()) : null;
     return replacement == null
         ? List.of(compiled)
         : replacement.stream().map(AnalyzedStatement::ofDefinition).toList();

@@ -61,6 +61,10 @@ final class Alternatives {
               "^CREATE (OR REPLACE )?(FUNCTION|PROCEDURE) ",
               "there are no stored routines; write the statements into a trigger or the"
                   + " application"),
+          new Alternative(
+              "[-+]",
+              " DEFAULT .{0,40} INTERVAL ",
+              "write such a default as (datetime('now', '+1 day'))"),
           new Alternative("~|!", "~ (\\* )?[?']", "use REGEXP for regular expressions"));
 
   private static final Pattern NEAR = Pattern.compile("near \"(.*)\": syntax error");
@@ -71,6 +75,11 @@ final class Alternatives {
   static String advice(Words words, String message) {
     if (message.startsWith("Cannot add a UNIQUE") || message.startsWith("Cannot add a PRIMARY")) {
       return "add the column first, then ADD UNIQUE (column) or ADD PRIMARY KEY (column)";
+    }
+    if (message.equals("unrecognized token: \":\"")
+        && words.isOneOf(0, "CREATE", "ALTER")
+        && words.sql().contains("::")) {
+      return "in tables, indexes and triggers, :: needs the standard mode";
     }
     Matcher near = NEAR.matcher(message);
     if (!near.matches()) {

@@ -57,7 +57,8 @@ final class ChangedDefault {
 
   private List<String> statements(String value, TableDefinition present, SchemaReader schema)
       throws InvalidStatementException, SQLException {
-    String changed = changed(value);
+    present.checkSyntax(changed(value), schema);
+    String changed = schema.typing().typed(changed(value));
     present.checkSyntax(changed, schema);
     List<String> statements = new ArrayList<>(present.requireUnchanged(schema));
     if (changed.equals(present.sql())) {

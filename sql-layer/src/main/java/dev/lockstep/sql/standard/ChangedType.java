@@ -49,9 +49,20 @@ final class ChangedType {
     String changed =
         wasRowid && type.kind() == ColumnType.Kind.INTEGER ? present.sql() : withType(declaration);
     boolean isRowid = column.name().equals(new TableElements(changed).rowidAlias());
-    if (using.isEmpty() && wasRowid == isRowid && keepsValues(type)) {
+    boolean checksTypes = schema.typing() != ColumnTyping.NONE;
+    boolean onlyDeclares =
+        changed.equals(present.sql()) || (!checksTypes && wasRowid == isRowid && keepsValues(type));
+    if (using.isEmpty() && onlyDeclares) {
       return present.checkedAndReplacedBy(changed, schema);
     }
+    schema.typing().checkTypeChange(table, column.name());
+    ColumnType stored =
+        ColumnType.ofColumn(declaration, !checksTypes || isRowid || table.isStrict());
+    return rebuild(changed, stored, using, isRowid);
+  }
+
+  private List<String> rebuild(String changed, ColumnType type, String using, boolean isRowid)
+      throws UntranslatableException, SQLException {
     List<String> statements = new ArrayList<>();
     String value = Words.name(column.name());
     if (!using.isEmpty()) {
@@ -63,6 +74,11 @@ final class ChangedType {
               .formatted(probe, Words.name(present.name()), value));
       statements.add("DROP TABLE " + probe);
     }
+    if (type.kind() == ColumnType.Kind.TEXT && schema.typing() != ColumnTyping.NONE) {
+      // Only the old type tells that 1 is 'true' or '1.00'.
+      value = "CAST(" + value + " AS TEXT)";
+    }
+    value = schema.typing().expression(present.name(), value);
     String converted =
         "lockstep_as(%s, %s, %s)"
             .formatted(

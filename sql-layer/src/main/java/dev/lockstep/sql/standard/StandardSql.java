@@ -161,10 +161,10 @@ public final class StandardSql {
    *
    * @return null if the statement is to be left as it is
    */
-  public static List<String> alteration(String sql, Connection connection)
+  public static List<String> alteration(String sql, Connection connection, ColumnTyping typing)
       throws StatementException, SQLException {
     Words words = Words.of(sql);
-    SchemaReader schema = new SchemaReader(connection);
+    SchemaReader schema = new SchemaReader(connection, typing);
     try {
       List<String> dropped = DroppedConstraint.translate(words, schema);
       return dropped != null ? dropped : AddedColumn.translate(words, schema);

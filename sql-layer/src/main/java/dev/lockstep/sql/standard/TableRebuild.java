@@ -34,8 +34,8 @@ final class TableRebuild {
       throws InvalidStatementException, SQLException {
     present.checkSyntax(changedSql, schema);
     this.present = present;
-    this.changedSql = changedSql;
-    this.changed = new TableElements(changedSql);
+    this.changedSql = schema.typing().typed(changedSql);
+    this.changed = new TableElements(this.changedSql);
     this.schema = schema;
     for (SchemaReader.TableColumn column : schema.columns(present.name())) {
       if (!column.generated()) {

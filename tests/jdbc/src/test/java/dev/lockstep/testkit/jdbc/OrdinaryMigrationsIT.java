@@ -23,7 +23,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OrdinaryMigrationsIT {
   @TempDir static Path directory;
   private static LocalCluster cluster;
-  private SqlSession sql;
+  SqlSession sql;
+
+  String urlOptions() {
+    return "";
+  }
 
   @BeforeAll
   static void start() throws Exception {
@@ -38,7 +42,7 @@ class OrdinaryMigrationsIT {
 
   @BeforeEach
   void connect() throws SQLException {
-    sql = SqlSession.open(cluster.jdbcUrl());
+    sql = SqlSession.open(cluster.jdbcUrl() + urlOptions());
     sql.dropAll();
     sql.run(
         """
@@ -78,6 +82,7 @@ class OrdinaryMigrationsIT {
 
   @Test
   void widenedKeyGoesOnCounting() throws Exception {
+    sql.run("DROP TRIGGER added");
     sql.run("ALTER TABLE ONLY artist ALTER id SET DATA TYPE BIGINT, ALTER name TYPE VARCHAR(30)");
     sql.run("ALTER TABLE album ALTER artist TYPE BIGINT");
     assertThat(
@@ -89,6 +94,15 @@ class OrdinaryMigrationsIT {
   }
 
   @Test
+  void castsAndTranslatedFunctionsMeetInOneStatement() throws Exception {
+    assertThat(
+            sql.query(
+                "SELECT '[1]'::jsonb, '2026-03-01 10:00+02'::timestamptz, width_bucket(19.99, 0,"
+                    + " 100, 9)"))
+        .isEqualTo("[1] 2026-03-01 08:00:00 2");
+  }
+
+  @Test
   void usingComputesTheNewValues() throws Exception {
     sql.run("ALTER TABLE artist ALTER fee TYPE INT USING fee::numeric * 1000");
     assertThat(sql.query("SELECT fee FROM artist ORDER BY id")).isEqualTo("9555, 100000");
@@ -96,6 +110,7 @@ class OrdinaryMigrationsIT {
 
   @Test
   void failedChangeOfTypeLeavesNoTrace() throws Exception {
+    sql.run("DROP TRIGGER added");
     String schema = sql.query("SELECT sql FROM sqlite_schema");
     sql.run("BEGIN");
     sql.assertRefused("ALTER TABLE artist ALTER name TYPE INT", "22P02", "artist.name");

@@ -1,0 +1,42 @@
+package dev.lockstep.testkit.jdbc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** The same migrations in the standard mode, where they must also renew the checks of types. */
+final class StandardModeMigrationsIT extends OrdinaryMigrationsIT {
+  @Override
+  String urlOptions() {
+    return "?sqlMode=standard";
+  }
+
+  @Test
+  void changedTypeIsCheckedAndComputedWith() throws Exception {
+    sql.run("CREATE TABLE item (price DECIMAL(4, 2) DEFAULT 1.25, sold BOOLEAN, n BIGINT)");
+    sql.run("INSERT INTO item VALUES (9.5, TRUE, 3000000000)");
+    sql.assertRefused("ALTER TABLE artist ALTER name TYPE VARCHAR(4)", "22001", "artist.name");
+    sql.assertRefused("ALTER TABLE item ALTER n TYPE INT", "22003", "item.n");
+    sql.run("ALTER TABLE item ALTER price TYPE DECIMAL(8, 4)");
+    assertThat(sql.query("UPDATE item SET price = price + 100.001 RETURNING price = 109.501"))
+        .isEqualTo("1");
+    sql.run("ALTER TABLE item ALTER price TYPE TEXT, ALTER sold TYPE VARCHAR(5)");
+    assertThat(sql.query("SELECT price, sold FROM item")).isEqualTo("109.5010 true");
+  }
+
+  @Test
+  void typeStaysWhileAViewReliesOnIt() throws Exception {
+    sql.run("CREATE VIEW fees AS SELECT fee FROM artist");
+    sql.assertRefused("ALTER TABLE artist ALTER fee TYPE REAL", "2BP01", "fees");
+  }
+
+  @Test
+  void newDefaultsAndKeysAreTyped() throws Exception {
+    sql.run("CREATE TABLE item (code TEXT, sold BOOLEAN)");
+    sql.run("ALTER TABLE item ALTER sold SET DEFAULT 'yes', ADD PRIMARY KEY (code)");
+    assertThat(sql.query("INSERT INTO item (code) VALUES ('a') RETURNING sold = TRUE"))
+        .isEqualTo("1");
+    sql.assertRefused("INSERT INTO item DEFAULT VALUES", "23502", "code");
+    sql.assertRefused("ALTER TABLE item ALTER sold SET DEFAULT 'maybe'", "22P02", "maybe");
+  }
+}
