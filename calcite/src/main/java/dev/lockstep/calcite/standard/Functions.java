@@ -11,6 +11,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.fun.SqlBetweenOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.fun.SqlTrimFunction;
 
@@ -214,7 +215,7 @@ final class Functions {
   }
 
   private static SqlNode between(SqlCall call) {
-    if (!call.getOperator().getName().contains("SYMMETRIC")) {
+    if (((SqlBetweenOperator) call.getOperator()).flag != SqlBetweenOperator.Flag.SYMMETRIC) {
       return call;
     }
     boolean not = call.getOperator().getName().startsWith("NOT");

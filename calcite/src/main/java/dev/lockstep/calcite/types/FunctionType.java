@@ -174,13 +174,13 @@ record FunctionType(
     fixed(ANY, List.of(TEXT), "json_extract", "jsonb_extract");
     fixed(ANY, List.of(ANY), "fts5", "fts5_insttoken", "fts3_tokenizer", "optimize");
     fixed(ANY, List.of(ANY), "load_extension", "sqlite_log", "lockstep_error");
-// The conversions and the standard mode. The types of most depend on the value of an argument.
-fixed(TEXT, List.of(TEXT), "lockstep_upper", "lockstep_lower", "lockstep_glob");
-fixed(TEXT, List.of(ANY), "lockstep_time_text", "lockstep_ilike");
-fixed(ANY, List.of(ANY), "lockstep_as", "lockstep_cast", "lockstep_comparand", "lockstep_fits");
-fixed(ANY, List.of(ANY), "lockstep_sum", "lockstep_avg", "lockstep_digits", "lockstep_trunc");
-fixed(ANY, List.of(ANY), "lockstep_datetime", "lockstep_field", "lockstep_date_trunc");
-fixed(ANY, List.of(ANY), "lockstep_interval", "lockstep_extract", "lockstep_date_part");
+    // The conversions and the standard mode. The types of most depend on the value of an argument.
+    fixed(TEXT, List.of(TEXT), "lockstep_upper", "lockstep_lower", "lockstep_glob");
+    fixed(TEXT, List.of(ANY), "lockstep_time_text", "lockstep_ilike");
+    fixed(ANY, List.of(ANY), "lockstep_as", "lockstep_cast", "lockstep_comparand", "lockstep_fits");
+    fixed(ANY, List.of(ANY), "lockstep_sum", "lockstep_avg", "lockstep_digits", "lockstep_trunc");
+    fixed(ANY, List.of(ANY), "lockstep_datetime", "lockstep_field", "lockstep_date_trunc");
+    fixed(ANY, List.of(ANY), "lockstep_interval", "lockstep_extract", "lockstep_date_part");
     fixed(BIGINT, List.of(TEXT), "nextval");
     fixed(TEXT, List.of(TEXT, BIGINT), "leftstr", "rightstr", "padl", "padr", "padc");
     fixed(TEXT, List.of(TEXT, BIGINT), "replicate");

@@ -62,6 +62,9 @@ final class TranslatedValuesIT {
           5 - '-3'::int | 8
           12::text::int + 1 | 13
           NULL::date | null
+          2::int BETWEEN 3 AND 1 | 0
+          2::int NOT BETWEEN 3 AND 1 | 1
+          2 BETWEEN SYMMETRIC 3 AND 1 | 1
           'yes'::boolean + 0 | 1
           'abcdef'::character varying(3) | abc
           hex('\\x01ff'::bytea) | 01FF
