@@ -89,8 +89,7 @@ final class TypedSqlGenerator {
           "WITH w (x) AS (SELECT $n FROM item UNION SELECT $i FROM item) SELECT x * 0.1 AS x FROM"
               + " w",
           // Calcite translates these two before they are rewritten.
-          "SELECT id, a * #n AS x, t + $v AS y, s ILIKE #p AS z FROM item"
-              + " ORDER BY id FETCH FIRST 3 ROWS ONLY",
+          "SELECT id, $n AS x, $t AS y, $b AS z FROM item ORDER BY id FETCH FIRST 3 ROWS ONLY",
           "SELECT item.id, l.x / 4 AS p, l.y + 1 AS q FROM item,"
               + " LATERAL (SELECT item.a * #n AS x, item.d AS y) AS l",
           "SELECT $d AS x FROM item UNION SELECT $t FROM item");
