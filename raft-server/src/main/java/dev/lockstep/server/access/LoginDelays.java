@@ -26,7 +26,7 @@ public final class LoginDelays {
   private static final long FORGIVEN_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final int KEYS_MAX = 10_000;
 
-  /** Wrong passwords since an attempt began after which it is not looked at any more. */
+  /** An attempt is rejected after this many concurrent attempts have failed. */
   private static final int FAILURES_MEANWHILE_MAX = 5;
 
   /**
@@ -39,7 +39,7 @@ public final class LoginDelays {
     }
   }
 
-  /** By a hash of address and user: strangers choose the names, and how long they are. */
+  /** Keyed by a hash of address and user, because an attacker controls the length of the names. */
   private final Map<Long, Failures> known = new HashMap<>();
 
   /** So that nobody finds two names with the same hash. */
@@ -61,7 +61,7 @@ public final class LoginDelays {
     }
   }
 
-  /** Milliseconds that an attempt has to wait; takes its place in the row. */
+  /** Queues a login attempt, and returns how many milliseconds it must wait. */
   public synchronized long begin(String address, String user, long nanoTime) {
     Long key = key(address, user);
     Failures failures = known.get(key);
@@ -88,8 +88,8 @@ public final class LoginDelays {
   }
 
   /**
-   * Whether so many attempts have failed since this one began that it must not count: whoever makes
-   * many at the same time, before the first has failed, would not wait for any.
+   * Whether too many attempts have failed since this one began. This stops an attacker from
+   * avoiding the delay by starting many attempts at once.
    *
    * @param before {@link #failures} when it began
    */
@@ -111,8 +111,8 @@ public final class LoginDelays {
   }
 
   /**
-   * Forgets those with the fewest failures. Whoever tries many names, so that the one that he
-   * guesses at is forgotten, has to fail with each of them as often.
+   * Evicts the entries with the fewest failures, so that an attacker cannot cheaply flush out the
+   * entry of a targeted user.
    */
   private void makeRoom(long nanoTime) {
     known.values().removeIf(each -> each.areForgiven(nanoTime));
@@ -122,7 +122,6 @@ public final class LoginDelays {
     }
   }
 
-  /** How many are remembered. */
   synchronized int size() {
     return known.size();
   }

@@ -4,7 +4,7 @@ import dev.lockstep.protocol.ScramVerifier;
 import dev.lockstep.server.tls.NodeTls;
 
 /**
- * How clients and nodes are told from strangers.
+ * The authentication settings for clients and nodes.
  *
  * @param tls certificates; null for plain text
  * @param clusterSecret by which nodes without certificates are known; null if there is none

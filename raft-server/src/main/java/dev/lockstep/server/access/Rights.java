@@ -5,13 +5,13 @@ import dev.lockstep.sql.statement.RequiredRights;
 import java.util.Map;
 
 /**
- * What a user may do, with all that comes by roles.
+ * A user's effective privileges, including those granted through roles.
  *
  * @param database privileges on everything
  * @param tables further ones by the names of tables and views, in lower case
  */
 public record Rights(int database, Map<String, Integer> tables) {
-  /** Everything. */
+  /** The rights of a superuser. */
   public static final Rights ALL = new Rights(Privilege.SUPERUSER.bit(), Map.of());
 
   public Rights {
@@ -22,7 +22,7 @@ public record Rights(int database, Map<String, Integer> tables) {
     return Privilege.SUPERUSER.in(database);
   }
 
-  /** What is missing, for a person; null if nothing is. */
+  /** Describes a missing privilege, or returns null if all required ones are granted. */
   public String missing(RequiredRights required) {
     if (isSuperuser()) {
       return null;
@@ -30,7 +30,7 @@ public record Rights(int database, Map<String, Integer> tables) {
     if (Privilege.SUPERUSER.in(required.database())) {
       return "only an administrator may do this";
     }
-    // Whoever defines a view reads what it reads: there is nothing that CREATE alone would keep.
+    // CREATE implies all table privileges, since its holder could read any table through a view.
     if (Privilege.CREATE.in(database)) {
       return null;
     }

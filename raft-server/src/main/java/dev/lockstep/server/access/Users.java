@@ -23,14 +23,14 @@ public final class Users {
   private final Map<String, Entry> users = new TreeMap<>();
   private final Map<String, List<Entry>> byGrantee = new HashMap<>();
 
-  /** Found out when they are asked for, as there may be many users. */
+  /** The effective rights by user, computed lazily because there may be many users. */
   private final Map<String, Rights> rights = new ConcurrentHashMap<>();
 
-  /** Stays the same as long as the cluster: what unknown users are asked with is made of it. */
+  /** A stable cluster-wide secret from which fake verifiers for unknown users are derived. */
   private final byte[] secret;
 
   /**
-   * A row of the table that keeps them.
+   * A row of the table of users and rights.
    *
    * @param kind {@code user}, {@code role}, {@code database}, {@code table} or {@code secret}
    * @param object the role that the grantee has, or the table that the rights are for
@@ -38,7 +38,7 @@ public final class Users {
    * @param verifier of a user's password; null without one
    */
   public record Entry(String grantee, String kind, String object, int rights, String verifier) {
-    /** Without the verifier. */
+    /** Omits the password verifier. */
     @Override
     public String toString() {
       return grantee + " " + kind + " " + object + " " + Privilege.describe(rights);
@@ -96,7 +96,7 @@ public final class Users {
         .anyMatch(entry -> entry.verifier() != null && rightsOf(entry.grantee()).isSuperuser());
   }
 
-  /** What a login is checked with; of an unknown user one that looks the same to the client. */
+  /** Returns a user's verifier. An unknown user gets a fake one that clients cannot tell apart. */
   public ScramVerifier verifierOf(String user) {
     Entry entry = users.get(user);
     ScramVerifier known =

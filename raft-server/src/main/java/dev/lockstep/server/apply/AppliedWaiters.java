@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Those who wait for an entry to be applied. Safe for use by several threads. */
+/** The callbacks that wait for a log index to be applied. Thread-safe. */
 final class AppliedWaiters {
   private static final Logger LOG = LoggerFactory.getLogger(AppliedWaiters.class);
 
@@ -38,7 +38,7 @@ final class AppliedWaiters {
     }
     Key key = new Key(index, numbers.getAndIncrement());
     waiting.put(key, completion);
-    // It may have been applied, or all have stopped, since the question above.
+    // Recheck: the entry may have been applied, or the replica stopped, in the meantime.
     LogFailure failure = stopped;
     if (failure != null || index <= applied.getAsLong()) {
       end(key, index <= applied.getAsLong() ? null : failure);
@@ -46,7 +46,7 @@ final class AppliedWaiters {
     return () -> waiting.remove(key);
   }
 
-  /** Something was applied. */
+  /** Completes the waiters whose index has been applied. */
   void release() {
     long index = applied.getAsLong();
     for (Map.Entry<Key, ReplicatedLog.Completion> first = waiting.firstEntry();
@@ -56,13 +56,13 @@ final class AppliedWaiters {
     }
   }
 
-  /** Nothing will be applied any more. */
+  /** Fails all current and future waiters. */
   void stop(LogFailure failure) {
     stopped = failure;
     fail(failure);
   }
 
-  /** Gives up those who wait now. */
+  /** Fails the current waiters. */
   void fail(LogFailure failure) {
     for (Key key : waiting.keySet()) {
       end(key, failure);

@@ -1,6 +1,6 @@
 package dev.lockstep.server.apply;
 
-/** The log was closed while the replica waited for what an entry needs; nothing is wrong. */
+/** Signals that the log closed while applying waited for disk space or memory. Not a fault. */
 final class ApplyAbandoned extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes committed entries to the state and their results to those who wait. Waits out a full disk
- * and a lack of memory; any other fault stops the replica. For the log's thread.
+ * Applies committed entries and delivers their results. Retries when disk space or memory runs out;
+ * any other fault stops the replica. Confined to the apply thread.
  */
 final class ApplyLoop {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
@@ -70,7 +70,7 @@ final class ApplyLoop {
       throw e;
     }
     if (health.distrust() != null) {
-      // What was computed from a wrong state is nobody's answer.
+      // Results computed from a wrong state must not reach clients.
       taken.fail(new LogFailure(LogFailure.Kind.UNKNOWN, health.distrust()));
       return;
     }
@@ -87,7 +87,7 @@ final class ApplyLoop {
       commands.stream().filter(c -> skipped.contains(c.index())).forEach(PendingCommand::skip);
     }
     while (!commands.isEmpty() && health.distrust() == null) {
-      // What found no memory together may find it one by one.
+      // After running out of memory, apply one command at a time.
       int count = shortage.noMemory().isPresent() ? 1 : commands.size();
       Throwable missing = null;
       try {
@@ -120,7 +120,7 @@ final class ApplyLoop {
   }
 
   /**
-   * Returns when it is worth while to apply the same again; throws any other fault.
+   * Waits before a retry if the cause is a full disk or lack of memory. Rethrows any other fault.
    *
    * @param next the first entry that is not applied
    */

@@ -32,14 +32,13 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 
 /**
- * Applies commands in SQLite transactions of as many as possible; the one place where the applied
- * index moves. A command stands alone in its transaction where its meaning depends on the commit: a
- * schema that defers constraints, DDL, VACUUM, foreign keys that are off; where its traces do:
- * full-text tables; or where the content after it is wanted. So neither results nor content ever
- * depend on how the log was cut.
+ * Applies as many commands per SQLite transaction as possible, and is the only class that advances
+ * the applied index. A command gets its own transaction if the commit affects its result (deferred
+ * constraints, DDL, VACUUM, foreign keys off) or its storage (full-text tables), or if the content
+ * must be pinned after it. Results and content thus never depend on batch boundaries.
  */
 final class BatchApplier {
-  /** Bytes of results after which what comes next is left for another call. */
+  /** The total result size after which the remaining commands are left for the next call. */
   private static final int RESULT_BYTES_TOGETHER = CommandApplier.RESULT_BYTES_MAX;
 
   private final StateConnection connection;
@@ -60,12 +59,12 @@ final class BatchApplier {
   private MemberList members;
   private int format;
 
-  /** Of the commands that are stored since the present call began. */
+  /** The total result size of the commands committed in the current call. */
   private long resultBytes;
 
   /**
-   * @param contents told of each command that wants the content fixed, after its commit
-   * @param applying told the index of each command before anything is done for it
+   * @param contents called after the commit of each command that pins the content
+   * @param applying receives the index of each command before it runs
    */
   BatchApplier(
       StateConnection connection,
@@ -123,7 +122,7 @@ final class BatchApplier {
     return schemaVersion;
   }
 
-  /** What the leader's commands say of the schema as of the last commit. */
+  /** Returns the stamp of the committed schema, which the leader puts into its commands. */
   SchemaStamp schemaStamp() {
     return new SchemaStamp(
         (int) schemaVersion,
@@ -151,9 +150,8 @@ final class BatchApplier {
   }
 
   /**
-   * Applies the first of the commands, in the order of the log; when it returns they are stored,
-   * and have their results. It is all of them, unless their results are large: those of many
-   * clients together would not fit the heap of any node.
+   * Applies and commits the commands in log order, and sets their results. Stops early if the
+   * results grow large, because together they might not fit in the heap.
    *
    * @throws ReplicaFault if something other than a statement failed; what is not stored is undone
    */
@@ -209,7 +207,7 @@ final class BatchApplier {
   }
 
   /**
-   * @return false if nothing was done, because one of them is alone from now on
+   * @return false if the batch was rolled back because one command must now run alone
    */
   private boolean applyTogether(List<PendingCommand> commands) throws SQLException {
     AppliedState after;
@@ -241,7 +239,7 @@ final class BatchApplier {
     }
     if (commands.size() == 1 && commands.get(0).containsDefinition()) {
       schemaVersion = connection.writer().schemaVersion();
-      // GRANT and its kin count as definitions.
+      // GRANT and similar statements count as DDL.
       users = connection.cluster().readUsers();
       settings = DatabaseSettings.read(connection.writer().connection());
       format = connection.readFormat();
@@ -253,10 +251,10 @@ final class BatchApplier {
   }
 
   /**
-   * The state after the commit, which has the first of the commands; null if all was rolled back
-   * and is to be tried again.
+   * Applies and commits a prefix of the commands.
    *
-   * @throws BudgetExceeded if all was rolled back, and one of them is alone from now on
+   * @return the new state, or null if the transaction was rolled back and must be retried
+   * @throws BudgetExceeded if it was rolled back because one command must now run alone
    */
   private AppliedState attempt(List<PendingCommand> commands) throws SQLException, BudgetExceeded {
     AppliedState now = state;
@@ -299,7 +297,7 @@ final class BatchApplier {
       if (commands.size() > 1 || last.outcome() != null || !failure.isStatementError()) {
         throw e;
       }
-      // A deferred constraint.
+      // A deferred constraint was violated at the commit.
       SqlError error = failure.error();
       last.setOutcome(
           new Failed(Cause.STATEMENT, error.sqlState(), error.vendorCode(), error.message(), 0, 0));

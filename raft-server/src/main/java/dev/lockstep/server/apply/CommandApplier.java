@@ -63,7 +63,7 @@ final class CommandApplier {
   /** The replica's clock before the entry that is being applied. */
   private long clockBefore;
 
-  /** Of the committed schema. */
+  /** The digest of the committed schema's triggers and views. */
   private int triggerDigest;
 
   CommandApplier(
@@ -80,15 +80,13 @@ final class CommandApplier {
   }
 
   /**
-   * Applies a command.
+   * Applies a command. After any of the exceptions below, the SQLite transaction must be restarted.
    *
-   * @param before the state after the entry before
+   * @param before the state after the previous entry
    * @return the state after this entry
-   * @throws TransactionAbortedException if the transaction must be begun again, with this outcome
-   *     of the command
-   * @throws NotInPlace if the transaction must be begun again, and nothing is in place then
-   * @throws BudgetExceeded if the transaction must be begun again, and the command run alone then;
-   *     or has this outcome, if it did
+   * @throws TransactionAbortedException if the command aborted the transaction; carries its outcome
+   * @throws NotInPlace if the leader's earlier execution cannot be reused
+   * @throws BudgetExceeded if the command must run alone; carries its outcome if it already did
    */
   AppliedState apply(PendingCommand pending, AppliedState before)
       throws SQLException, TransactionAbortedException, NotInPlace, BudgetExceeded {
@@ -186,7 +184,7 @@ final class CommandApplier {
     return Done.INSTANCE;
   }
 
-  /** To be called first, and after each commit of definitions. */
+  /** Refreshes the trigger digest. Call initially and after each DDL commit. */
   void readSchema() throws SQLException {
     triggerDigest = connection.schema().triggerDigest();
   }
@@ -238,7 +236,7 @@ final class CommandApplier {
       return result;
     }
     if (pending.command() instanceof ExecuteCommand execute && execute.operationsMax() > 0) {
-      // While it was tried nobody could renew anything.
+      // Sessions could not renew their leases during this write's trial run.
       sessions.renewLockHolders(clockBefore, clock);
     }
     SessionValues values = result instanceof Failed ? session.values() : script.values();
@@ -246,9 +244,7 @@ final class CommandApplier {
     return result;
   }
 
-  /**
-   * Records a transaction whose script was run where this command stands, and need not be again.
-   */
+  /** Records a command that the leader has already executed at this log position. */
   private CommandResult record(
       PendingCommand pending, ExecutedEntry inPlace, Session session, long sequence, long clock)
       throws NotInPlace {
@@ -354,7 +350,9 @@ final class CommandApplier {
     }
   }
 
-  /** Runs a script, and lets it take effect only if it shows the client what it saw before. */
+  /**
+   * Replays a transaction, and keeps its effects only if every result matches what the client saw.
+   */
   private CommandResult certify(TransactionCommand command, ScriptContext script)
       throws SQLException, TransactionAbortedException, Interrupted {
     connection.savepoint();

@@ -3,7 +3,7 @@ package dev.lockstep.server.apply;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What has become of the commits that a replica has applied since it started. For any thread. */
+/** Counts the outcomes of the commits applied since startup. Thread-safe. */
 final class CommitCounters {
   private final AtomicLong inPlace = new AtomicLong();
   private final AtomicLong certified = new AtomicLong();

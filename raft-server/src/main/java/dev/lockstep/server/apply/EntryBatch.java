@@ -14,10 +14,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Entries taken from the log, to be applied in one go. Their proposals are the replica's to end:
- * each is ended once, in the order of the log.
- */
+/** A batch of log entries to apply. Each entry's proposal is completed once, in log order. */
 final class EntryBatch {
   private static final Logger LOG = LoggerFactory.getLogger(EntryBatch.class);
 
@@ -41,7 +38,7 @@ final class EntryBatch {
     return taken;
   }
 
-  /** Tells whoever proposed them that consensus is behind them. */
+  /** Notifies the proposals that their entries are committed. */
   void committed(long nanoTime) {
     for (CommittedEntry entry : entries) {
       if (entry.proposal() instanceof CommandProposal proposal) {
@@ -54,7 +51,7 @@ final class EntryBatch {
     return entries.size();
   }
 
-  /** Index of the last of them; there is at least one. */
+  /** Returns the index of the last entry. A batch is never empty. */
   long lastIndex() {
     return entries.get(entries.size() - 1).index();
   }
@@ -103,15 +100,12 @@ final class EntryBatch {
     return decoded;
   }
 
-  /** Those of the decoded commands that are not applied yet, because there was no room. */
+  /** Returns the decoded commands that are not applied yet. */
   List<PendingCommand> after(AppliedState applied) {
     return commands.stream().filter(command -> command.index() > applied.index()).toList();
   }
 
-  /**
-   * Ends the proposals of the entries up to this one with the results of their commands, which are
-   * their clients' from then on.
-   */
+  /** Completes the proposals up to this index, and hands over their results. */
   void end(long index) {
     // Entries that were applied before come first, and can only have a proposal by mistake.
     int skipped = entries.size() - commands.size();
@@ -132,7 +126,7 @@ final class EntryBatch {
                   LogFailure.Kind.UNKNOWN, "the entry was applied before, or is not a command"));
         }
       } catch (RuntimeException | OutOfMemoryError e) {
-        // It is applied all the same, and others wait for their results.
+        // The entry is applied regardless, and the remaining proposals need their results.
         LOG.error("reporting the result of a command threw an exception", e);
       }
     }

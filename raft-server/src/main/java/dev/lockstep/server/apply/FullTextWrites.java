@@ -22,7 +22,7 @@ final class FullTextWrites {
     this.hasTables = connection.schema().hasFullTextTables();
   }
 
-  /** To be called after the commit of definitions. */
+  /** Refreshes the cached schema information. Call after each DDL commit. */
   void schemaChanged() throws SQLException {
     hasTables = connection.schema().hasFullTextTables();
     writes.schemaChanged();
@@ -33,7 +33,7 @@ final class FullTextWrites {
     return hasTables;
   }
 
-  /** Runs nothing, but must be called when nothing that is not committed is on the connection. */
+  /** Whether the command may write a full-text table. Call only without uncommitted changes. */
   boolean mayContain(PendingCommand pending) throws SQLException {
     if (!hasTables) {
       return false;

@@ -79,7 +79,7 @@ final class PendingCommand {
     outcome = known;
   }
 
-  /** An operator wants it recorded as failed on all nodes, and not run. */
+  /** Marks the command as failed without running it, at an operator's request. */
   void skip() {
     outcome =
         new CommandResult.Failed(
@@ -99,7 +99,7 @@ final class PendingCommand {
     result = newResult;
   }
 
-  /** The transaction whose script stands in the open SQLite transaction already, or null. */
+  /** Returns the leader's execution of this entry in the open SQLite transaction, or null. */
   ExecutedEntry inPlace() {
     return inPlace;
   }
@@ -109,8 +109,8 @@ final class PendingCommand {
   }
 
   /**
-   * Whether its operations are counted exactly: it runs alone, on statements compiled for it, after
-   * it has come near its budget among others.
+   * Whether the command must run alone on freshly compiled statements, to count its operations
+   * exactly. Set after it came close to its budget in a batch.
    */
   boolean isCounted() {
     return counted;
@@ -120,7 +120,7 @@ final class PendingCommand {
     counted = true;
   }
 
-  /** Whether the content as it is after this command is wanted: nothing may be applied with it. */
+  /** Whether the content must be pinned after this command, which therefore commits alone. */
   boolean fixesContent() {
     return command instanceof Checkpoint || command instanceof FixContent;
   }

@@ -62,7 +62,9 @@ import org.slf4j.LoggerFactory;
 public final class Replica implements StateMachine, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
-  /** Processes that may die of the same entry: more than an operator kills in a row by chance. */
+  /**
+   * The crash limit for one entry, set high enough that operator kills do not reach it by chance.
+   */
   private static final int DEATHS_MAX = 10;
 
   private final StateOptions options;
@@ -160,7 +162,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     return writer.history();
   }
 
-  /** Index of the last entry that may have changed something: all but the checkpoints. */
+  /** Returns the index of the last applied entry that was not a checkpoint. */
   public long lastChangeIndex() {
     return writer.lastChangeIndex();
   }
@@ -221,7 +223,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     return writer.settings();
   }
 
-  /** The latest clock of all applied commands: a proposer never goes back behind it. */
+  /** Returns the latest timestamp of the applied commands, a lower bound for new commands. */
   public long lastClockMillis() {
     return writer.applied().clockMillis();
   }
@@ -266,7 +268,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     return sessions.locks().holders();
   }
 
-  /** What the functions of a session answer, as of the last commit. */
+  /** Returns a session's committed values of last_insert_rowid(), changes() and total_changes(). */
   public SessionValues valuesOf(SessionId id) {
     Session session = sessions.committed(id);
     return session == null ? SessionValues.NONE : session.values();
@@ -277,12 +279,12 @@ public final class Replica implements StateMachine, AutoCloseable {
     return writer.currentFile();
   }
 
-  /** To be called before the log starts. */
+  /** Adds a listener. Call before the log starts. */
   public void addListener(ReplicaListener listener) {
     listeners.add(listener);
   }
 
-  /** The entries that it is going to skip, because an operator wants it so. */
+  /** Returns the unapplied indexes that an operator has marked to be skipped. */
   public Set<Long> skipsAhead() {
     long index = appliedIndex();
     return skipped.stream().filter(skip -> skip > index).collect(Collectors.toSet());
@@ -342,14 +344,13 @@ public final class Replica implements StateMachine, AutoCloseable {
     }
   }
 
-  /** Lets bytes of a copy of the state pass, on their way to another node, at their pace. */
+  /** Throttles the transfer of a state copy to another node. */
   public void paceCopy(long bytes) throws IOException {
     snapshotPace.pass(bytes);
   }
 
   /**
-   * Index of the last entry that the log gave, applied or not; also a condemned replica is given
-   * them. They are all on this member's own disk.
+   * Returns the last index delivered by the log, even if not applied. It is on this member's disk.
    */
   public long givenIndex() {
     return givenIndex;
@@ -370,12 +371,12 @@ public final class Replica implements StateMachine, AutoCloseable {
     return shortage.noMemory();
   }
 
-  /** For how long the same entry has found no memory; 0 if there is none that does. */
+  /** Returns how long the current entry has been failing for lack of memory, or 0. */
   public long withoutMemoryMillis() {
     return shortage.withoutMemoryMillis();
   }
 
-  /** Gives up those who wait for an entry: it may take as long as the disk is full. */
+  /** Fails all waiters for an applied index, since a full disk could block them indefinitely. */
   public void releaseWaiting(String reason) {
     waiters.fail(new LogFailure(LogFailure.Kind.STOPPED, reason));
   }
@@ -390,7 +391,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     return access;
   }
 
-  /** A client reads this node's state. */
+  /** Records that a client reads from this replica, which suspends apply throttling. */
   public void reading() {
     if (!read.get()) {
       read.set(true);
@@ -420,7 +421,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     avoidDeath();
   }
 
-  /** Does not apply an entry again that has ended the process time and again. */
+  /** Breaks a crash loop: suspends the replica if one entry has repeatedly killed the process. */
   private void avoidDeath() {
     long index = applying.unfinished();
     if (index <= appliedIndex() || skipped.contains(index)) {
@@ -480,7 +481,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     try {
       return Files.size(file.resolveSibling(file.getFileName() + "-wal"));
     } catch (IOException e) {
-      // Not there before the first write.
+      // The WAL does not exist before the first write.
       return 0;
     }
   }
@@ -490,7 +491,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     return snapshotStatus.failure();
   }
 
-  /** What it can say of itself besides how far it is, by name. */
+  /** Adds the replica's counters and file sizes to the node's status. */
   public void describe(Map<String, String> values) {
     values.put("log.given", String.valueOf(givenIndex));
     values.put("sessions", String.valueOf(sessions.committedCount()));
@@ -554,7 +555,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     SnapshotInstall install = new SnapshotInstall(options, disk, manifest, snapshotPace);
     install.check(index, term);
     if (manifest.state().index() <= writer.applied().index()) {
-      // What lies between is the engine's own.
+      // The snapshot is ahead only by the Raft engine's internal entries.
       return;
     }
     writer.install(install, snapshot, index, directory);
@@ -601,10 +602,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     }
   }
 
-  /**
-   * Somebody could not read the file. If it is damaged its state is condemned; if the disk does not
-   * read or write the replica stops: what it would answer, and apply, from it cannot be trusted.
-   */
+  /** Handles a failed read. Corruption condemns the state, and an I/O error stops the replica. */
   public void readFailed(SQLException e) {
     health.readFailed(e);
   }
@@ -624,7 +622,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     }
   }
 
-  /** Somebody who waits for an entry. */
+  /** A handle for a pending {@link #whenApplied} call. */
   public interface Waiting {
     /** Gives up waiting. */
     void cancel();

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether a replica serves, and why not. When it ends to, so do its transactions and all who wait
- * for it. Safe for use by several threads.
+ * Tracks whether a replica is in service, and why not. Leaving service aborts its transactions and
+ * fails its waiters. Thread-safe.
  */
 final class ReplicaHealth {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
@@ -74,8 +74,8 @@ final class ReplicaHealth {
   }
 
   private boolean withdraw(String reason, boolean suspend) {
-    // Before any entry is dropped, which the log then counts as applied: a transaction that waits
-    // for one to be read from a fresh state is over when it goes on.
+    // Abort transactions before entries start to be dropped. The log counts those as applied, so a
+    // transaction waiting for fresh data would otherwise read a stale state.
     endServing("this node has stopped serving the database: " + reason);
     synchronized (this) {
       if (condemnation != null || fault != null || closed) {

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /**
- * Hears of what happens to a {@link Replica}. Called on the thread that applies, between two
- * batches; must not block, and must not throw.
+ * Receives the events of a {@link Replica}. Called on the apply thread between batches; must not
+ * block or throw.
  */
 public interface ReplicaListener {
   /**
@@ -24,7 +24,7 @@ public interface ReplicaListener {
   /** The replica answers no client any more. Called on any thread, perhaps several times. */
   default void servingEnded(String reason) {}
 
-  /** So many entries were applied and stored, in so much time. */
+  /** Called after a batch is applied and committed, with its size and duration. */
   default void applied(int entries, long nanos) {}
 
   /** A command changed the schema. */
@@ -33,7 +33,7 @@ public interface ReplicaListener {
   /** Commands released named locks. */
   default void locksReleased(Set<String> names) {}
 
-  /** The list of the cluster's members is another one. */
+  /** Called when the member list has changed. */
   default void membersChanged(MemberList members) {}
 
   default void leadershipGained(long term) {}

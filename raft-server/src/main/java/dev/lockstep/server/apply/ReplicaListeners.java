@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Those who hear what happens to a replica. One that fails does not keep it from the others. */
+/** A replica's listeners. An exception in one listener does not affect the others. */
 final class ReplicaListeners {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaListeners.class);
 

@@ -8,19 +8,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What committed entries wait for: room on the disk, or memory. They must be applied, and can be
- * when there is some again; to fail instead would stop the engine, which then needs a restart.
- * Readers go on meanwhile.
- *
- * <p>The log's thread waits here; whoever wants to know why may ask from any thread.
+ * Makes the apply thread wait and retry when disk space or memory runs out. Failing instead would
+ * stop the Raft engine and require a restart. Reads continue meanwhile. Any thread may query the
+ * reason.
  */
 final class ResourceShortage {
   private static final Logger LOG = LoggerFactory.getLogger(ResourceShortage.class);
 
-  /** How often it is tried to apply what lacked something. */
+  /** The interval between attempts to apply. */
   static final long RETRY_MILLIS = 250;
 
-  /** An entry that finds no memory for so long will find none: another node does better. */
+  /** How long one entry may fail for lack of memory before the replica gives up. */
   static final long NO_MEMORY_MILLIS_MAX = 60_000;
 
   private final String database;
@@ -33,15 +31,15 @@ final class ResourceShortage {
   /** Why committed entries are not applied at the moment, or null: there is no memory for them. */
   private volatile String noMemory;
 
-  /** Since when the same entry finds no memory, and the last one applied then. */
+  /** When the entry after {@link #noMemoryIndex} first failed for lack of memory. */
   private volatile long noMemoryNanos;
 
   private long noMemoryIndex;
 
-  /** Whether the log tells of the present shortage. */
+  /** Whether the current shortage has been logged. */
   private boolean told;
 
-  /** Guarded by this: the log closes, and nobody may wait any more. */
+  /** Whether the log is closing, which aborts waits. Guarded by this. */
   private boolean logCloses;
 
   /**
@@ -61,7 +59,7 @@ final class ResourceShortage {
     return Optional.ofNullable(noMemory);
   }
 
-  /** For how long the same entry has found no memory; 0 if there is none that does. */
+  /** Returns how long the current entry has been failing for lack of memory, or 0. */
   long withoutMemoryMillis() {
     return noMemory == null
         ? 0
@@ -78,7 +76,7 @@ final class ResourceShortage {
   }
 
   /**
-   * Waits a little for what was missing, after which it is worth while to try again.
+   * Pauses before a retry, if the cause is a full disk or lack of memory.
    *
    * @param applied index of the last entry that is applied
    * @param next index of the first one that is not
@@ -98,7 +96,7 @@ final class ResourceShortage {
     }
   }
 
-  /** Whether it was memory that something lacked, in Java's heap or for SQLite. */
+  /** Whether the failure was a lack of memory, on the Java heap or in SQLite. */
   static boolean lacksMemory(Throwable cause) {
     return !(cause instanceof ReplicaFault fault) || fault.isNoMemory();
   }
@@ -120,7 +118,7 @@ final class ResourceShortage {
               + "' on each, and start them",
           cause);
     }
-    // First: to log it takes memory, too.
+    // Pause before logging, which needs memory too.
     pause();
     tell(applied, noMemory);
   }
@@ -133,11 +131,11 @@ final class ResourceShortage {
       LOG.error("{} waits to apply the entries after index {}: {}", database, applied, why);
       told = true;
     } catch (OutOfMemoryError e) {
-      // The next try tells.
+      // The next attempt logs the message.
     }
   }
 
-  /** Everything is applied. */
+  /** Clears the shortage after the batch has been applied. */
   void end(long applied) {
     diskFull = null;
     noMemory = null;

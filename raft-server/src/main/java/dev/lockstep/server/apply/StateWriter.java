@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores commands in the state's file, under the writer's lock, and shows any thread what is
- * stored. Owns the writing connection.
+ * Owns the write connection. Applies commands under the writer's lock, and publishes the committed
+ * state to other threads.
  */
 final class StateWriter {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
@@ -53,7 +53,7 @@ final class StateWriter {
 
   private volatile MemberList members = MemberList.NONE;
 
-  /** What the cluster has agreed on. */
+  /** The format that the cluster has agreed on. */
   private volatile int format;
 
   private volatile Users users = Users.NONE;
@@ -62,7 +62,7 @@ final class StateWriter {
   /** Index of the last entry that was more than a checkpoint. */
   private volatile long lastChangeIndex;
 
-  // What listeners know of, and are to be told; of the log's thread.
+  // The last values reported to listeners. Confined to the apply thread.
   private long toldSchemaVersion;
 
   private MemberList toldMembers;
@@ -156,7 +156,7 @@ final class StateWriter {
     }
   }
 
-  /** Shows everybody what is stored. Whoever waits for an index is to find all as of then. */
+  /** Publishes the committed state. The index comes last, so that its readers see all the rest. */
   private void seeApplied() {
     users = applier.users();
     settings = applier.settings();
@@ -180,7 +180,7 @@ final class StateWriter {
     }
   }
 
-  /** Applies the first of the commands, at least one. */
+  /** Applies a non-empty prefix of the commands. */
   void apply(List<PendingCommand> commands) {
     access.lock().lockForApply();
     try {
@@ -194,7 +194,7 @@ final class StateWriter {
       try {
         applier.apply(commands);
       } finally {
-        // What comes before a failure is stored.
+        // Commands before a failure may have been committed.
         seeApplied();
       }
       releasedLocks = sessions.locks().takeReleased();
@@ -207,7 +207,7 @@ final class StateWriter {
       beginAnew();
       throw e;
     } finally {
-      // The process has survived it, whatever came of it.
+      // The entry did not crash the process, so clear the mark.
       applying.set(0);
       access.lock().unlock();
     }
@@ -223,7 +223,7 @@ final class StateWriter {
     return checkpoints.isWalLong();
   }
 
-  /** Tells what has changed with the last commits, also with those before a failure. */
+  /** Notifies listeners of committed changes, including those before a failure. */
   void tellChanges() {
     long schemaVersion = applier.schemaVersion();
     if (schemaVersion != toldSchemaVersion) {
@@ -250,10 +250,8 @@ final class StateWriter {
   }
 
   /**
-   * Where memory was missing, what this replica has in memory may be half done, and the connection
-   * in the middle of a transaction. So all is read from the file anew, as after a start: that holds
-   * whole commands alone. With the writer's lock held: else a step of a transaction would go on
-   * from there.
+   * Reopens the state after running out of memory, when caches and the open transaction may be
+   * inconsistent. The caller must hold the writer's lock, so that no transaction step sees them.
    */
   void beginAnew() {
     StateConnection former = access.connection();
@@ -287,7 +285,7 @@ final class StateWriter {
     }
   }
 
-  /** With all that it has left open. */
+  /** Closes the old connection, which discards its open transaction. */
   private void closeFormer(StateConnection former) {
     try {
       former.close();

@@ -26,7 +26,7 @@ public final class WriterAccess {
   private StateConnection connection;
   private ScriptRunner runner;
 
-  /** Whose SQLite transaction is open; null if none is. */
+  /** The owner of the open SQLite transaction, or null. */
   private volatile Object user;
 
   /** The entry that this transaction holds, once it is proposed; else null. */
@@ -59,7 +59,7 @@ public final class WriterAccess {
     return runner;
   }
 
-  /** Goes on with another connection, or none; the former one is the caller's to close. */
+  /** Switches to another connection, or to none. The caller must close the previous one. */
   void use(StateConnection newConnection) {
     connection = newConnection;
     runner = newConnection == null ? null : new ScriptRunner(newConnection, room);
@@ -131,7 +131,7 @@ public final class WriterAccess {
   /** Undoes what is open after a fault, and stops the replica unless it has only lacked room. */
   public void failed(ReplicaFault fault) {
     boolean undone = rollbackAfter(fault);
-    // Half a step may be left, which must not stand there as a whole one.
+    // A failed rollback may leave a partial step, which must not pass for a complete one.
     if (fault.isNoMemory() ? !undone : !fault.isDiskFull()) {
       onFault.accept(fault);
     }
@@ -164,7 +164,7 @@ public final class WriterAccess {
     lock.setRunning(work);
   }
 
-  /** Nobody interrupts the work any more. */
+  /** Ends the interruptible work begun by {@link #start}. */
   public void finish() {
     lock.setRunning(null);
     runner.requestStop(false);

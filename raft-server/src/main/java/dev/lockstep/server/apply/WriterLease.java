@@ -4,9 +4,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps others off the writer between the requests of a long transaction, for as long as its steps
- * have just taken to run again. So at most half of its time goes into that, however often others
- * write. Safe for use by several threads.
+ * Reserves the writer between the requests of a long transaction, for as long as its last replay
+ * took. Replays then take at most half of its time, however often others write. Thread-safe.
  */
 public final class WriterLease {
   private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(200);
@@ -22,7 +21,7 @@ public final class WriterLease {
     return ended.getCount() > 0 && untilNanos - System.nanoTime() > 0;
   }
 
-  /** Waits until it is over; an interrupt ends the wait, and is kept. */
+  /** Waits until the lease ends or the thread is interrupted. Preserves the interrupt status. */
   void await() {
     try {
       var unused = ended.await(untilNanos - System.nanoTime(), TimeUnit.NANOSECONDS);

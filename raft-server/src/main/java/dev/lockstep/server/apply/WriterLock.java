@@ -8,17 +8,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Who may use the writing connection: the applying thread or a step of a transaction. The two take
- * turns, and a step that keeps others waiting for longer than its patience is interrupted. Steps
- * may pass each other: else the writer would stand still whenever the next one's thread has to wake
- * up. Safe for use by several threads.
+ * The lock on the write connection, shared by the apply thread and transaction steps. The two
+ * alternate, and a step that blocks others for too long is interrupted. Steps may overtake each
+ * other, so that the writer is not idle while the next thread wakes up. Thread-safe.
  */
 public final class WriterLock {
   private static final long TICK_MILLIS = 10;
 
   /**
-   * Processor time that work may take after it was told to end: many times what a call takes that
-   * has one long value. A slow disk does not count, nor a process that stood still.
+   * The CPU time after an interrupt at which work counts as hung; far more than a function takes on
+   * one large value. CPU time excludes slow disks and process pauses.
    */
   private static final long HANGS_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -31,18 +30,21 @@ public final class WriterLock {
   private final AtomicInteger applying = new AtomicInteger();
   private final Object monitor = new Object();
 
-  /** The latest one, or null; guarded by {@link #lock}. */
+  /** The latest lease, or null. Guarded by {@link #lock}. */
   private WriterLease reservation;
 
   /** What the holder is running and others may interrupt; guarded by {@link #monitor}. */
   private Interruptible running;
 
-  /** Who runs it, and the thread's processor time when it was first told to end; guarded alike. */
+  /**
+   * The id of the thread running the work. {@link #toldNanos} is its CPU time at the first
+   * interrupt. Both are guarded by {@link #monitor}.
+   */
   private long thread;
 
   private long toldNanos = NOT_TOLD;
 
-  /** When the work began, and when a waiter last looked after it; guarded alike. */
+  /** When the work started. Guarded by {@link #monitor}, like {@link #lookedNanos}. */
   private long runningSinceNanos;
 
   private long lookedNanos;
@@ -50,20 +52,19 @@ public final class WriterLock {
   /** Work on the writing connection that can be asked to end early. */
   public interface Interruptible {
     /**
-     * Others wait for it.
+     * Decides whether to interrupt this work, while other threads wait for the lock.
      *
-     * @param allNanos for how long they have
-     * @param nanos since it was asked last
-     * @return whether it is to be interrupted
+     * @param allNanos how long they have waited in total
+     * @param nanos how long they have waited since the previous call
      */
     boolean isOver(long allNanos, long nanos);
 
-    /** Makes it end soon; must not block. Called only while it runs. */
+    /** Asks the running work to stop. Must not block. */
     void interrupt();
 
     /**
-     * Whether SQLite may compute for hours before it looks whether the work is to end: it does so
-     * between two operations of its machine, and a call of a function is one.
+     * Whether the work may ignore an interrupt for hours. SQLite checks only between bytecode
+     * operations, and a function call is a single operation.
      */
     default boolean mayHang() {
       return false;
@@ -71,7 +72,7 @@ public final class WriterLock {
   }
 
   /**
-   * For the applying thread; interrupts of the thread are kept for later.
+   * Acquires the lock for the apply thread. Preserves the interrupt status.
    *
    * @throws ReplicaFault if what the holder runs cannot be ended
    */
@@ -79,7 +80,7 @@ public final class WriterLock {
     lockBeforeSteps();
     WriterLease found = reservation;
     if (found != null && found.isInForce()) {
-      // Only for this one: the next must not keep it waiting again.
+      // Wait for this lease only, so that successive leases cannot starve the apply thread.
       lock.unlock();
       found.await();
       lockBeforeSteps();
@@ -125,7 +126,10 @@ public final class WriterLock {
     }
   }
 
-  /** For everybody else. A worker that has to wait for long has another one run in its place. */
+  /**
+   * Acquires the lock for any thread but the apply thread. A long wait goes through {@link
+   * Blocking}.
+   */
   public void lock() {
     if (applying.get() == 0 && lock.tryLock()) {
       return;
@@ -158,9 +162,9 @@ public final class WriterLock {
   }
 
   /**
-   * For steps, which undo those of others.
+   * Acquires the lock for a transaction step, after waiting for another transaction's lease.
    *
-   * @param own the transaction's latest, or null
+   * @param own the transaction's own latest lease, or null
    */
   public void lockForSteps(WriterLease own) {
     lock();
@@ -172,12 +176,12 @@ public final class WriterLock {
     }
   }
 
-  /** By the holder, for the time after it has unlocked. */
+  /** Sets a lease that takes effect when the caller unlocks. */
   public void reserve(WriterLease made) {
     reservation = made;
   }
 
-  /** For a dry run. False if long work has the writer, or has reserved it. */
+  /** Tries to lock for a dry run. Returns false on timeout, or if a lease is in force. */
   public boolean tryLockBriefly(long millis) {
     try {
       if (!(applying.get() == 0 && lock.tryLock())
@@ -248,7 +252,7 @@ public final class WriterLock {
     return toldNanos != NOT_TOLD && processorNanos() - toldNanos > HANGS_NANOS;
   }
 
-  /** Of the thread that runs something; {@link #NOT_TOLD} where that is not known. */
+  /** Returns the CPU time of the working thread, or {@link #NOT_TOLD} if unavailable. */
   private long processorNanos() {
     return ManagementFactory.getThreadMXBean().getThreadCpuTime(thread);
   }

@@ -10,16 +10,16 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Empty files {@code <index>.gap}: the archive lacks entries up to that index, and no base backup
- * makes up for them yet. Each is there before the first entry behind its gap, so that a node that
- * was killed goes on with it.
+ * Empty files {@code <index>.gap} that mark missing archive entries until a base backup covers
+ * them. A marker is written before the first entry after its gap, so that a crash cannot hide the
+ * gap.
  */
 final class GapMarkers {
   private static final String SUFFIX = ".gap";
 
   private GapMarkers() {}
 
-  /** Marks a gap; it is on the disk then. */
+  /** Durably marks a gap that ends at this index. */
   static void put(Path directory, long index) throws IOException {
     Path marker = directory.resolve(String.format(Locale.ROOT, "%019d%s", index, SUFFIX));
     if (!Files.exists(marker)) {
@@ -33,7 +33,7 @@ final class GapMarkers {
     return markers(directory).stream().mapToLong(GapMarkers::indexOf).max().orElse(0);
   }
 
-  /** A base backup of this index makes up for the gaps before it. */
+  /** Removes the markers that a base backup at this index covers. */
   static void removeUpTo(Path directory, long index) throws IOException {
     for (Path marker : markers(directory)) {
       if (indexOf(marker) <= index) {

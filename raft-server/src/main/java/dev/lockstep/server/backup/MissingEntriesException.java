@@ -2,16 +2,16 @@ package dev.lockstep.server.backup;
 
 import java.io.IOException;
 
-/** An archive has no entries for a while, because its disk was full or gone. */
+/** Signals a gap in an archive, caused by a full or missing disk. */
 final class MissingEntriesException extends IOException {
   private static final long serialVersionUID = 1L;
 
   private final long firstThere;
 
   /**
-   * @param how it is known
-   * @param last index of the last entry before
-   * @param firstThere index after which there are entries again
+   * @param how the evidence for the gap
+   * @param last the last index before the gap
+   * @param firstThere the index after which the entries resume
    */
   MissingEntriesException(String how, long last, long firstThere) {
     super(

@@ -31,7 +31,7 @@ public final class PointInTime {
   private static final int ENTRIES_TOGETHER_MAX = 1_000;
   private static final long BYTES_TOGETHER_MAX = 4L << 20;
 
-  /** More than a leader's clock can be ahead without being noticed. */
+  /** A larger jump between two entries suggests that the leader's clock was wrong. */
   private static final long LEAP_MILLIS = 240_000;
 
   private final Path archive;
@@ -44,7 +44,7 @@ public final class PointInTime {
   private long farthest;
 
   /**
-   * The moment.
+   * The point to restore to.
    *
    * @param index the last entry that is applied, if it is a command
    * @param time what happened later, by the clock of the database, is left out
@@ -66,7 +66,7 @@ public final class PointInTime {
     }
   }
 
-  /** Hears how far it is. */
+  /** Receives progress reports. */
   public interface Progress {
     void applied(AppliedState state);
   }
@@ -94,12 +94,12 @@ public final class PointInTime {
   }
 
   /**
-   * Where it can begin: in each node's archive, at the newest base backup that is not later than
-   * the target. Only of one log: the newest that was archived at that moment already. The archive
-   * that goes farthest comes first.
+   * Chooses from each node's archive the newest base backup that is not after the target. All
+   * candidates belong to the newest log that existed at the target time. The archive that reaches
+   * farthest comes first.
    *
-   * @throws BackupException if there is none, or if there are archives of clusters with different
-   *     names: which one is meant is not to be guessed
+   * @throws BackupException if there is no candidate, or the archive holds differently named
+   *     clusters
    */
   public List<BackupFile> bases() throws IOException {
     List<BackupException> damages = new ArrayList<>();
@@ -116,8 +116,8 @@ public final class PointInTime {
     if (found.isEmpty()) {
       throw damages.isEmpty() ? tooEarly(all) : damages.get(0);
     }
-    // By time and not by index: another log's says nothing. A cluster of the same name may have
-    // been there before, or have been founded after the moment.
+    // Sort by time, since indexes of different logs are not comparable. A cluster of the same name
+    // may have existed earlier or later.
     found.sort(
         Comparator.comparing((BackupFile base) -> wasThere(all.get(base.file().getParent())))
             .thenComparing(base -> base.manifest().time())
@@ -228,7 +228,7 @@ public final class PointInTime {
     return ArchiveDirectory.areOfOneLog(one.file().getParent(), other.file().getParent(), fetcher);
   }
 
-  /** Has the newest base backup up to this one fetched that is whole. */
+  /** Fetches the newest intact base backup that is not newer than the given one. */
   private BackupFile whole(BackupFile newest) throws IOException {
     List<BackupFile> bases =
         new ArrayList<>(ArchiveDirectory.bases(newest.file().getParent(), damage -> {}));
@@ -277,7 +277,7 @@ public final class PointInTime {
         requireBegun(base.file().getParent(), state);
         result = replica.currentFile();
       }
-      // Whoever closed the replica's file last may have been a reader, who leaves a WAL.
+      // Open and close a writer, to remove a WAL that a last reader may have left.
       SqliteWriter.open(result).close();
       if (Files.exists(result.resolveSibling(result.getFileName() + "-wal"))) {
         throw new IOException("the state cannot be made: " + result + " is still in use");
@@ -291,7 +291,7 @@ public final class PointInTime {
     }
   }
 
-  /** A database has no time before its first write, and would seem older than any moment. */
+  /** Rejects a target before the archive began. An unwritten database has no clock to show that. */
   private void requireBegun(Path directory, AppliedState state) throws IOException {
     if (state.clockMillis() > 0) {
       return;
@@ -317,10 +317,10 @@ public final class PointInTime {
   }
 
   /**
-   * Looks whether the clock of the database was set back after it had been ahead, and before the
-   * moment: then the entries up to there are of before, whatever time they have.
+   * Looks for a clock reset after a jump ahead. If it resets to before the target time, all entries
+   * up to the reset precede the target, despite their timestamps.
    *
-   * @return index of the entry that has set it; 0 if none has
+   * @return the index of the reset, or 0
    */
   private long correctionAfter(Path directory, long leap) {
     try (ArchivedEntries entries = ArchivedEntries.after(directory, leap, fetcher)) {
@@ -378,7 +378,7 @@ public final class PointInTime {
     return entries.last() < target.index() ? entries.next() : null;
   }
 
-  /** The target was not reached: that is right only if nothing more was ever archived. */
+  /** Checks that a replay that ended before its target really reached the end of the archive. */
   private void requireEnd(Path directory, List<BackupFile> bases, long last) throws IOException {
     for (BackupFile base : bases) {
       long index = base.manifest().state().index();

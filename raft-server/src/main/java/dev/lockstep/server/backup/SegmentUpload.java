@@ -18,19 +18,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries the files with log entries from the node's own disk into a store, on a thread of its own.
+ * Uploads archive segments from the local spool to an object store, on a background thread.
+ * Thread-safe.
  *
- * <p>Nothing can be appended there, so what is new becomes a file of its own. Together with it
- * those before are carried again that are not larger, and are removed then: so there are few files,
- * and each entry is carried a few times only, which counts where a store keeps what was removed. A
- * name says which entries are in the file, and always has the same content, however late a request
- * arrives. What needs to be known after a restart is in the names and on the disk. Safe for use by
- * several threads.
+ * <p>Objects cannot be appended to, so new entries form a new object. It is merged with preceding
+ * objects that are no larger, which are then deleted. That keeps objects few and uploads each entry
+ * only a few times, which matters in versioned stores. An object's name determines its content, so
+ * delayed requests are harmless. A restart needs only the names and the spool.
  */
 final class SegmentUpload implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentUpload.class);
 
-  /** Entries wait for others that long: each upload costs a request. */
+  /** How long entries are batched, since each upload costs a request. */
   private static final long GATHER_MILLIS = 5_000;
 
   /** Docker kills a node 10 s after it was told to end; a store that hangs must not use them up. */
@@ -42,21 +41,18 @@ final class SegmentUpload implements AutoCloseable {
   private final ObjectStore store;
   private final Thread thread;
 
-  // Of the thread alone.
-  /** Length of each file when it was carried. */
+  // Confined to the upload thread.
+  /** The length of each file at its last upload. */
   private final Map<Path, Long> carried = new HashMap<>();
 
-  /**
-   * The names in the store of files with entries, those that others cover left out; null while that
-   * is not known.
-   */
+  /** The segments in the store, except those covered by others; null until listed. */
   private List<String> stored;
 
   // All below is guarded by this object.
   /** Index of the last entry in the store; -1 until that is known. */
   private long uploaded = -1;
 
-  /** When it began to look the last time that it found everything in the store afterwards. */
+  /** When the last successful upload pass started. */
   private long completeNanos = System.nanoTime();
 
   private String failure = "";
@@ -82,7 +78,7 @@ final class SegmentUpload implements AutoCloseable {
   }
 
   /**
-   * How long something waits to be carried; 0 if nothing does.
+   * Returns how far the upload lags in time, or 0 if it is up to date.
    *
    * @param archived index of the last entry on the disk
    */
@@ -92,7 +88,7 @@ final class SegmentUpload implements AutoCloseable {
         : 0;
   }
 
-  /** What the store answered when it did not take a file; empty if it did. */
+  /** Returns the error of the last upload, or an empty string. */
   synchronized String failure() {
     return failure;
   }
@@ -118,7 +114,7 @@ final class SegmentUpload implements AutoCloseable {
       Path file = files.get(i);
       long bytes = Files.size(file);
       if (carried.getOrDefault(file, -1L) != bytes && carry(file)) {
-        // The newest with an entry stays: it tells the node after a restart how far it was.
+        // Keep the newest non-empty file: after a restart it gives the last archived index.
         for (Path older : files.subList(0, i)) {
           Files.deleteIfExists(older);
           carried.remove(older);
@@ -132,7 +128,7 @@ final class SegmentUpload implements AutoCloseable {
   private boolean carry(Path file) throws IOException {
     long previous = ArchiveSegment.previousOf(file);
     Path copies = spool.resolve(COPIES);
-    // A killed process may have left some.
+    // Remove copies left by a killed process.
     StateCopy.remove(copies);
     try {
       Path copy = PrivateFiles.createDirectories(copies).resolve(file.getFileName());
@@ -151,7 +147,7 @@ final class SegmentUpload implements AutoCloseable {
     }
   }
 
-  /** Puts what is new there, and what is to be joined with it. */
+  /** Uploads the file's new entries, merged with preceding objects that are no larger. */
   private void put(Path file, long previous, long last) throws IOException {
     List<String> parts =
         stored.stream().filter(name -> ArchiveSegment.lastOf(name) > previous).toList();
@@ -221,7 +217,9 @@ final class SegmentUpload implements AutoCloseable {
     }
   }
 
-  /** Carries what there is, if the store takes it soon, and ends; the rest stays on the disk. */
+  /**
+   * Makes a last, time-limited upload attempt and stops. The remaining entries stay in the spool.
+   */
   @Override
   public void close() throws InterruptedException {
     synchronized (this) {

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Files of a store in a directory that is made for them and removed at the end, also if the process
- * is told to end. They are empty until they are fetched.
+ * Mirrors an object store in a temporary directory, which is deleted on close or JVM shutdown.
+ * Files are empty placeholders until fetched.
  */
 public final class StoreMirror implements FileFetcher, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StoreMirror.class);
@@ -39,14 +39,14 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
   }
 
   /**
-   * As above.
+   * Creates an empty mirror.
    *
-   * @param store closed with this, also if it cannot be made
+   * @param store closed with the mirror, or if this method fails
    */
   static StoreMirror open(StoreLocation location, ObjectStore store, Path parent)
       throws IOException {
     try {
-      // For this account alone, as all temporary directories are.
+      // Temporary directories are accessible only to their owner.
       StoreMirror mirror =
           new StoreMirror(location, store, Files.createTempDirectory(parent, "lockstep-store-"));
       Runtime.getRuntime().addShutdownHook(mirror.lastResort);
@@ -58,14 +58,14 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
   }
 
   /**
-   * Makes the files whose names are wanted, without their content.
+   * Creates placeholders for the wanted objects.
    *
-   * @param whole of which files the content is needed at once
+   * @param whole selects the files to download at once
    */
   public void outline(Predicate<String> wanted, Predicate<String> whole) throws IOException {
     for (String name : store.list("")) {
       Path file = directory.resolve(name).normalize();
-      // Names come from outside.
+      // Object names are untrusted, so guard against path traversal.
       if (wanted.test(name) && file.startsWith(directory)) {
         Files.createDirectories(file.getParent());
         Files.createFile(file);
@@ -76,12 +76,10 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
     }
   }
 
-  /** Where the files are. */
   public Path directory() {
     return directory;
   }
 
-  /** The store itself. */
   public ObjectStore store() {
     return store;
   }
@@ -91,19 +89,17 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
     fetch(file, directory.relativize(file).toString().replace('\\', '/'));
   }
 
-  /** As above, of a file that has another name in the store. */
+  /** Downloads the named object into {@code file}, unless that already has content. */
   void fetch(Path file, String name) throws IOException {
     if (!Files.exists(file) || Files.size(file) == 0) {
-      // Whole or not at all: a part could be taken for the end of the archive.
+      // Download atomically: a partial file could be mistaken for the end of the archive.
       Path part = file.resolveSibling(file.getFileName() + ".part");
       get(name, part);
       Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
     }
   }
 
-  /**
-   * A node that archives meanwhile joins files with entries, and removes those that were listed.
-   */
+  /** Downloads an object. If a running node has since merged that segment, reads the merged one. */
   private void get(String name, Path part) throws IOException {
     String there = name;
     while (true) {
@@ -127,7 +123,7 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
     }
   }
 
-  /** The file with entries that has all of this one's; the empty text if there is none. */
+  /** Returns another segment that covers the named one, or an empty string. */
   private String joined(String name) throws IOException {
     String file = fileOf(name);
     String directory = name.substring(0, name.length() - file.length());
@@ -147,7 +143,7 @@ public final class StoreMirror implements FileFetcher, AutoCloseable {
     Files.write(file, new byte[0]);
   }
 
-  /** The text with the places in the store that the user knows, not those of the copies. */
+  /** Replaces the mirror's temporary paths in a message with the locations in the store. */
   public String inWords(String text) {
     return text.replace(directory.toString(), location.toString());
   }

@@ -7,10 +7,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A backup in a store. Its two files have the name that the user gave with a number behind it that
- * is drawn for each, so that two which are made at the same time cannot mix; the manifest comes
- * last, and where it is, the backup is complete. Those of earlier versions have no number. For one
- * thread.
+ * A backup in an object store. Its database file and manifest get a random suffix, so that
+ * concurrent backups cannot mix; older versions added none. The manifest is uploaded last and marks
+ * the backup as complete. Not thread-safe.
  */
 public final class StoredBackup {
   private static final String NUMBER = "\\.[0-9a-f]{32}";
@@ -47,9 +46,9 @@ public final class StoredBackup {
   }
 
   /**
-   * Looks whether a backup may be put there.
+   * Checks that the name is unused.
    *
-   * @throws BackupException if one is there
+   * @throws BackupException if the backup already exists
    */
   public void requireFree() throws IOException {
     List<String> names = store.list(name);
@@ -59,10 +58,10 @@ public final class StoredBackup {
   }
 
   /**
-   * Puts a backup there, or leaves nothing.
+   * Uploads a backup, and cleans up on failure.
    *
-   * @param made on this machine; may be gone afterwards
-   * @throws BackupException if another one is there
+   * @param made the local backup, which may be moved away
+   * @throws BackupException if the backup already exists
    */
   public void put(BackupFile made) throws IOException {
     requireFree();
@@ -70,7 +69,7 @@ public final class StoredBackup {
     String manifest = BackupManifest.nameFor(file);
     try {
       store.put(file, made.file());
-      // It took long.
+      // Check again, since the upload may have taken long.
       requireFree();
       store.put(manifest, BackupManifest.pathFor(made.file()));
       if (!complete(store.list(name)).equals(List.of(file))) {

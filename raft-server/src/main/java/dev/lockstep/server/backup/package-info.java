@@ -1,2 +1,2 @@
-/** Backups outside of the nodes' data directories: what they are, and whether they are whole. */
+/** Writes, verifies and restores backups and continuous archives. */
 package dev.lockstep.server.backup;

@@ -3,7 +3,7 @@ package dev.lockstep.server.compare;
 import dev.lockstep.server.command.Digest;
 
 /**
- * What a replica found of itself at a checkpoint. Replicas that are alike have equal reports.
+ * A replica's digests at a checkpoint. Identical replicas have equal reports.
  *
  * @param index the checkpoint's index
  * @param results the running digest of all results up to it
@@ -15,7 +15,7 @@ import dev.lockstep.server.command.Digest;
 public record CheckpointReport(
     long index, Digest results, Digest content, String table, byte[] place, byte[] next) {
 
-  /** What replicas compare, in words. */
+  /** Returns both digests as the string that replicas compare. */
   public String value() {
     return results + "/" + content;
   }

@@ -3,7 +3,7 @@ package dev.lockstep.server.compare;
 import dev.lockstep.server.command.Digest;
 
 /**
- * What was read of the content from a place on.
+ * The digest of a range of rows, and the position after it.
  *
  * @param table the table that all of it is of, or the last one of several
  * @param rows rows read

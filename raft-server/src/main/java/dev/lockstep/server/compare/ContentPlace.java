@@ -7,8 +7,8 @@ import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 
 /**
- * A place in the content of a database: before the first row of a table, or behind a row of it. Its
- * bytes go from node to node, so that all read the same slices.
+ * A position in a database: the start of a table, or just after a row. Nodes exchange it in encoded
+ * form, so that all read the same slices.
  *
  * @param table the table; empty for the place before all tables
  * @param key the row behind which it is: the values by which the table's rows are ordered; empty

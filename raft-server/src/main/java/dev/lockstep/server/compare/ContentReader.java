@@ -23,9 +23,9 @@ import org.sqlite.core.CoreStatement;
 import org.sqlite.core.DB;
 
 /**
- * Reads the content of a database as it was when this was made, in an order that all replicas have:
- * the schema, then the tables by name, each by its key. Storage classes count: 1 and 1.0 and '1'
- * differ. What is derived from rows is not read: indexes, virtual tables, FTS's inverted index.
+ * Reads a pinned database in a canonical order: the schema, then the tables by name, each in key
+ * order. Storage classes matter: 1, 1.0 and '1' differ. Derived data is skipped: indexes, virtual
+ * tables and the inverted indexes of FTS.
  *
  * <p>For one thread at a time, except {@link #interrupt}.
  */
@@ -79,7 +79,7 @@ final class ContentReader implements AutoCloseable {
    */
   private record Table(String name, String all, String rows, int keyColumns) {}
 
-  /** Reads from the place on, over the ends of tables, about as much as given. */
+  /** Digests rows from a position, across tables, up to roughly the given limits. */
   ContentPart slice(ContentPlace from, int rowsMax, int bytesMax) throws SQLException {
     Hasher hasher = Hashing.murmur3_128().newHasher();
     ContentPlace place = from;
@@ -100,7 +100,7 @@ final class ContentReader implements AutoCloseable {
   }
 
   /**
-   * Reads from the place on, within one table.
+   * Digests rows from a position, within one table.
    *
    * @param rowsMax rows at most; 0 for no limit but that of the bytes
    * @param text whether to show the last row
@@ -170,7 +170,7 @@ final class ContentReader implements AutoCloseable {
                 }
                 return next;
               }
-              // The key is too large to be handed on: a later row's may not be.
+              // The key is too large to encode as a position, so try the next row.
             }
           }
         }
@@ -178,7 +178,7 @@ final class ContentReader implements AutoCloseable {
       return null;
     }
 
-    /** Reads below JDBC, which asks several times for what one call of SQLite tells. */
+    /** Hashes the current row through the native API, which takes fewer calls than JDBC. */
     private void add(DB database, long pointer, int columns) throws SQLException {
       for (int i = 0; i < columns; i++) {
         switch (database.column_type(pointer, i)) {
@@ -342,7 +342,7 @@ final class ContentReader implements AutoCloseable {
     return new Digest(bytes.getLong(), bytes.getLong());
   }
 
-  /** Ends what is being read. For any thread. */
+  /** Interrupts the running read. May be called by any thread. */
   void interrupt() {
     try {
       reader.interrupt();

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The content as it was at certain entries of the log: pinned by the applying thread between two
- * commits, read by others. A thread of its own digests the slices of checkpoints; what is kept for
- * a comparison of the whole is read by workers. Safe for use by several threads.
+ * Read snapshots of the database at specific log entries, pinned by the apply thread between
+ * commits. A background thread digests checkpoint slices; workers read the snapshots kept for a
+ * full comparison. Thread-safe.
  */
 public final class ContentSnapshots implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ContentSnapshots.class);
@@ -59,7 +59,7 @@ public final class ContentSnapshots implements AutoCloseable {
   }
 
   /**
-   * @param damaged told what SQLite says of a file that it cannot read
+   * @param damaged receives the error message if the database file is corrupt
    */
   public ContentSnapshots(String database, Consumer<String> damaged) {
     this.damaged = damaged;
@@ -67,7 +67,9 @@ public final class ContentSnapshots implements AutoCloseable {
     thread.start();
   }
 
-  /** A checkpoint was applied and nothing after it. For the applying thread. */
+  /**
+   * Queues a digest of the current content. Call on the apply thread, right after the checkpoint.
+   */
   public void checkpoint(Path file, AppliedState state, Checkpoint checkpoint) {
     ContentReader reader = pin(file, state);
     if (reader == null) {
@@ -120,7 +122,7 @@ public final class ContentSnapshots implements AutoCloseable {
     return List.copyOf(reports);
   }
 
-  /** How often a slice came to the content's end. */
+  /** Returns the number of completed passes over the whole content. */
   public synchronized long passes() {
     return passes;
   }
@@ -168,9 +170,9 @@ public final class ContentSnapshots implements AutoCloseable {
   }
 
   /**
-   * Takes it out of what is kept. Under this object's lock.
+   * Removes a snapshot. The caller must hold this object's lock.
    *
-   * @return it, if it is the caller's to close; null if its last user does
+   * @return the snapshot if the caller must close it; null if its last user will
    */
   private Kept giveUp(Kept content) {
     kept.remove(content);
@@ -252,7 +254,7 @@ public final class ContentSnapshots implements AutoCloseable {
     } catch (ProtocolException e) {
       LOG.error("the checkpoint at index {} has no place", next.state().index(), e);
     } catch (OutOfMemoryError e) {
-      // The thread must go on: it closes what is pinned, for which the WAL grows.
+      // The thread must survive to release pinned snapshots, or the WAL would keep growing.
       LOG.warn("the content at index {} is not compared, for want of memory", next.state().index());
     }
   }
@@ -269,7 +271,7 @@ public final class ContentSnapshots implements AutoCloseable {
     }
   }
 
-  /** Lets all go. Idempotent. */
+  /** Releases all snapshots and stops the thread. Idempotent. */
   @Override
   public void close() {
     List<Kept> unused = new ArrayList<>();

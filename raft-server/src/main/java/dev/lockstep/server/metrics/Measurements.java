@@ -1,18 +1,16 @@
 package dev.lockstep.server.metrics;
 
 /**
- * Is told by a node's parts how long things took, and what went wrong. Called by event loops and by
- * the thread that applies, up to some times for each request: an implementation takes no lock and
- * no memory, and does not throw. Safe for use by several threads.
+ * Receives timings and errors from a node. Event loops and the apply thread call it several times
+ * per request, so implementations must be thread-safe and must not lock, allocate or throw.
  *
- * <p>What can be looked at when somebody asks (queues, indexes, open things) is not told here: it
- * stands in the node's status.
+ * <p>Gauges, such as queue lengths and indexes, are in the node's status instead.
  */
 public interface Measurements {
-  /** Forgets everything. */
+  /** Discards all measurements. */
   Measurements NONE = new Measurements() {};
 
-  /** What a request was, as far as its time depends on it. */
+  /** The categories by which request latency is reported. */
   enum RequestKind {
     /** A query outside of a transaction. */
     READ,
@@ -27,7 +25,7 @@ public interface Measurements {
     OTHER
   }
 
-  /** A request was answered without an error, so long after it had come. */
+  /** Records the latency of a successful request. */
   default void answered(RequestKind kind, long nanos) {}
 
   /** A request, or a connection, was answered by an error. */

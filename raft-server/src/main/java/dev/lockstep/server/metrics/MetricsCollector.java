@@ -10,13 +10,13 @@ import java.util.function.Supplier;
  * inside an application needs no library for it: {@code lockstep-metrics} has the implementation.
  */
 public interface MetricsCollector extends Measurements, AutoCloseable {
-  /** The one on the class path; a new one for each call. */
+  /** Creates a new collector, if there is an implementation on the class path. */
   static Optional<MetricsCollector> find() {
     return ServiceLoader.load(MetricsCollector.class, MetricsCollector.class.getClassLoader())
         .findFirst();
   }
 
-  /** The node whose status is shown from now on, too. */
+  /** Sets the node status to export along with the measurements. */
   void of(Supplier<Map<String, String>> status);
 
   /** All metrics as of now, in Prometheus' text format 0.0.4. Asks the node for its status. */

@@ -20,7 +20,7 @@ public final class RecentOutput {
 
   private RecentOutput() {}
 
-  /** Keeps what is written from now on, and passes it on. Idempotent. */
+  /** Starts capturing standard error, which is still written to its destination. Idempotent. */
   public static synchronized void keep() {
     if (keeping) {
       return;
@@ -57,7 +57,7 @@ public final class RecentOutput {
     }
   }
 
-  /** What is kept, the oldest first; begins anywhere in a line. */
+  /** Returns the captured output, which may start in the middle of a line. */
   public static String text() {
     synchronized (RING) {
       int kept = (int) Math.min(written, BYTES_MAX);

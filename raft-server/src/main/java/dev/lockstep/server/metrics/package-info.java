@@ -1,2 +1,2 @@
-/** What a node tells of its own pace, to whoever counts it; knows no library. */
+/** Interfaces for collecting a node's metrics, independent of any metrics library. */
 package dev.lockstep.server.metrics;

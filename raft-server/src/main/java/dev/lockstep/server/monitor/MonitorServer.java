@@ -19,16 +19,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers Prometheus at {@code /metrics}, and whoever supervises the process at {@code
- * /health/live} and {@code /health/ready}, by HTTP. Opened before the node is, so that a start that
- * takes long is seen. Has a few threads of its own, so that the node's work and the questions do
- * not keep each other waiting. Safe for use by several threads.
+ * Serves {@code /metrics}, {@code /health/live} and {@code /health/ready} over HTTP. It opens
+ * before the node, so that a slow start is visible, and has its own threads. Thread-safe.
  */
 public final class MonitorServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MonitorServer.class);
   private static final int THREADS = 4;
 
-  /** What a client may take to send its request, and to take the answer. */
+  /** The timeout for reading a request and for writing a response. */
   private static final String SECONDS_MAX = "10";
 
   private static final String CONNECTIONS_MAX = "64";
@@ -54,7 +52,7 @@ public final class MonitorServer implements AutoCloseable {
   }
 
   /**
-   * Answers from now on; says that the node starts until {@link #serve} is called.
+   * Starts the server, which reports "starting" until {@link #serve} is called.
    *
    * @param port 0 for any free one
    * @throws BindException if the port is in use or the address is not this machine's; the message
@@ -87,7 +85,7 @@ public final class MonitorServer implements AutoCloseable {
     return monitor;
   }
 
-  /** The JDK's server is limited by properties alone; whoever has set them keeps them. */
+  /** Sets a limit of the JDK's HTTP server, unless the system property is already set. */
   private static void limit(String property, String value) {
     if (System.getProperty(property) == null) {
       System.setProperty(property, value);
@@ -99,9 +97,9 @@ public final class MonitorServer implements AutoCloseable {
   }
 
   /**
-   * The node has started.
+   * Starts reporting the node's health.
    *
-   * @param node asks it how it is, and may wait for so many milliseconds
+   * @param node the health check, which takes a timeout in milliseconds
    */
   public void serve(IntFunction<NodeHealth> node) {
     health = node;

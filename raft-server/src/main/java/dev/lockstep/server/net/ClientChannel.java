@@ -33,12 +33,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection: frames in, requests out to its conversation, answers back. Reads from
- * the socket only while the client takes its answers and few of its requests are open. Lives on its
- * event loop; what other threads may call says so.
+ * One client connection: decodes frames into requests and writes the answers. Reading pauses while
+ * the client does not consume answers or has too many pending requests. Confined to the event loop,
+ * except where noted.
  *
- * <p>The event loop holds {@link #lock} while it is here, so that a worker can take its place to
- * answer a request.
+ * <p>The event loop holds {@link #lock} while in this class, so that a worker can take the lock and
+ * answer directly.
  */
 final class ClientChannel extends ChannelInboundHandlerAdapter implements ClientConnection {
   private static final Logger LOG = LoggerFactory.getLogger(ClientChannel.class);
@@ -70,7 +70,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   private final Handshake handshake;
   private final FrameAssembler assembler;
 
-  /** What arrived and waits until requests are answered; owned. */
+  /** Received buffers that have not been parsed yet. This class must release them. */
   private final Deque<ByteBuf> arrived = new ArrayDeque<>();
 
   private final Lock lock = new ReentrantLock();
@@ -84,7 +84,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   private Conversation conversation;
   private Future<?> timeout;
 
-  /** Whether an answer of the handshake waits for its time. */
+  /** Whether a handshake response is being delayed. */
   private boolean delayed;
 
   private int openRequests;
@@ -142,7 +142,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     }
   }
 
-  /** Where something fails, nobody may wait for its answer: the client asks again elsewhere. */
+  /** Runs a task, and disconnects on failure so that the client retries instead of waiting. */
   private void run(Runnable task) {
     try {
       locked(task);
@@ -180,7 +180,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
         conversation.answered(request);
       }
     } finally {
-      // First: the client that is woken may take this thread's processor, and ask again.
+      // Unlock before sending: the client may preempt this thread and send its next request.
       lock.unlock();
       if (frame != null) {
         output.sendDirectly(frame);
@@ -193,7 +193,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     return output;
   }
 
-  /** Queues an answer, or what is sent unasked. */
+  /** Queues an answer or an unsolicited message. */
   void reply(ReplyQueue.Reply reply) {
     replyQueue.add(reply);
   }
@@ -201,7 +201,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   /** Tells the client who leads, if it is past the handshake. */
   void push(Topology topology) {
     if (replyQueue == null) {
-      // In the pipeline, but not told so yet. Its welcome will have the topology.
+      // handlerAdded has not run yet. The Welcome message will carry the topology.
       return;
     }
     reply(
@@ -260,7 +260,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     }
   }
 
-  /** What changes while the client sends the rest of a large request, or takes its answers. */
+  /** Returns a number that changes as long as the client keeps sending or receiving. */
   private long progress() {
     ChannelOutboundBuffer out = context.channel().unsafe().outboundBuffer();
     long unsent = out == null ? 0 : out.totalPendingWriteBytes();
@@ -270,7 +270,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     if (!assembler.holdsMemory()) {
       return StalledClientDetector.DONE;
     }
-    // Where nothing is read, the client waits for this node.
+    // If this node has paused reading, the client is not stalled.
     return mayRead() ? receivedBytes : System.nanoTime();
   }
 
@@ -298,11 +298,11 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
 
   @Override
   public void exceptionCaught(ChannelHandlerContext from, Throwable cause) {
-    // A reset connection is the client's affair; anything else is worth a look.
+    // A connection reset is routine; other errors get a higher log level.
     if (cause instanceof java.io.IOException) {
       LOG.debug("{}: {}", peer(), cause.toString());
     } else if (cause.getCause() instanceof SSLException refused) {
-      // A client that does not like the node's certificate, or speaks another TLS.
+      // The client rejected the certificate, or uses an incompatible TLS version.
       LOG.info("{}: {}", peer(), refused.getMessage());
     } else {
       LOG.error("{}: connection closed", peer(), cause);
@@ -311,7 +311,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   }
 
   private void readFrames() {
-    // A request that is answered at once comes back here; the loop below goes on by itself.
+    // Guard against reentry from a request that is answered synchronously.
     if (reading) {
       return;
     }
@@ -401,7 +401,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     return count;
   }
 
-  /** Nothing is begun, so that the client may try again. */
+  /** Rejects a request before it starts, so that the client can safely retry. */
   private void refuse(int requestId, long heldBytes, String why) {
     memory.release(heldBytes);
     service.refused("53200");
@@ -456,9 +456,9 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   }
 
   /**
-   * The answer goes out; the next request may be read.
+   * Writes a request's answer and resumes reading.
    *
-   * @param answerBytes of {@link #account}
+   * @param answerBytes the memory charged by {@link ClientOutput#account}
    */
   void answered(PendingRequest request, ServerMessage answer, long answerBytes) {
     memory.release(request.heldBytes());
@@ -486,7 +486,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
         && failure.kind() == FailureKind.PROTOCOL;
   }
 
-  /** Before the next request begins: where an answer does not fit, more than the answer may go. */
+  /** Writes an answer before the next request starts, since an oversized answer needs cleanup. */
   private void writeAnswer(PendingRequest request, ServerMessage answer, long answerBytes) {
     try {
       output.write(request.id(), answer, answerBytes);
@@ -495,9 +495,9 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     }
   }
 
-  /** An answer cannot be written. */
+  /** Closes the connection because an answer cannot be written. */
   void hangUp(Throwable cause) {
-    // First: for what else is to be done here there may be no memory either.
+    // Close first, because logging may also run out of memory.
     context.close();
     LOG.warn("{}: connection closed, because an answer cannot be written: {}", peer(), cause + "");
     service.refused("53200");

@@ -21,12 +21,12 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Accepts clients and leads them to the service. Safe for use by several threads. */
+/** Accepts client connections and passes them to the {@link ClientService}. Thread-safe. */
 public final class ClientListener implements AutoCloseable {
-  /** Connections beyond the limit that are let in only to be told so. */
+  /** How many connections above the limit are accepted just to send them an error. */
   private static final int REFUSED_CONNECTIONS_MAX = 64;
 
-  /** Few, so that each finds several requests and answers when it is woken. */
+  /** Kept low, so that each wakeup of an event loop handles several messages. */
   private static final int EVENT_LOOPS =
       Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
@@ -53,7 +53,7 @@ public final class ClientListener implements AutoCloseable {
   }
 
   /**
-   * Opens the door.
+   * Binds the port and starts accepting clients.
    *
    * @throws BindException if the port is in use or the address is not this machine's; the message
    *     says which
@@ -93,7 +93,7 @@ public final class ClientListener implements AutoCloseable {
     }
   }
 
-  /** Lets nobody in any more; those who are in may stay. Idempotent. */
+  /** Stops accepting new connections, and keeps the existing ones. Idempotent. */
   public void stopAccepting() {
     if (server != null) {
       server.close().awaitUninterruptibly(CLOSE_MILLIS);

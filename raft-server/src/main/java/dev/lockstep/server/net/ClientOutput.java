@@ -42,7 +42,7 @@ final class ClientOutput {
     this.direct = DirectWrite.of(context.channel());
   }
 
-  /** Takes the memory of an answer, which is there already; returns its bytes. From any thread. */
+  /** Charges a large answer to the memory budget, and returns the bytes charged. Thread-safe. */
   long account(ServerMessage answer) {
     long bytes = ReplyEncoder.sizeOf(answer);
     if (bytes <= MemoryBudget.SMALL_BYTES) {
@@ -52,7 +52,7 @@ final class ClientOutput {
     return bytes;
   }
 
-  /** This version of the protocol was agreed with the client. */
+  /** Sets the protocol version negotiated with the client. */
   void speak(int agreed) {
     version = agreed;
   }
@@ -100,7 +100,10 @@ final class ClientOutput {
     return frame != null && direct.borrow() ? frame : null;
   }
 
-  /** Sends that frame and gives the socket back. From any thread; does not block. */
+  /**
+   * Sends a frame from {@link #prepareDirectly} and releases the socket. Any thread; does not
+   * block.
+   */
   void sendDirectly(ByteBuffer frame) {
     boolean givenBack = false;
     try {

@@ -18,7 +18,7 @@ import java.util.List;
 final class DirectWrite {
   /** The socket beneath the event loop's queue. */
   interface Socket {
-    /** Whether bytes that are written now go out as they are, and after all before them. */
+    /** Whether a direct write is safe: no output is queued, and TLS is not in use. */
     boolean isClear();
 
     /** Writes what the socket takes without waiting. */
@@ -59,7 +59,7 @@ final class DirectWrite {
     return deferred == null && socket.isClear();
   }
 
-  /** Whether the caller has the socket now, and must {@link #write}. */
+  /** Tries to borrow the socket. On success the caller must call {@link #write}. */
   synchronized boolean borrow() {
     if (!isFree()) {
       return false;
@@ -85,7 +85,7 @@ final class DirectWrite {
     }
   }
 
-  /** Does the writes that have waited. On the event loop. */
+  /** Ends the loan and runs the deferred writes. Call on the event loop. */
   synchronized void takeBack() {
     List<Runnable> writes = deferred;
     deferred = null;

@@ -11,7 +11,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The front door's threads, on the JDK's sockets: {@link DirectWrite} needs these. */
+/** The client listener's threads. They use NIO sockets, which {@link DirectWrite} requires. */
 final class EventLoops {
   private static final long QUIET_MILLIS = 0;
   private static final long STOP_MILLIS = 5_000;

@@ -8,13 +8,12 @@ import io.netty.buffer.ByteBuf;
 import java.util.Arrays;
 
 /**
- * Cuts a stream of bytes into frames. A small frame's array grows with the bytes that arrive, not
- * with those that were announced. A large one gets all its memory when it begins, or is refused:
- * several that take it by and by would only be in each other's way. Used by one thread; does not
- * take over the buffers it reads from.
+ * Splits a byte stream into frames. A small frame's buffer grows as bytes arrive, whatever length
+ * was announced. A large frame reserves all its memory up front or is refused, so that partial
+ * frames cannot starve each other. Not thread-safe; does not take ownership of input buffers.
  */
 final class FrameAssembler {
-  /** What came of the bytes so far. */
+  /** The result of {@link #read}. */
   enum Progress {
     /** A frame is not complete yet. */
     MORE,
@@ -25,9 +24,8 @@ final class FrameAssembler {
   }
 
   /**
-   * How often a large request is in the heap until it is answered: as it came, as its entry in the
-   * log, and as what is being made of it, which is that entry in the making, its copy on the way to
-   * the disk, or the values for SQLite.
+   * The number of heap copies of a pending large request: the frame, its log entry, and one working
+   * copy for encoding, the disk write or SQLite.
    */
   private static final int COPIES = 3;
 
@@ -132,7 +130,7 @@ final class FrameAssembler {
     if (needed <= content.length) {
       return true;
     }
-    // Only who has logged in may send more than that.
+    // Only authenticated clients may exceed HELLO_BYTES_MAX, so their length is trusted.
     int capacity =
         length > Limits.HELLO_BYTES_MAX
             ? length

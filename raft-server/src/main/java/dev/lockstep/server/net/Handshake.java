@@ -10,13 +10,13 @@ import dev.lockstep.server.client.ClientConnection;
 import dev.lockstep.server.client.ClientService;
 import dev.lockstep.server.client.ClientService.Greeting;
 
-/** What a client is answered until it has logged in. Lives on its connection's event loop. */
+/** Handles a client's messages until it has logged in. Confined to the connection's event loop. */
 final class Handshake {
   private final ClientService service;
   private final ListenerOptions options;
   private final boolean overLimit;
 
-  /** What the client's next message goes to; null before its Hello. */
+  /** The handler for the next login message; null before the client's Hello. */
   private ClientService.LoginStep login;
 
   /**
@@ -66,7 +66,7 @@ final class Handshake {
     return service.greet(connection, hello);
   }
 
-  /** What the client is told when its time is over. */
+  /** Returns the error message for a handshake timeout. */
   String overdue() {
     return (login == null ? "no HELLO" : "no login")
         + " within "

@@ -3,7 +3,7 @@ package dev.lockstep.server.net;
 import dev.lockstep.server.tls.NodeTls;
 
 /**
- * Where clients are accepted and what they may take.
+ * The address and limits of the client listener.
  *
  * @param host address to bind
  * @param port port to bind, 0 for any free one

@@ -30,7 +30,7 @@ final class PendingRequest extends Request implements ReplyQueue.Reply {
         channel.reply(this);
       }
     } catch (RuntimeException | OutOfMemoryError e) {
-      // Nobody may wait for an answer that never comes.
+      // Disconnect, so that the client does not wait forever.
       channel.hangUp(e);
     }
   }

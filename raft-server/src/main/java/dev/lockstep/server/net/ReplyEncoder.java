@@ -23,10 +23,7 @@ final class ReplyEncoder {
 
   private WireWriter writer = newWriter();
 
-  /**
-   * About what an answer takes in memory, which is no less than it will take when it is encoded:
-   * its rows make it large, or the update counts of a batch.
-   */
+  /** Estimates an answer's memory from its rows and update counts. Encoded, these take no more. */
   static long sizeOf(ServerMessage message) {
     if (message instanceof ServerMessage.Rows rows) {
       return rows.batch().byteCount();
@@ -57,7 +54,7 @@ final class ReplyEncoder {
     writer.reset();
     long bytes = sizeOf(message);
     if (bytes > KEPT_BYTES_MAX) {
-      // At once as large as it will be: one that grows takes up to three times as much.
+      // Presize the buffer: growing it would take up to three times the memory.
       writer = newWriter((int) Math.min(bytes + BESIDE_ROWS_BYTES, FRAME_BYTES_MAX));
     }
     try {
@@ -76,7 +73,7 @@ final class ReplyEncoder {
     }
   }
 
-  /** The frame of a message that is mostly small, for any thread; null if this one is not. */
+  /** Encodes a small message, or returns null if it is too large. Thread-safe. */
   static ByteBuffer encodeSmall(int requestId, ServerMessage message, int version) {
     WireWriter out = new WireWriter((int) sizeOf(message) + 256, 2 * BESIDE_ROWS_BYTES);
     try {

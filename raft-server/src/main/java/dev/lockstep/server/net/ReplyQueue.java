@@ -9,9 +9,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Answers on their way to one event loop. The apply thread ends the proposals of a whole batch one
- * after another; the first answer wakes the event loop, the others are found by it, and what goes
- * to the same client is flushed together. Safe for use by several threads.
+ * Queues answers for one event loop. The answers of an applied batch share one wakeup of the loop,
+ * and one flush per client. Thread-safe.
  */
 final class ReplyQueue {
   /** An answer of a connection. */
@@ -37,14 +36,14 @@ final class ReplyQueue {
       try {
         eventLoop.execute(this::drain);
       } catch (RejectedExecutionException e) {
-        // The front door is closed, its connections with it: nobody is left to answer.
+        // The listener and its connections are closed, so drop the answers.
         replies.clear();
       }
     }
   }
 
   private void drain() {
-    // Before the queue is looked at: an answer added later schedules the next round.
+    // Reset before polling, so that an answer added later schedules another drain.
     scheduled.set(false);
     for (Reply reply = replies.poll(); reply != null; reply = replies.poll()) {
       try {
@@ -53,8 +52,8 @@ final class ReplyQueue {
           written.add(reply.channel());
         }
       } catch (RuntimeException | Error e) {
-        // Mostly for want of memory. Nobody may wait for an answer that never comes: a client whose
-        // connection is lost asks again, and gets its original result.
+        // Usually out of memory. Disconnect, so that the client retries and gets its original
+        // result.
         reply.channel().hangUp(e);
       }
     }

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * program does: both hold memory that other clients need. Lives on an event loop.
  */
 final class StalledClientDetector {
-  /** Nothing is held any more. */
+  /** The progress value which means that the client no longer holds memory. */
   static final long DONE = Long.MIN_VALUE;
 
   /** A client may stand still for this time at least, and for twice as long at most. */
@@ -32,7 +32,7 @@ final class StalledClientDetector {
     this.stopped = stopped;
   }
 
-  /** Looks now and then from now on, until nothing is held. */
+  /** Starts periodic checks, which continue until the progress is {@link #DONE}. */
   void begin() {
     if (next == null) {
       goOn(DONE);

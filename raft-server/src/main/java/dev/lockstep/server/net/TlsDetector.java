@@ -32,7 +32,7 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
     }
     if (bytes.getByte(bytes.readerIndex()) == HANDSHAKE) {
       SslHandler handler = tls.forClients().newHandler(context.alloc(), handshakes);
-      // The client's time for the whole handshake is ClientChannel's affair.
+      // ClientChannel enforces the handshake timeout.
       handler.setHandshakeTimeoutMillis(0);
       context.pipeline().addAfter(context.name(), "tls", handler);
     }

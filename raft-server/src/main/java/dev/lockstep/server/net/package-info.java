@@ -1,2 +1,2 @@
-/** The front door: accepts clients, turns bytes into requests and answers into bytes. */
+/** The client listener: accepts connections, decodes requests and encodes answers. */
 package dev.lockstep.server.net;

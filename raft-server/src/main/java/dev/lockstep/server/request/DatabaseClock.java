@@ -5,36 +5,35 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time that writes get while this node leads. It never goes back, and the node's own clock is
- * believed only as far as the other members' clocks bear it out: one write with a clock that is a
- * year ahead would have the time of the database stand still for a year, and so would a leader
- * whose clock is behind. Between two comparisons the monotonic clock tells how late it is. Safe for
- * use by several threads.
+ * Supplies the timestamps of writes on the leader. Database time never goes back, so one write
+ * dated a year ahead would freeze it for a year, as would a leader whose clock is behind. The local
+ * clock is therefore trusted only while the other members' clocks agree. Between comparisons, time
+ * is extrapolated with the monotonic clock. Thread-safe.
  */
 public final class DatabaseClock {
   /**
-   * How far a clock may be off. Named locks live longer without being renewed, so that nobody loses
-   * one when another node leads.
+   * The tolerated clock skew. It is below the lease of named locks, so that a leader change does
+   * not expire them.
    */
   static final long ERROR_MILLIS_MAX = 30_000;
 
-  /** The time of the database that is farther ahead is worth a command; the rest passes. */
+  /** Database time further ahead than this needs a reset command; a smaller lead is waited out. */
   public static final long WAIT_MILLIS_MAX = 300_000;
 
   /**
-   * A node alone that believes such a leap ahead by mistake has its time stand still for months.
-   * Shorter ones are what a machine sleeps, or is switched off without a clock of its own.
+   * The forward jump above which a single node is extra cautious, since a mistake would freeze
+   * database time for months. Smaller jumps are normal after a suspend or without a hardware clock.
    */
   private static final long FAR_LEAP_MILLIS = TimeUnit.DAYS.toMillis(30);
 
-  /** How long such a leap must last. */
+  /** How long a jump above {@link #FAR_LEAP_MILLIS} must persist to be accepted. */
   private static final long FAR_LEAP_PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
   /** 2026-01-01. A clock that shows less has not been set yet, and is expected to leap. */
   private static final long SET_MILLIS_MIN = 1_767_225_600_000L;
 
   /**
-   * What the last comparison has found.
+   * The result of a clock comparison.
    *
    * @param nanos when it was, by the monotonic clock
    * @param rightMillis the right time then
@@ -60,10 +59,10 @@ public final class DatabaseClock {
   /** Whether writes get the right time though the time of the database is ahead of it. */
   private volatile boolean resets;
 
-  /** Of a node alone: whether its clock had leapt at the last comparison, and was not believed. */
+  /** On a single node: whether the last comparison found a clock jump that is not yet accepted. */
   private boolean hadLeapt;
 
-  /** When that was found first, by the monotonic clock. */
+  /** When the jump was first seen, by the monotonic clock. */
   private long leaptNanos;
 
   /**
@@ -82,7 +81,9 @@ public final class DatabaseClock {
     return now;
   }
 
-  /** The time, as far as it is believed. */
+  /**
+   * Returns the local time if it is plausible, otherwise the time extrapolated from the last check.
+   */
   public long now() {
     return now(System.currentTimeMillis(), System.nanoTime());
   }
@@ -98,12 +99,12 @@ public final class DatabaseClock {
     return Math.abs(one - other) <= ERROR_MILLIS_MAX;
   }
 
-  /** Has new writes get the right time, until that of the database is right, too. */
+  /** Lets writes use the correct time while database time is being set back. */
   public void reset() {
     resets = true;
   }
 
-  /** The time of the database was not set back: it goes on from where it is. */
+  /** Cancels {@link #reset}, because database time could not be set back. */
   public void resetFailed() {
     resets = false;
   }
@@ -119,9 +120,8 @@ public final class DatabaseClock {
   }
 
   /**
-   * Compares the node's clock with the others. A majority of all members decides; if too few
-   * answer, what was known goes on. There is nobody to ask for a node alone: its clock may leap if
-   * it stays there.
+   * Compares this node's clock with the others. A majority decides; with too few answers the
+   * previous result stands. A single node accepts a clock jump once it persists.
    *
    * @param othersAheadMillis by how much the clocks of those that answer are ahead of this node's;
    *     negative if they are behind

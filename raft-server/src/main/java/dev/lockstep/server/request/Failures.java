@@ -14,7 +14,7 @@ import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.StatementException;
 
-/** What clients are told when something is not done, and how results of commands become answers. */
+/** Creates the failures sent to clients, and converts command results to answers. */
 public final class Failures {
   private static final int MESSAGE_CHARS_MAX = Limits.ERROR_MESSAGE_BYTES_MAX / 4;
 
@@ -25,11 +25,11 @@ public final class Failures {
   public static final Failure TOO_MANY_STEPS =
       new Failure(FailureKind.BUSY, "53200", ActiveTransaction.NO_ROOM.message());
 
-  /** Nothing was done for want of memory. Made while there is some. */
+  /** The request was not started for lack of memory. Preallocated. */
   public static final Failure NO_MEMORY =
       new Failure(FailureKind.BUSY, "53200", "this node is short of memory at the moment");
 
-  /** The same where something was begun, such as a step of a transaction. */
+  /** Memory ran out after the request had started, for example during a transaction step. */
   public static final Failure MEMORY_LOST =
       new Failure(FailureKind.UNAVAILABLE, "53200", NO_MEMORY.message());
 
@@ -59,7 +59,7 @@ public final class Failures {
   }
 
   /**
-   * What a client is told of a text that was not analysed, or is refused by the analysis.
+   * Returns the failure for a statement that could not be analyzed or was rejected.
    *
    * @param statement its number in the request, from 0
    */
@@ -82,7 +82,9 @@ public final class Failures {
                 + why));
   }
 
-  /** Of all failures 54000 the one after which a client may send the same in smaller writes. */
+  /**
+   * Returns the only failure with SQLSTATE 54000 that a client can avoid by splitting the write.
+   */
   public static Failure entryTooLarge(String why) {
     return new Failure(
         FailureKind.STATEMENT,
@@ -127,13 +129,15 @@ public final class Failures {
     return new Failure(FailureKind.TRANSACTION_LOST, "40001", message);
   }
 
-  /** What only this node lost may go on at another one, with the script that the client keeps. */
+  /**
+   * Maps a lost transaction to a failure. If the cause is local, the client can replay elsewhere.
+   */
   public static Failure of(TransactionLostException lost, Topology topology) {
     FailureKind kind =
         switch (lost.sqlState()) {
           case "57P03" -> FailureKind.NOT_LEADER;
           case "57P01", "58030" -> FailureKind.UNAVAILABLE;
-          // That may take hours, also at the next leader: the client is to be told at once.
+          // A full disk may last for hours, on the next leader too, so tell the client at once.
           case "53100" -> FailureKind.BUSY;
           default -> FailureKind.TRANSACTION_LOST;
         };

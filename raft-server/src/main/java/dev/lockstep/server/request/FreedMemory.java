@@ -22,9 +22,9 @@ public final class FreedMemory {
   private FreedMemory() {}
 
   /**
-   * Gives it back on a thread of its own, {@code lockstep-trim}: a gigabyte takes a while.
+   * Trims the native heap on the thread {@code lockstep-trim}, because that can be slow.
    *
-   * @return false if that is being done already, which may miss what was freed last
+   * @return false if no trim was started; a running one may miss recently freed memory
    */
   static boolean giveBackSoon() {
     if (!GIVING.compareAndSet(false, true)) {
@@ -48,8 +48,8 @@ public final class FreedMemory {
   }
 
   /**
-   * Gives it back to the system, as {@code jcmd System.trim_native_heap} does. The JVM's option for
-   * that would keep older JVMs from starting.
+   * Returns freed native memory to the system, like {@code jcmd System.trim_native_heap}. The
+   * equivalent JVM option would prevent older JVMs from starting.
    *
    * @return false if this JVM or system cannot do it
    */

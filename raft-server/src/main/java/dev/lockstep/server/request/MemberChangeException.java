@@ -8,19 +8,19 @@ public final class MemberChangeException extends Exception {
 
   private final transient LogFailure failure;
 
-  /** It makes no sense, or would do harm. */
+  /** Creates the exception for an invalid or unsafe change. */
   public MemberChangeException(String why) {
     super(why);
     this.failure = null;
   }
 
-  /** The log did not take it. */
+  /** Creates the exception for a change that failed in the log. */
   public MemberChangeException(LogFailure failure) {
     super(failure.message());
     this.failure = failure;
   }
 
-  /** What the log said; null if it was not asked. */
+  /** Returns the log's failure, or null if the change was never proposed. */
   public LogFailure failure() {
     return failure;
   }

@@ -13,7 +13,7 @@ public interface Membership {
   /** The nodes with their addresses for clients. */
   List<Topology.Member> members();
 
-  /** All that is known of them. */
+  /** Returns the full member list, with the cluster's identity and leader. */
   ServerMessage.Members describe();
 
   /**

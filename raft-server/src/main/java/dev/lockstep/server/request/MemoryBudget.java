@@ -19,8 +19,8 @@ public final class MemoryBudget {
   }
 
   /**
-   * Takes more if there is room for it. One gets whatever it wants while nobody else holds
-   * anything, so that nothing is refused for ever.
+   * Grows a reservation if the budget allows. A sole holder may exceed the budget, so that no
+   * request is refused forever.
    *
    * @param from bytes that the caller holds
    * @param to bytes that it wants to hold
@@ -34,7 +34,7 @@ public final class MemoryBudget {
     return false;
   }
 
-  /** Takes it in any case; whoever asks {@link #isFull} before begins nothing more. */
+  /** Reserves memory unconditionally. Callers check {@link #isFull} before starting new work. */
   public void take(long bytes) {
     held.addAndGet(bytes);
   }
@@ -43,7 +43,7 @@ public final class MemoryBudget {
     return held.get() >= bytesMax;
   }
 
-  /** Whether so much is free that some can go to what is not needed yet. */
+  /** Whether enough is free for speculative work such as read-ahead. */
   public boolean hasPlenty() {
     return held.get() < bytesMax / 4;
   }

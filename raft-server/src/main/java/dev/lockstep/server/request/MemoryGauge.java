@@ -1,12 +1,11 @@
 package dev.lockstep.server.request;
 
 /**
- * Judges how much of the process's memory is left for queries. Theirs is the room between the limit
- * and what the node needs without them, so that a large heap, or an application around an embedded
- * node, is not held against them. For one thread at a time.
+ * Estimates how much process memory is left for queries: the limit minus the node's baseline. A
+ * large heap or a host application thus does not count as query memory. Not thread-safe.
  */
 final class MemoryGauge {
-  /** How much of the room is taken. The second half is for queries on their way to their end. */
+  /** How much query memory is in use. The second half is headroom for queries being stopped. */
   enum Level {
     AMPLE,
     /** More than a quarter. */
@@ -18,14 +17,14 @@ final class MemoryGauge {
   private final long limitBytes;
 
   /**
-   * With a full heap: it may grow at any time, whatever queries have taken. But a heap that cannot
-   * be full within the limit counts less, or the process would be killed before anything is judged.
+   * The node's baseline, assuming a full heap, since the heap may grow at any time. It is capped
+   * below the limit, or the process would be killed before the gauge could react.
    */
   private final long nodeBytes;
 
   private long residentBytes;
 
-  /** What the process has had when it was quiet, or less since. */
+  /** The lowest resident size since the last quiet measurement. */
   private long quietBytes;
 
   private long grownBytes;
@@ -42,7 +41,9 @@ final class MemoryGauge {
   }
 
   /**
-   * @param quiet whether none of it is that of queries, also not of those that have just ended
+   * Records the resident size.
+   *
+   * @param quiet whether no running or recently finished query contributes to it
    */
   void measured(long bytes, boolean quiet) {
     grownBytes += Math.max(0, bytes - residentBytes);

@@ -4,22 +4,19 @@ import dev.lockstep.protocol.OpenConnection;
 import java.util.List;
 import java.util.Map;
 
-/** Asks the other nodes of the cluster what they say of themselves. */
+/** Queries the other nodes for their status and connections. */
 public interface NodeStatuses {
-  /**
-   * The values of their status by their ids, without those that do not answer in time. Blocks for 1
-   * s at most.
-   */
+  /** Returns the statuses by node id, omitting nodes that do not answer within a second. */
   Map<String, PeerStatus> ask();
 
   /**
-   * Their clients, by the nodes' ids, without those that do not answer in time. Blocks for 1 s at
-   * most.
+   * Returns the client connections by node id, omitting nodes that do not answer within a second.
    */
   Map<String, List<OpenConnection>> connections();
 
   /**
-   * Has another node stop what a connection of it is running, or end it. Blocks for 1 s at most.
+   * Asks another node to cancel a connection's request, or to close the connection if {@code whole}
+   * is set. Has a timeout of one second.
    *
    * @return whether there was such a connection
    */

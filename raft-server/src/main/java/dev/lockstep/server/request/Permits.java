@@ -4,10 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The permits for queries with values up to one size, and who waits for one. Safe for use by
- * several threads.
- */
+/** A fair asynchronous semaphore for queries with values up to a given size. Thread-safe. */
 final class Permits {
   private final int valueBytesMax;
   private final Deque<Waiter> waiters = new ArrayDeque<>();
@@ -40,7 +37,7 @@ final class Permits {
     admit();
   }
 
-  /** Who has a permit keeps it. */
+  /** Sets the number of permits. Permits that are already granted are not revoked. */
   synchronized void setCount(long newCount) {
     count = newCount;
     admit();
@@ -54,7 +51,7 @@ final class Permits {
     }
   }
 
-  /** Refuses those who have waited since then, or longer. */
+  /** Times out the waiters that started waiting at or before the given time. */
   synchronized void refuseSince(long nanoTime) {
     while (!waiters.isEmpty() && nanoTime - waiters.peek().sinceNanos() >= 0) {
       waiters.poll().admitted().complete(false);

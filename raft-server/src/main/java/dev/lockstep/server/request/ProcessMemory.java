@@ -35,7 +35,7 @@ public record ProcessMemory(
   private static final Logger LOG = LoggerFactory.getLogger(ProcessMemory.class);
   private static final String ANONYMOUS = "RssAnon:";
 
-  /** Empty where the system does not tell, as on any but Linux. */
+  /** Returns this process's memory, or empty if it cannot be measured, as outside Linux. */
   static Optional<ProcessMemory> ofThisProcess() {
     try {
       return resident() < 0
@@ -52,7 +52,7 @@ public record ProcessMemory(
     }
   }
 
-  /** That of the container or else of the machine, unless {@code -XX:MaxRAM} says less. */
+  /** Returns the memory of the container or machine, capped by {@code -XX:MaxRAM}. */
   public static long limit() {
     long total =
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();

@@ -18,12 +18,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps queries from taking the process beyond its limit of memory. It shares the room out before
- * it is taken: SQLite gives a query no large value without one of the {@link Permits}, and a sort
- * of such values asks for the memory of its last step. For whatever else grows, it looks at what
- * the process has while queries run, and interrupts the youngest when that is too much. Of writes
- * it watches only the trial on the leader: in the log they must have one result on all replicas.
- * Safe for use by several threads.
+ * Keeps queries within the process's memory limit. A query needs one of the {@link Permits} for
+ * large values, and must reserve memory for the last step of sorting them. For other growth, the
+ * guard polls the resident size and interrupts the youngest query. Writes are watched only in their
+ * trial run on the leader, because applying must be deterministic. Thread-safe.
  */
 public final class QueryMemoryGuard {
   static final Failure TOO_LARGE =
@@ -37,16 +35,16 @@ public final class QueryMemoryGuard {
   /** A younger query has not taken much, and is likely to end by itself. */
   private static final long LONG_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** Growth of the process, while a query runs, that says nothing against it. */
+  /** A query is not suspected if the process grows by less than this while it runs. */
   private static final long MODEST_BYTES = 16L << 20;
 
-  /** So that a few long queries do not keep all others from their values. */
+  /** The minimum number of medium permits, so that a few long queries cannot block all others. */
   private static final int MEDIUM_PERMITS_MIN = 4;
 
-  /** A row on its way through a sort: as values, as a record, in the sort, and out of it. */
+  /** The copies of a row during a sort: as values, as a record, in the sorter and as output. */
   private static final long COPIES = 4;
 
-  /** What a query has taken may be there for a moment after its end. */
+  /** How long a finished query's memory may still be resident. */
   private static final long AFTERMATH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
@@ -63,7 +61,7 @@ public final class QueryMemoryGuard {
   /** Null where memory cannot be watched. */
   private final ProcessMemory memory;
 
-  // For the one look that runs at a time.
+  // Used only by the periodic check, which never runs concurrently.
   private final MemoryGauge gauge;
 
   /** When a query was last seen during which the process has grown. */
@@ -72,7 +70,7 @@ public final class QueryMemoryGuard {
   /** When several queries have last exhausted the memory together. */
   private long collidedNanos;
 
-  /** Whether nothing ran at the end of the last look: what has come since is not of queries. */
+  /** Whether no query was running at the end of the last check. */
   private boolean rested = true;
 
   private final LongSupplier nanoTime;
@@ -80,7 +78,7 @@ public final class QueryMemoryGuard {
   private final Permits medium = new Permits(QueryMemory.MEDIUM_BYTES);
   private final Permits large = new Permits(QueryMemory.VALUE_BYTES_MAX);
 
-  /** Of sorts that run, and of those whose rows are still being fetched. */
+  /** The memory reserved by running sorts, and by sorts whose rows are still being fetched. */
   private final AtomicLong sortedBytes = new AtomicLong();
 
   private volatile long sortedBytesMax;
@@ -94,24 +92,24 @@ public final class QueryMemoryGuard {
   /** Whether a query has begun since the last look. */
   private volatile boolean used;
 
-  /** That of the gauge. */
+  /** The latest value of {@link MemoryGauge#grownBytes}. */
   private volatile long grownBytes;
 
   /** Whether a query has ended since the last look whose memory the allocator may keep. */
   private final AtomicBoolean freed = new AtomicBoolean();
 
-  /** One that is running. For the thread that carries out its request. */
+  /** A running query. Confined to the thread that executes its request. */
   public final class Query implements QueryMemory {
     private final Request request;
     private Runnable interrupt = () -> {};
 
-    /** Of which it has one; null while its values are small. */
+    /** The pool from which the query holds a permit; null while its values are small. */
     private Permits permits;
 
     /** Its part of {@link #sortedBytes}. */
     private long sortBytes;
 
-    // Set while it is not among those that run.
+    // When the query started or resumed. Set before it is added to {@link #running}.
     private volatile long beganNanos;
     private volatile long grownBefore;
 
@@ -125,7 +123,9 @@ public final class QueryMemoryGuard {
       request.enter(newInterrupt);
     }
 
-    /** What it runs {@linkplain dev.lockstep.sql.connection.SqliteReader#within within}. */
+    /**
+     * Returns the memory limits to pass to {@link dev.lockstep.sql.connection.SqliteReader#within}.
+     */
     public QueryMemory room() {
       return memory == null ? UNCOUNTED : this;
     }
@@ -138,7 +138,8 @@ public final class QueryMemoryGuard {
     @Override
     public boolean widen() {
       Permits wanted = permits == null ? medium : large;
-      // Who waits holds nothing that others wait for, and would not help them by giving way.
+      // Release everything before waiting, so that this query neither blocks others nor is
+      // cancelled for their sake.
       end();
       try {
         if (!awaitPermit(wanted)) {
@@ -162,7 +163,7 @@ public final class QueryMemoryGuard {
         keepLooking();
         return request.await(admitted);
       } finally {
-        // However the wait has ended: a permit that was given is the query's, and none comes later.
+        // Cancel the wait, and record a permit that was granted anyway so that it is released.
         permits = !admitted.cancel(false) && admitted.join() ? wanted : null;
       }
     }
@@ -198,7 +199,7 @@ public final class QueryMemoryGuard {
       keepLooking();
     }
 
-    /** SQLite has stopped working for it. */
+    /** Releases the query's permit and memory, once SQLite has stopped running it. */
     public void end() {
       if (permits != null) {
         holdSort(0);
@@ -340,7 +341,7 @@ public final class QueryMemoryGuard {
   }
 
   private void judge(long now) {
-    // One may begin anew meanwhile, and a sort needs keys that stand still.
+    // Capture the ages first: a query may restart during the sort and change its key.
     record Aged(Query query, long nanos) {}
     List<Query> oldestFirst =
         running.stream()
@@ -364,7 +365,7 @@ public final class QueryMemoryGuard {
     } else if (level == MemoryGauge.Level.EXHAUSTED) {
       endAll(oldestFirst);
     }
-    // What is kept would pass for the node's own, and leave less and less room.
+    // Trim freed memory, which would otherwise inflate the baseline and shrink query memory.
     if (freed.getAndSet(false) && gauge.isSwollen() && !memory.trim().getAsBoolean()) {
       freed.set(true);
     }
@@ -383,7 +384,7 @@ public final class QueryMemoryGuard {
     }
   }
 
-  /** Never the oldest, so that one of them comes to its end. */
+  /** Cancels the youngest retryable query. The oldest is spared, to guarantee progress. */
   private static void endYoungest(List<Query> oldestFirst) {
     for (int i = oldestFirst.size() - 1; i > 0; i--) {
       Query query = oldestFirst.get(i);
@@ -396,7 +397,7 @@ public final class QueryMemoryGuard {
 
   private static void endAll(List<Query> queries) {
     for (Query query : queries) {
-      // One that has had the room to itself would fail again.
+      // A query that exhausted the memory alone would fail again.
       boolean again = queries.size() > 1 && query.isRepeatable();
       query.request.outcome().end(again ? GIVES_WAY : TOO_LARGE);
     }

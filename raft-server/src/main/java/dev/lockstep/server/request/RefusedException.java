@@ -34,8 +34,8 @@ public final class RefusedException extends Exception {
   }
 
   /**
-   * A query that fails as long as the schema is as the failure tells; null if it tells nothing of
-   * the schema.
+   * Returns a query that keeps failing while the schema problem behind this failure persists, or
+   * null if the failure is unrelated to the schema.
    */
   public String probe() {
     return probe;

@@ -10,14 +10,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 /**
- * A request until it has its one answer. One thread carries it out, as a call that may wait.
- * Cancel, the time limit, an operator and the loss of the client all end it through its {@link
- * #outcome}; the call notices that wherever it waits or has SQLite work.
+ * A client request, which gets exactly one answer. One thread executes it and may block. A cancel,
+ * a timeout, an operator or a disconnect aborts it through its {@link #outcome}, which interrupts
+ * waits and SQLite calls.
  */
 public abstract class Request implements RequestOutcome.Recipient {
   private static final Runnable NO_INTERRUPT = () -> {};
 
-  /** Never sent: somebody else has answered, or will. */
+  /** A placeholder that is never sent, for a request that another party answers. */
   private static final Failure OVER = Failures.unavailable("the request is over");
 
   private final int id;
@@ -25,14 +25,16 @@ public abstract class Request implements RequestOutcome.Recipient {
   private final long arrivedNanos = System.nanoTime();
   private final RequestOutcome outcome = new RequestOutcome(this);
 
-  // Written before the answer, which makes them known to the event loop.
+  // The timestamps are published to the event loop by the answer.
   private long begunNanos = arrivedNanos;
   private long committedNanos = arrivedNanos;
 
-  /** Why it was ended, once the thread that carries it out has noticed; of that thread alone. */
+  /**
+   * Why the request was aborted, once the executing thread has noticed. Confined to that thread.
+   */
   private Failure ended;
 
-  /** Who has taken it over; others may see null. */
+  /** The executing thread. Not volatile, so other threads may see null. */
   private Thread carrier;
 
   private volatile UnaryOperator<ServerMessage> decorator = UnaryOperator.identity();
@@ -42,7 +44,7 @@ public abstract class Request implements RequestOutcome.Recipient {
     this.message = message;
   }
 
-  /** Its number on its connection, chosen by the client. */
+  /** Returns the request id, which the client chooses per connection. */
   public final int id() {
     return id;
   }
@@ -51,7 +53,7 @@ public abstract class Request implements RequestOutcome.Recipient {
     return message;
   }
 
-  /** What became of it; settling it sends the answer, from any thread and without blocking. */
+  /** Returns the outcome. Any thread may settle it, which sends the answer without blocking. */
   public final RequestOutcome outcome() {
     return outcome;
   }
@@ -76,9 +78,9 @@ public abstract class Request implements RequestOutcome.Recipient {
     return decorator.apply(given());
   }
 
-  // ---- for the thread that carries it out
+  // ---- for the executing thread
 
-  /** Takes the request over; false if it was ended while it waited for a thread. */
+  /** Starts execution on this thread. Returns false if the request was aborted in the queue. */
   public final boolean start() {
     carrier = Thread.currentThread();
     return outcome.run(NO_INTERRUPT);
@@ -94,7 +96,7 @@ public abstract class Request implements RequestOutcome.Recipient {
     return carrier == Thread.currentThread();
   }
 
-  /** Whether going on is in vain. */
+  /** Whether the request was aborted or is answered elsewhere, so that work should stop. */
   public final boolean isOver() {
     return ended != null || outcome.over();
   }
@@ -114,12 +116,12 @@ public abstract class Request implements RequestOutcome.Recipient {
     require(ended == null && outcome.run(interrupt));
   }
 
-  /** Ends that work. Returns why the request has ended, or null. */
+  /** Ends the work begun by {@link #enter}. Returns why the request was aborted, or null. */
   public final Failure leave() {
     return ended == null && outcome.run(NO_INTERRUPT) ? null : whyEnded();
   }
 
-  /** From here on the log decides, to which the caller gives a write next. */
+  /** Makes the request non-cancellable. Call just before proposing its write to the log. */
   public final void claim() throws RefusedException {
     require(ended == null && outcome.claim());
   }
@@ -129,10 +131,7 @@ public abstract class Request implements RequestOutcome.Recipient {
     require(ended == null && outcome.await(waiting));
   }
 
-  /**
-   * Waits for an event. If the request ends first, the event is cancelled, so that who completes it
-   * finds out.
-   */
+  /** Waits for a future. Aborting the request cancels the future, so that its producer notices. */
   public final <T> T await(CompletableFuture<T> event) throws RefusedException {
     cancelAtEnd(event);
     try {
@@ -143,7 +142,7 @@ public abstract class Request implements RequestOutcome.Recipient {
   }
 
   /**
-   * The same for a limited time.
+   * Waits for a future, with a timeout.
    *
    * @return whether {@link #await(CompletableFuture)} would now end without waiting
    */
@@ -174,15 +173,15 @@ public abstract class Request implements RequestOutcome.Recipient {
     return ended;
   }
 
-  // ---- where its time went, by System.nanoTime
+  // ---- timings, by System.nanoTime
 
-  /** Work for it begins, after what it had to wait for; the last call before the answer counts. */
+  /** Records when execution started after queueing. The last call before the answer counts. */
   public final void begun(long nanoTime) {
     begunNanos = nanoTime;
     committedNanos = nanoTime;
   }
 
-  /** Its entry in the log is committed. */
+  /** Records when the request's log entry was committed. */
   public final void committed(long nanoTime) {
     committedNanos = nanoTime;
   }

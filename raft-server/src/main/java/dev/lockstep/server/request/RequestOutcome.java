@@ -6,23 +6,18 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The one outcome of a request, settled once. Many things may want to end a request: its result,
- * Cancel, its limit of time, an operator, the loss of its client. Each tries to take one atomic
- * step, and whoever succeeds answers:
+ * Ensures that a request is answered exactly once. Its result, a cancel, a timeout, an operator and
+ * a disconnect race through atomic transitions between these states:
  *
  * <ul>
- *   <li><i>waiting</i>: nobody works for the request. What {@link #end}s it, answers it, after it
- *       was taken out of wherever it waits.
- *   <li><i>running</i>: somebody works for it. An end interrupts the work, and the worker answers,
- *       after undoing it.
- *   <li><i>deciding</i>: one party has the answer in its hands, which is the log for whatever was
- *       proposed. An end changes nothing; it is remembered for the case that the log gives the
- *       write back undone.
+ *   <li><i>waiting</i>: no thread is working. {@link #end} dequeues the request and answers it.
+ *   <li><i>running</i>: {@link #end} interrupts the worker, which rolls back and answers.
+ *   <li><i>deciding</i>: one party owns the answer, such as the log for a proposed write. {@link
+ *       #end} is only recorded, in case the log returns the write unapplied.
  *   <li><i>answered</i>.
  * </ul>
  *
- * Knows nothing of connections and threads. Safe for use by several threads; does not block, but
- * for the moment that another thread's interruption takes.
+ * <p>Thread-safe. Blocks only while another thread delivers an interrupt.
  */
 public final class RequestOutcome {
   /** Takes the answer to the client. */
@@ -31,58 +26,57 @@ public final class RequestOutcome {
     void settled();
   }
 
-  /** What a request waits for, or whoever has it, while nobody works for it. */
+  /** The abort handler of a request that waits without a thread. */
   public interface Waiting {
     /**
-     * The request was ended, and nobody else can do anything for it now. Takes it out of where it
-     * waits, and then has {@link #decide} called, now or later.
+     * Called when the request is aborted. Must dequeue it, and call {@link #decide} now or later.
      */
     void ended(Failure why);
   }
 
-  /** Somebody works for the request. */
+  /** The state in which a thread executes the request. */
   private record Running(Runnable interrupt) {}
 
   /** The work was interrupted. The monitor is held while that is being done. */
   private record Interrupted(Runnable interrupt, Failure why) {}
 
-  /** The request was ended after one party had got the decision. */
+  /** The state in which an abort has arrived after {@link #claim}. */
   private record Regretted(Failure why) {}
 
-  /** The request waits, and its end is the answer at once. */
+  /** The default waiting state, in which an abort answers the request at once. */
   private static final Waiting WAITING = why -> {};
 
-  /** The work is done or undone, and whoever did it is about to answer. */
+  /** The state in which the worker has finished or rolled back, and is about to answer. */
   private static final Object STOPPED = "stopped";
 
   private static final Object DECIDING = "deciding";
 
   private final Recipient recipient;
 
-  /** One of the above, or the answer itself: what nothing disturbs needs no object of its own. */
+  /** One of the states above, or the answer itself, which saves an allocation. */
   private final AtomicReference<Object> state = new AtomicReference<>(WAITING);
 
-  /** Set before other threads know the request. */
+  /** The timeout task. Set before the request is shared with other threads. */
   private Future<?> limit;
 
   public RequestOutcome(Recipient recipient) {
     this.recipient = recipient;
   }
 
-  /** Hands over the timer of the request's limit, which is not to outlive it. */
+  /** Sets the request's timeout task, which is cancelled when the request is answered. */
   public void limitedBy(Future<?> timer) {
     limit = timer;
   }
 
-  // ---- by whoever carries the request out
+  // ---- for the executing thread
 
-  /** The request waits, and an end is its answer. */
+  /** Enters the default waiting state. Returns false if the request is {@link #over}. */
   public boolean await() {
     return goOn(WAITING);
   }
 
   /**
-   * The request waits for something.
+   * Enters the waiting state with an abort handler.
    *
    * @return false if the request is {@link #over}, and somebody else answers
    */
@@ -91,11 +85,11 @@ public final class RequestOutcome {
   }
 
   /**
-   * Work for the request begins.
+   * Enters the running state.
    *
-   * @param interrupt has the work end soon; called until {@link #stop} only, perhaps several times
-   * @return false if the request is over; one that was interrupted before is the caller's to answer
-   *     with what {@link #stop} says
+   * @param interrupt stops the work; may be called repeatedly until {@link #stop}
+   * @return false if the request is over. If it was interrupted, the caller must answer with the
+   *     result of {@link #stop}
    */
   public boolean run(Runnable interrupt) {
     return goOn(new Running(interrupt));
@@ -117,9 +111,9 @@ public final class RequestOutcome {
   }
 
   /**
-   * The work has ended: from here on only the caller answers, by {@link #answer}.
+   * Leaves the running state. From now on only the caller may {@link #answer}.
    *
-   * @return why it was to end, or null if nobody wanted that
+   * @return the reason for an interrupt, or null if there was none
    */
   public Failure stop() {
     Object now = state.get();
@@ -130,7 +124,7 @@ public final class RequestOutcome {
       now = state.get();
     }
     if (now instanceof Interrupted interrupted) {
-      // What interrupts may be SQLite's connection, which somebody else uses next.
+      // Wait for an interrupt in progress, which could hit the SQLite connection's next user.
       synchronized (interrupted) {
         state.compareAndSet(interrupted, STOPPED);
       }
@@ -139,13 +133,13 @@ public final class RequestOutcome {
     return null;
   }
 
-  /** Whether the request has ended, or somebody else decides, so that going on is in vain. */
+  /** Whether the request is answered, interrupted or claimed, so that work should stop. */
   public boolean over() {
     return !isOpen(state.get());
   }
 
   /**
-   * Answers, unless the decision is in other hands.
+   * Answers the request, unless it is already claimed or answered.
    *
    * @return whether this is the answer
    */
@@ -163,10 +157,9 @@ public final class RequestOutcome {
   // ---- by the one party that decides
 
   /**
-   * The caller decides from now on, or the log does to which it gives a write next: no end and no
-   * {@link #answer} counts any more.
+   * Enters the deciding state, in which only {@link #decide} can answer.
    *
-   * @return false if the request is over, as {@link #run} says it: nothing may be proposed
+   * @return false if the request is over, as for {@link #run}; its write must then not be proposed
    */
   public boolean claim() {
     return goOn(DECIDING);
@@ -184,21 +177,21 @@ public final class RequestOutcome {
     return false;
   }
 
-  /** Why the request was to end since {@link #claim}, or null. */
+  /** Returns the reason for an abort that arrived after {@link #claim}, or null. */
   public Failure regret() {
     return state.get() instanceof Regretted regretted ? regretted.why() : null;
   }
 
   /**
-   * The log has given the write back, and nothing of it was done: the request waits again.
+   * Returns to the waiting state, after the log has returned the write unapplied.
    *
-   * @return null; or why the request was to end meanwhile, which the caller decides now
+   * @return null, or the reason for an intervening abort, in which case the caller must decide
    */
   public Failure takeBack(Waiting waiting) {
     return state.compareAndSet(DECIDING, waiting) ? null : regret();
   }
 
-  // ---- by anybody
+  // ---- for any thread
 
   /** Ends the request, if that is possible in its state. */
   public void end(Failure why) {
@@ -234,8 +227,8 @@ public final class RequestOutcome {
   }
 
   /**
-   * Repeats an interruption that was in vain: a transaction forgets one that comes before its step.
-   * To be called now and then.
+   * Repeats a pending interrupt. Call periodically: a transaction ignores an interrupt that arrives
+   * before its step starts.
    */
   public void interruptAgain() {
     if (state.get() instanceof Interrupted interrupted) {
@@ -247,10 +240,7 @@ public final class RequestOutcome {
     }
   }
 
-  /**
-   * Answers although the work goes on, since nothing ends it: for who knows that nothing will come
-   * of it.
-   */
+  /** Answers an interrupted request whose work does not stop. That work must have no effect. */
   public void abandon() {
     if (state.get() instanceof Interrupted interrupted) {
       settle(interrupted, interrupted.why());

@@ -97,7 +97,7 @@ public final class ServedDatabase {
     return clock.next(replica.lastClockMillis());
   }
 
-  /** A seed for a new command, which nobody can foresee who knows others. */
+  /** Returns an unpredictable random seed for a new command. */
   public long nextSeed() {
     return random.nextLong();
   }

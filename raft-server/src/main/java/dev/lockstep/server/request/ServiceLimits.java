@@ -1,7 +1,7 @@
 package dev.lockstep.server.request;
 
 /**
- * What clients may take of the service.
+ * Limits on the resources that clients may use.
  *
  * @param proposalsMax writes that wait for consensus at the same time
  * @param proposalBytesMax bytes of these writes

@@ -4,7 +4,7 @@ import dev.lockstep.server.access.LoginOptions;
 import java.nio.file.Path;
 
 /**
- * What the service must know.
+ * The settings of the service that answers clients.
  *
  * @param clusterId the cluster, as clients are told
  * @param nodeId this node

@@ -14,18 +14,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /**
- * The threads of requests, with a bounded queue before them. Quick tasks run on few threads, one
- * after another: waking a thread costs as much as such a task. While one is slow, or waits by
- * {@link Blocking}, another runs in its place: so those who wait never keep back whom they wait
- * for. Safe for use by several threads.
+ * The thread pool for requests, with a bounded queue. Quick tasks share a few threads, because
+ * waking a thread costs as much as such a task. When a worker is slow or waits in {@link Blocking},
+ * another one runs instead, so that waiters cannot starve the task they wait for. Thread-safe.
  */
 public final class Workers {
   private static final long THREAD_IDLE_SECONDS = 30;
 
-  /** Nobody is to wait behind a task that takes longer. */
+  /** A task that runs longer counts as slow, and queued tasks get another thread. */
   private static final long QUICK_NANOS = TimeUnit.MICROSECONDS.toNanos(250);
 
-  /** So often the queue is looked at while tasks wait for a thread that was quick so far. */
+  /** How often to check for slow workers while tasks are queued. */
   private static final long LOOK_MILLIS = 2;
 
   private static final int BACKLOG_MIN = 3;
@@ -43,7 +42,7 @@ public final class Workers {
   private final Deque<Runnable> queue = new ArrayDeque<>();
   private final List<Worker> running = new ArrayList<>();
 
-  /** Whether another one is being woken. */
+  /** Whether an additional worker is being woken. */
   private boolean waking;
 
   private boolean lookScheduled;
@@ -82,10 +81,10 @@ public final class Workers {
   }
 
   private final class Worker extends Thread implements Blocking.Replaceable {
-    /** How many of its waits are in progress, one inside the other. */
+    /** The nesting depth of this worker's blocking waits. */
     private int waits;
 
-    // Guarded by the workers.
+    // When the current task started or resumed. Guarded by the enclosing {@link Workers}.
     private long sinceNanos;
     private boolean wasSlow;
 
@@ -138,8 +137,8 @@ public final class Workers {
   }
 
   /**
-   * Wakes one thread at a time, which wakes the next if tasks are left when it runs. Where all
-   * processors are busy, those that run already take the tasks, and nobody is woken in vain.
+   * Wakes one worker, which wakes the next if tasks remain. When all cores are busy, the running
+   * workers take the tasks first, which avoids useless wakeups.
    *
    * @return false if there is no thread to be had
    */
@@ -166,7 +165,7 @@ public final class Workers {
     }
   }
 
-  /** Counts those whose present task and the one before it were quick. */
+  /** Whether enough running workers were quick on both their current and their previous task. */
   private boolean areEnoughQuick(long now) {
     int quick = 0;
     for (Worker worker : running) {
@@ -182,11 +181,13 @@ public final class Workers {
         lookScheduled = true;
       }
     } catch (RejectedExecutionException | OutOfMemoryError e) {
-      // The next task that comes or ends looks instead.
+      // The check is repeated when the next task arrives or ends.
     }
   }
 
-  /** Goes on by itself under load, so that nobody else has to wake the timer. */
+  /**
+   * Checks for slow workers. Reschedules itself under load, so submitters need not wake the timer.
+   */
   private void look() {
     synchronized (this) {
       lookScheduled = false;
@@ -213,7 +214,7 @@ public final class Workers {
       }
     } finally {
       if (task != null) {
-        // It has thrown, and this thread ends.
+        // The task has thrown, which ends this thread.
         leave();
       }
     }
@@ -240,7 +241,7 @@ public final class Workers {
     wakeIfWanted();
   }
 
-  /** Gives something back on a worker, or here if none takes it. */
+  /** Runs a cleanup task on a worker, or on the calling thread if the pool rejects it. */
   public void release(Runnable task) {
     if (!execute(task)) {
       task.run();
@@ -251,7 +252,7 @@ public final class Workers {
     return running.size();
   }
 
-  /** Whether so many tasks wait that a worker should leave to others what they can do. */
+  /** Whether the queue is so long that workers should hand off the work that they can. */
   public boolean hasBacklog() {
     return queued() >= BACKLOG_MIN;
   }

@@ -1,5 +1,2 @@
-/**
- * What every request needs: its one outcome, its thread, the database that it is for, and failures
- * in the client's words.
- */
+/** Infrastructure shared by all requests: outcomes, worker threads, memory limits and failures. */
 package dev.lockstep.server.request;

@@ -8,7 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The files of one directory. What is put there must be on the same disk, and is moved. */
+/** An object store in a local directory. Files are moved in, and so must be on the same disk. */
 public final class DirectoryStore implements ObjectStore {
   private final Path directory;
 

@@ -11,11 +11,11 @@ import java.util.ServiceLoader;
  * message what is wrong and what to do. Safe for use by several threads.
  */
 public interface ObjectStore extends AutoCloseable {
-  /** The names that begin like this, in their order; all if the text is empty. */
+  /** Returns the sorted names that have this prefix. */
   List<String> list(String beginning) throws IOException;
 
   /**
-   * Puts a file there, in the place of one that has the name already.
+   * Stores a file, replacing any object of the same name.
    *
    * @param file may be gone afterwards
    */
@@ -31,23 +31,22 @@ public interface ObjectStore extends AutoCloseable {
   /** Removes a file, if it is there. */
   void remove(String name) throws IOException;
 
-  /** Whoever still waits for an answer gets an error soon. */
+  /** Closes the store, and makes pending calls fail soon. */
   @Override
   void close();
 
   /** Finds the stores of one kind; looked for on the class path. */
   interface Provider {
     /**
-     * Does not ask the store for anything yet.
+     * Creates a client without contacting the store.
      *
-     * @param patient whether to wait for minutes where the store is away for a while
+     * @param patient whether to retry for minutes during an outage
      */
     ObjectStore open(StoreLocation location, boolean patient);
   }
 
   /**
-   * Opens a store; whether it is there shows when it is used. Errors come soon: for who tries again
-   * himself.
+   * Opens a store without contacting it. Operations fail fast, for callers that retry themselves.
    *
    * @throws IOException if its library is not on the class path
    */

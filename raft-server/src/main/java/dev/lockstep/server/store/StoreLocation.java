@@ -50,7 +50,7 @@ public record StoreLocation(
     int slash = place.indexOf('/');
     String bucket = slash < 0 ? place : place.substring(0, slash);
     if (!bucket.matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
-      // Not repeated: there may be a password in it.
+      // Do not echo the URL, which may contain a password.
       throw new IllegalArgumentException(
           "s3://… needs the name of a bucket, as in s3://BUCKET/PATH; keys and passwords come from"
               + " the environment or a profile, never from here");

@@ -1,2 +1,2 @@
-/** The port to places for files that are no directories, such as buckets. */
+/** The interface to object stores such as S3 buckets. */
 package dev.lockstep.server.store;

@@ -23,17 +23,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's side of TLS, on both its ports. When a connection begins, but every ten seconds at most,
- * a thread of its own, {@code lockstep-tls}, looks whether the files have changed; the new ones
- * count for connections that begin afterwards, those that exist go on. Files that cannot be used
- * leave the former in force, and are reported in the log. So a caller asks for a context whenever a
- * connection begins, and keeps none. Safe for use by several threads; there is nothing to close.
+ * A node's TLS contexts for its client port and Raft port. A new connection triggers a check for
+ * changed files, at most every ten seconds, on the thread {@code lockstep-tls}. Reloaded files
+ * apply to later connections; invalid files are logged and ignored. Callers must therefore fetch a
+ * context for each connection. Thread-safe.
  */
 public final class NodeTls {
   private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** So long before its end a certificate is to be replaced. */
+  /** How long before a certificate's expiry the warnings start. */
   public static final Duration WARN_BEFORE = Duration.ofDays(14);
 
   private final TlsFiles files;
@@ -82,17 +81,17 @@ public final class NodeTls {
     return material;
   }
 
-  /** Accepts clients; a node shows its certificate, others need none. */
+  /** Returns the server context for the client port, where peer certificates are optional. */
   public SslContext forClients() {
     return material().forClients();
   }
 
-  /** Accepts nodes, and nobody else. */
+  /** Returns the server context that requires a node certificate from the peer. */
   public SslContext forNodes() {
     return material().forNodes();
   }
 
-  /** Connects to nodes, and to nobody else; shows them this node's certificate. */
+  /** Returns the client context for mutual TLS with other nodes. */
   public SslContext toNodes() {
     return material().toNodes();
   }
@@ -110,7 +109,7 @@ public final class NodeTls {
           material.trust(), Arrays.copyOf(chain, chain.length, X509Certificate[].class));
       return true;
     } catch (SSLPeerUnverifiedException e) {
-      // It has shown none.
+      // The peer presented no certificate.
       return false;
     } catch (GeneralSecurityException e) {
       LOG.warn("a peer's certificate is not a node's (any more): {}", e.getMessage());
@@ -147,7 +146,7 @@ public final class NodeTls {
     } catch (TlsException e) {
       LOG.error("{}; the former certificate stays in use until {}", e.getMessage(), expires());
     } catch (RuntimeException e) {
-      // Nobody waits for this thread.
+      // Log here, since no caller would see an exception from this thread.
       LOG.error("TLS: the certificate files could not be read", e);
     }
   }

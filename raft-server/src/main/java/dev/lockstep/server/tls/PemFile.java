@@ -25,7 +25,7 @@ record PemFile(Path path, String text) {
   private static final String END = "-----END ";
   private static final String DASHES = "-----";
 
-  /** Stands before the content of a key with a password in its own form (RFC 1421). */
+  /** The header of a password-protected key in the legacy format (RFC 1421). */
   private static final String ENCRYPTED = "Proc-Type: 4,ENCRYPTED";
 
   private record Block(String label, String content) {}
@@ -45,7 +45,7 @@ record PemFile(Path path, String text) {
     }
   }
 
-  /** The blocks that have an end; takes time in proportion to the text, whatever is in it. */
+  /** Returns the complete blocks. Runs in linear time on any input. */
   private List<Block> blocks() {
     List<Block> blocks = new ArrayList<>();
     int begin = text.indexOf(BEGIN);
@@ -119,7 +119,7 @@ record PemFile(Path path, String text) {
     try {
       return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded));
     } catch (GeneralSecurityException e) {
-      // Without the cause's text: it is about the key.
+      // Omit the cause, whose message might reveal key material.
       throw new TlsException(path, "is not the " + algorithm + " key that the certificate needs");
     }
   }

@@ -7,8 +7,8 @@ import java.security.PublicKey;
 import java.util.Arrays;
 
 /**
- * A private key in the form of its own kind: PKCS#1 for RSA (RFC 8017), SEC 1 for elliptic curves
- * (RFC 5915). OpenSSL and cert-manager write them so.
+ * Converts keys from PKCS#1 (RSA, RFC 8017) and SEC 1 (elliptic curves, RFC 5915), the formats that
+ * OpenSSL and cert-manager write.
  */
 final class PlainKey {
   private static final byte[] VERSION_0 = {0x02, 1, 0};
@@ -18,9 +18,9 @@ final class PlainKey {
   private PlainKey() {}
 
   /**
-   * The same key in PKCS#8 (RFC 5208), which Java reads: there it says of which kind it is.
+   * Wraps a key in PKCS#8 (RFC 5208), the format that Java reads.
    *
-   * @param publicKey of the certificate, whose kind it has
+   * @param publicKey the certificate's key, which supplies the algorithm
    */
   static byte[] toPkcs8(byte[] key, PublicKey publicKey) {
     return der(SEQUENCE, VERSION_0, kind(publicKey), der(OCTET_STRING, key));
@@ -35,7 +35,7 @@ final class PlainKey {
     return Arrays.copyOfRange(encoded.array(), start, encoded.position() + length);
   }
 
-  /** Goes behind tag and length, which it returns. */
+  /** Reads a DER tag and length, and returns the length. */
   private static int enter(ByteBuffer encoded) {
     encoded.get();
     int length = encoded.get() & 0xff;
@@ -47,7 +47,7 @@ final class PlainKey {
     return new BigInteger(1, bytes).intValueExact();
   }
 
-  /** Tag, length, content. */
+  /** Encodes a DER value: tag, length and content. */
   private static byte[] der(int tag, byte[]... parts) {
     ByteArrayOutputStream content = new ByteArrayOutputStream();
     for (byte[] part : parts) {

@@ -26,7 +26,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * What was read from the files at one moment.
+ * The TLS contexts built from one reading of the certificate files.
  *
  * @param own the node's certificate
  * @param trust whom the nodes' authorities vouch for
@@ -57,7 +57,7 @@ record TlsMaterial(
           build(SslContextBuilder.forServer(key, certificates), trust, ClientAuth.OPTIONAL),
           build(SslContextBuilder.forServer(key, certificates), trust, ClientAuth.REQUIRE),
           build(
-              // Any node may stand at any address: what counts is who signed, not the name.
+              // Skip host name verification: a node is identified by its signing authority.
               SslContextBuilder.forClient()
                   .keyManager(key, certificates)
                   .endpointIdentificationAlgorithm(null),
@@ -133,7 +133,9 @@ record TlsMaterial(
     }
   }
 
-  /** While files are replaced one by one, the new key may lie beside the old certificate. */
+  /**
+   * Checks that the key matches the certificate, which may not hold while files are being replaced.
+   */
   private static void checkPair(
       Path certificateFile, Path keyFile, X509Certificate own, PrivateKey key) throws TlsException {
     String algorithm =
@@ -155,7 +157,7 @@ record TlsMaterial(
         return;
       }
     } catch (GeneralSecurityException e) {
-      // Not a pair either.
+      // Treated as a mismatch below.
     }
     throw new TlsException(keyFile, "is not the key of the certificate " + certificateFile);
   }
@@ -164,7 +166,7 @@ record TlsMaterial(
       throws GeneralSecurityException {
     Signature signature = Signature.getInstance(algorithm);
     if (algorithm.equals("RSASSA-PSS")) {
-      // It has no parameters of its own, and the key has some only if it is restricted to them.
+      // RSASSA-PSS has no default parameters, and only restricted keys carry their own.
       AlgorithmParameterSpec own = ((RSAKey) key).getParams();
       signature.setParameter(
           own != null
@@ -190,7 +192,7 @@ record TlsMaterial(
   }
 
   /**
-   * Checks who has signed, and the time.
+   * Checks the chain's signatures and validity period.
    *
    * @throws GeneralSecurityException if this is no certificate of a node
    */

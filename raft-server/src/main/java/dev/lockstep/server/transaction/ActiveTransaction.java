@@ -62,7 +62,7 @@ public final class ActiveTransaction {
   private final StepExecutor executor;
   private final Committer committer;
 
-  /** For the rows of the next step; null if it has no results of any size. */
+  /** Supplies the row sink for the next step; null unless unlimited results are enabled. */
   private Supplier<RowSink> sinks;
 
   private QueryMemory room = QueryMemory.UNCOUNTED;
@@ -76,7 +76,10 @@ public final class ActiveTransaction {
 
   /** What the registry does for one transaction. */
   interface Host {
-    /** Takes so many bytes in all of the node's memory for steps; false if others hold too much. */
+    /**
+     * Sets the transaction's total memory reservation. Returns false if the node's budget is used
+     * up.
+     */
     boolean takeRoom(long id, long bytes);
 
     void ended(long id);
@@ -136,12 +139,14 @@ public final class ActiveTransaction {
     inRequest = false;
     if (state.isOver()) {
       steps.drop();
-      // It may have drawn keys after its end.
+      // A step may have allocated keys after the transaction ended.
       context.keys.release(locks.owner());
     }
   }
 
-  /** The steps of this request were taken at another leader, and get their locks at once. */
+  /**
+   * Marks this request as a replay of steps from a previous leader, which do not wait for locks.
+   */
   public void resume() {
     locks.setResuming(true);
   }
@@ -167,11 +172,14 @@ public final class ActiveTransaction {
 
   /** Waits for a read index to be applied. */
   public interface ReadIndex<E extends Exception> {
-    /** Returns whether that has taken time. */
+    /** Returns whether the call had to wait. */
     boolean await() throws E;
   }
 
-  /** To be called before a step. A first query sees all that was committed when it came. */
+  /**
+   * Waits for a read index if this step is the transaction's first and only queries, so that it
+   * sees all earlier commits. Call before each step.
+   */
   public <E extends Exception> void refresh(List<StatementCommand> step, ReadIndex<E> readIndex)
       throws E {
     if (!fresh && steps.count() == 0 && StepRanges.arePlainQueries(step)) {
@@ -188,7 +196,7 @@ public final class ActiveTransaction {
     }
   }
 
-  /** Says what the statements of the next step may take. */
+  /** Declares the estimated cost of the next step. */
   public void expect(StepCost next) {
     cost = next;
     committer.note(next);
@@ -197,7 +205,7 @@ public final class ActiveTransaction {
     }
   }
 
-  /** The client allows so much time for a request: so long others may have to wait for it. */
+  /** Raises the transaction's blocking budget to the client's query timeout. */
   public void allow(int millis) {
     longWork.budget().allow(millis);
   }
@@ -215,7 +223,7 @@ public final class ActiveTransaction {
     }
   }
 
-  /** The memory that its queries on a snapshot may take from now on. */
+  /** Sets the memory limits for queries on a snapshot. */
   public void setRoom(QueryMemory newRoom) {
     room = newRoom;
   }
@@ -238,13 +246,13 @@ public final class ActiveTransaction {
     return step(statements, false, this::runAnywhere);
   }
 
-  /** As {@link #step}, of a query that is a step only if it fails. */
+  /** Like {@link #step}, but records the query as a step only if it fails. */
   public StepResult stepIfFailing(List<StatementCommand> query)
       throws TransactionLostException, LockWaitException {
     return step(query, true, this::runAnywhere);
   }
 
-  /** As {@link #step}, of an INSERT whose keys the leader draws. */
+  /** Like {@link #step}, for an INSERT whose keys the leader allocates. */
   public StepResult step(KeyedStep insert) throws TransactionLostException, LockWaitException {
     return step(
         insert.atItsLargest(),
@@ -256,9 +264,9 @@ public final class ActiveTransaction {
   }
 
   /**
-   * As {@link #step}, of a query with FOR UPDATE.
+   * Like {@link #step}, for a query with FOR UPDATE.
    *
-   * @throws RowLockedException if another transaction has a row; then this is no step
+   * @throws RowLockedException if another transaction has locked a row; no step is recorded
    */
   public StepResult stepLocking(StatementCommand query, RowLock lock, RowChoice choice)
       throws TransactionLostException, LockWaitException, RowLockedException {
@@ -341,7 +349,9 @@ public final class ActiveTransaction {
     return onWriter(step, () -> executor.run(step));
   }
 
-  /** Whether ranges can tell which of its steps another one needs. */
+  /**
+   * Whether the transaction is short, so that key ranges determine which steps must be replayed.
+   */
   private boolean isShort() {
     session.becomeLongIfCostly();
     if (numbers.takesAnyAsRow()
@@ -362,7 +372,7 @@ public final class ActiveTransaction {
       return session.run(step.statements(), work);
     } catch (TransactionLostException e) {
       if (step.ranges().writes() && e.sqlState().equals("40001")) {
-        // The next attempt should take an update lock on what this one has lost.
+        // A retry should take an update lock on the rows that caused this conflict.
         locks.learnFromLoss(step.ranges().coarseChanges());
       }
       throw e;
@@ -429,7 +439,7 @@ public final class ActiveTransaction {
     return numbers;
   }
 
-  /** Whether it runs all its steps on the writer. */
+  /** Whether the transaction is long, and so runs all its steps on the writer. */
   public boolean isLong() {
     return session.isLong();
   }
@@ -444,7 +454,7 @@ public final class ActiveTransaction {
     return limits.resultBytesMax();
   }
 
-  /** The client reads on in a result, so the transaction is not idle. For any thread. */
+  /** Resets the idle timer while the client fetches rows. Thread-safe. */
   public void used() {
     state.touch();
   }
@@ -469,8 +479,8 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Whether all that it has read is of one state that was current after it began. If not, and it
-   * has not {@link #hasWritten}, the caller of {@link #commit} first waits for a read index.
+   * Whether the transaction has only read, from a state that was current after it began. Otherwise
+   * a transaction without writes needs a read index before {@link #commit}.
    */
   public boolean hasReadOneState() {
     return !hasWritten() && (fresh || steps.count() == 0);
@@ -577,7 +587,7 @@ public final class ActiveTransaction {
     return committer;
   }
 
-  /** Ends the transaction if its time is over, and looks after what it keeps from others. */
+  /** Enforces the transaction's timeouts and blocking budget, and releases an idle snapshot. */
   void sweep(long now) {
     LockManager.Wait wait = context.locks.waitOf(locks.owner());
     Phase phase = state.phase();

@@ -14,9 +14,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The changes of the latest log entries, by which open transactions find out whether their steps
- * are stale. An entry is added before any reader can see it. Changes that are forgotten hit every
- * range. Safe for use by several threads.
+ * The key ranges changed by recent log entries, against which open transactions check their steps.
+ * An entry is added before readers can see it. Evicted entries overlap every range. Thread-safe.
  */
 final class AppliedChanges {
   private static final int ENTRIES_MAX = 4_096;
@@ -38,7 +37,7 @@ final class AppliedChanges {
     /** Null unless it is a commit of this leader whose changes were captured. */
     final Captured captured;
 
-    /** Null until somebody asks. */
+    /** Computed lazily; null until then. */
     volatile List<KeyRange> changes;
 
     Entry(long index, int bytes, List<StatementCommand> writes, Captured captured) {
@@ -85,7 +84,7 @@ final class AppliedChanges {
     return writes;
   }
 
-  /** Forgets all entries up to this one, which is not added. */
+  /** Discards all entries, and treats the changes up to this index as unknown. */
   synchronized void forget(long index) {
     entries.clear();
     bytes = 0;
@@ -112,7 +111,7 @@ final class AppliedChanges {
     return changes;
   }
 
-  /** Null if some of them are forgotten. */
+  /** Returns the entries in the index range, or null if some have been evicted. */
   private List<Entry> entriesBetween(long after, long last) {
     if (after >= Math.min(last, lastIndex)) {
       return List.of();

@@ -4,23 +4,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How long others may have to wait for one piece of long work: the steps of a transaction, or a
- * long autocommit write. Work that nobody waits for does not count. All limits of long work stand
- * here. Safe for use by several threads.
+ * Limits how long a transaction or a long autocommit write may block other writes. Time without
+ * waiters is free. Also defines the time limits for long work. Thread-safe.
  */
 public final class BlockingBudget {
-  /** Work that takes less is short. Others wait so long before they first interrupt it. */
+  /** The threshold for short work, and the wait before the first interrupt. */
   public static final long SHORT_MILLIS = 50;
 
   /** The budget, unless a setting or the client's query timeout says more. */
   public static final long DEFAULT_MILLIS = 10_000;
 
-  /** The greatest budget, and that of definitions, which nobody can cut into pieces. */
+  /** The largest budget. DDL always gets it, since it cannot be split. */
   public static final long LONGEST_MILLIS = 600_000;
 
   static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(SHORT_MILLIS);
 
-  /** So often work is interrupted, each time after twice as long. Then it spends its budget. */
+  /**
+   * How often work is interrupted, with a doubling time slice, before it starts to use its budget.
+   */
   static final int INTERRUPTIONS_MAX = 3;
 
   private final AtomicLong spentNanos = new AtomicLong();
@@ -37,22 +38,21 @@ public final class BlockingBudget {
   }
 
   /**
-   * Others wait for the writer while the work runs on it.
+   * Charges waiting time, and returns whether the work should be interrupted.
    *
-   * @param allNanos for how long they have
-   * @param nanos since this was asked last
-   * @return whether the work is to be interrupted
+   * @param allNanos how long other threads have waited for the writer in total
+   * @param nanos how long they have waited since the previous call
    */
   boolean isOver(long allNanos, long nanos) {
     if (!isStarved()) {
       return allNanos >= SHORT_NANOS << interruptions;
     }
     spend(nanos);
-    // Short steps may still come to their end.
+    // Short steps may finish even after the budget is used up.
     return isUsedUp() && allNanos >= SHORT_NANOS;
   }
 
-  /** Others have waited for the work, in whatever way. */
+  /** Charges time for which the work has blocked others. */
   void spend(long nanos) {
     spentNanos.addAndGet(nanos);
   }
@@ -61,7 +61,7 @@ public final class BlockingBudget {
     interruptions = Math.min(interruptions + 1, INTERRUPTIONS_MAX);
   }
 
-  /** Whether the work does not come to its end between the writes of others. */
+  /** Whether the work has been interrupted the maximum number of times. */
   boolean isStarved() {
     return interruptions >= INTERRUPTIONS_MAX;
   }

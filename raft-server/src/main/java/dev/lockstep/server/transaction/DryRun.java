@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
  * the write is short enough for the log, where nobody can end it any more.
  */
 public final class DryRun {
-  /** What takes longer is a long write. */
+  /** A write that runs longer than this counts as long. */
   private static final long NANOS_MAX = BlockingBudget.SHORT_NANOS;
 
   /** Lets a statement with named locks run to its end, without taking any. */
@@ -52,7 +52,7 @@ public final class DryRun {
   private DryRun() {}
 
   /**
-   * Blocks for a fraction of a second at most.
+   * Runs the write and rolls it back. Blocks for a fraction of a second at most.
    *
    * @throws TransactionLostException if this node cannot run the write
    */

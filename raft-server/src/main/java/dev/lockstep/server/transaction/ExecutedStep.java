@@ -10,13 +10,13 @@ import java.util.Set;
 
 /** A step of an open transaction, with what it has read and changed. For the working thread. */
 final class ExecutedStep {
-  /** What goes into the log. */
+  /** The step as it is written to the log. */
   final Step step;
 
   /** The number of its first statement in the script, on which {@code random()} depends. */
   final int firstStatement;
 
-  /** Null if its {@link #reads} are not those of its text, and so cannot be found again. */
+  /** Null if {@link #reads} was not derived from the SQL text, and so cannot be recomputed. */
   final StepRanges ranges;
 
   /** Whether it has only plain queries, which a reader can run. */
@@ -28,10 +28,13 @@ final class ExecutedStep {
   List<KeyRange> reads;
   List<KeyRange> changes = List.of();
 
-  /** The rowids from those on that SQLite has chosen for it, where they are a declared column. */
+  /**
+   * Open-ended ranges starting at the rowids that SQLite assigned, if the rowid is a declared
+   * column.
+   */
   List<KeyRange> tableEnds = List.of();
 
-  /** The numbers of the earlier steps without which it would show something else. */
+  /** The numbers of the earlier steps on which this step's result depends. */
   BitSet needs = new BitSet(0);
 
   /** The index of the snapshot on which it has last run; -1 if it ran on the writer. */
@@ -40,7 +43,7 @@ final class ExecutedStep {
   /** SQLite's operations in its last run on the writer. */
   long operations;
 
-  /** The table for which the leader has drawn its keys, or null; and the last of them. */
+  /** The table for which the leader allocated keys up to {@link #lastKey}, or null. */
   String keyedTable;
 
   long lastKey;
@@ -54,7 +57,7 @@ final class ExecutedStep {
     this.appendedTables = ranges == null || isPlainQuery ? Set.of() : ranges.appendedTables();
   }
 
-  /** Takes what a write has read and changed in its latest run. */
+  /** Updates the read and write sets from the step's latest run. */
   void renew(ChangeCapture.Effects effects) {
     changes = effects.changes();
     tableEnds = effects.tableEnds();
@@ -69,8 +72,8 @@ final class ExecutedStep {
   }
 
   /**
-   * Whether a later step of its transaction may see one of its changes. A rowid that SQLite has
-   * chosen may turn out any other: it falls if the last rows are deleted before the commit.
+   * Whether later reads may see this step's changes. A rowid assigned by SQLite matches any rowid,
+   * because it decreases if the table's last rows are deleted before the commit.
    */
   boolean isSeenBy(List<KeyRange> laterReads) {
     for (KeyRange change : changes) {

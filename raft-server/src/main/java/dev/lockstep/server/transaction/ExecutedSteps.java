@@ -16,9 +16,8 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 
 /**
- * The steps of an open transaction: what kind they are, how they depend on each other, and whether
- * there is room for another. The thread that works on the transaction adds them; any thread may ask
- * what kind and how many.
+ * The steps of an open transaction, with their dependencies and memory use. Only the working thread
+ * adds steps; any thread may read the count and the flags.
  */
 final class ExecutedSteps {
   /** The answer to a step for which open transactions leave no memory. It may be tried again. */
@@ -28,10 +27,10 @@ final class ExecutedSteps {
           "53200",
           "open transactions keep too many large statements in memory at the moment");
 
-  /** A script up to this size is not counted with those of others. */
+  /** Scripts up to this size are not charged to the node's memory budget. */
   private static final int SMALL_BYTES = 16 << 10;
 
-  /** Memory is taken for so much more than a step needs, not for each of them. */
+  /** Extra memory reserved in advance, so that not every step needs a reservation. */
   private static final int ROOM_BYTES = 64 << 10;
 
   private final TransactionLimits limits;
@@ -41,7 +40,7 @@ final class ExecutedSteps {
   private volatile int count;
   private int bytes;
 
-  /** What the steps may come to before more memory is taken for them. */
+  /** The script size covered by the current memory reservation. */
   private long roomBytes = SMALL_BYTES;
 
   private volatile boolean wrote;
@@ -54,7 +53,7 @@ final class ExecutedSteps {
   private long operations;
 
   /**
-   * @param takeRoom takes so many bytes in all of the node's memory for steps, if it has them
+   * @param takeRoom tries to set the total memory reservation to the given size
    */
   ExecutedSteps(TransactionLimits limits, LongPredicate takeRoom) {
     this.limits = limits;
@@ -62,7 +61,7 @@ final class ExecutedSteps {
   }
 
   /**
-   * What a step takes in the log.
+   * Returns the encoded size of a step.
    *
    * @throws dev.lockstep.protocol.ProtocolException if it is larger than an entry
    */
@@ -74,7 +73,7 @@ final class ExecutedSteps {
     return new Failed(Cause.STATEMENT, "54000", message);
   }
 
-  /** Makes room for another step; returns why there is none, or null. */
+  /** Checks the limits and reserves memory for a step. Returns the failure, or null on success. */
   Failed admit(int stepBytes) {
     if (steps.size() >= limits.stepsMax()) {
       return tooLarge(
@@ -114,8 +113,8 @@ final class ExecutedSteps {
   }
 
   /**
-   * The steps that must run before another one: the writes with a change in its ranges, and all
-   * that those need.
+   * Returns the steps that a step depends on: writes that overlap its reads, and their own
+   * dependencies.
    *
    * @param before how many steps come before it
    * @param wholeTables tables of which it needs all writes
@@ -179,8 +178,8 @@ final class ExecutedSteps {
   }
 
   /**
-   * What others must not change if a step is to show the same: its reads, and the tables in which
-   * it may have seen a rowid that SQLite has chosen. That rowid follows the table's last row.
+   * Returns the ranges on which a step's result depends: its reads, and the tables whose assigned
+   * rowids it may have seen, since those depend on the table's last row.
    */
   List<KeyRange> dependenciesOf(ExecutedStep step) {
     if (appendedTables.isEmpty()) {
@@ -196,7 +195,7 @@ final class ExecutedSteps {
     return ends;
   }
 
-  /** Whether one of these changes may make a step show something else. */
+  /** Whether any of these changes may alter a step's result. */
   boolean areHitBy(List<KeyRange> changes) {
     for (int i = 0; !changes.isEmpty() && i < steps.size(); i++) {
       if (KeyRange.anyOverlap(dependenciesOf(steps.get(i)), changes)) {
@@ -213,7 +212,7 @@ final class ExecutedSteps {
     return changes;
   }
 
-  /** The latest applied index at which all steps are known to show what they have shown. */
+  /** Returns the latest applied index at which all step results are known to be valid. */
   long validAt() {
     return validAt;
   }
@@ -222,7 +221,9 @@ final class ExecutedSteps {
     validAt = Math.max(validAt, index);
   }
 
-  /** A step runs at this index, and nobody has tested it against later changes. */
+  /**
+   * Lowers {@link #validAt} for a step that ran at this index without a check for later changes.
+   */
   void limitValidAt(long index) {
     validAt = Math.min(validAt, index);
   }
@@ -232,17 +233,17 @@ final class ExecutedSteps {
     return nextStatement;
   }
 
-  /** The processor time of their first runs. */
+  /** Returns the total CPU time of the steps' first runs. */
   long processorNanos() {
     return processorNanos;
   }
 
-  /** SQLite's operations of those that have run on the writer. */
+  /** Returns the total SQLite operations of the steps that ran on the writer. */
   long operations() {
     return operations;
   }
 
-  /** A step has run again, and taken so many operations. */
+  /** Updates a step's operation count after a replay. */
   void ranAgain(ExecutedStep step, long stepOperations) {
     operations += stepOperations - step.operations;
     step.operations = stepOperations;
@@ -253,7 +254,7 @@ final class ExecutedSteps {
     onlyPlainReads = false;
   }
 
-  /** Gives their memory back. */
+  /** Discards the steps to free their memory. */
   void drop() {
     steps = new ArrayList<>();
   }
@@ -270,12 +271,12 @@ final class ExecutedSteps {
     return bytes;
   }
 
-  /** Whether one has tried to change something. */
+  /** Whether any step has attempted a write. */
   boolean wrote() {
     return wrote;
   }
 
-  /** Whether all could run on a snapshot. */
+  /** Whether all steps are plain queries, which can run on a snapshot. */
   boolean onlyPlainReads() {
     return onlyPlainReads;
   }

@@ -9,7 +9,9 @@ import dev.lockstep.sql.rows.KeyedInsert;
 import java.sql.SQLException;
 import java.util.List;
 
-/** An INSERT in a transaction whose keys the leader draws. For the thread that works on it. */
+/**
+ * An INSERT in a transaction, with keys allocated by the leader. Confined to the working thread.
+ */
 public final class KeyedStep {
   private final StatementCommand command;
   private final KeyedInsert insert;
@@ -30,7 +32,7 @@ public final class KeyedStep {
     return firstKey;
   }
 
-  /** The step with keys that take as much room as any can. */
+  /** Returns the step with the largest possible keys, to bound its encoded size. */
   List<StatementCommand> atItsLargest() {
     return withKeys(1L << RowidAllocator.KEY_BITS);
   }
@@ -58,7 +60,7 @@ public final class KeyedStep {
       keys.keep(transaction, insert.table(), given + count - 1);
     } else {
       long stored = own > 0 ? Math.max(own, greatestKey(writer)) : greatestKey(writer);
-      // While it has waited for a lock, an insert that draws no keys may have taken them.
+      // Reuse the keys, unless another insert took them while this step waited for a lock.
       firstKey =
           firstKey > Math.max(0, stored)
               ? firstKey
@@ -74,7 +76,7 @@ public final class KeyedStep {
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }
-      // The table is gone, or another one: the statement itself finds that out.
+      // The table was dropped or replaced, which the statement itself will report.
       return Long.MAX_VALUE;
     }
   }

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The second try of a step whose rows do not fit one answer: it runs again with {@link
- * Rows#ANY_SIZE}. So all other steps pay nothing for results of any size. One for each step.
+ * Retries a step with {@link Rows#ANY_SIZE} if its rows do not fit in one answer, so that other
+ * steps pay nothing for unlimited results. Each step has its own instance.
  */
 final class LargeResult {
-  /** Null if the transaction has no results of any size; gives null if this step has none. */
+  /** Null if unlimited results are disabled. Supplies null if this step may not have one. */
   private final Supplier<RowSink> sinks;
 
   /** Null until the result has turned out to be large. */
@@ -33,7 +33,9 @@ final class LargeResult {
     return sink == null ? RowSink.NOWHERE : sink;
   }
 
-  /** Looks at what a try came to. Returns whether that is no step, and there is to be another. */
+  /**
+   * Whether this attempt's result was too large, and the step should be retried with a row sink.
+   */
   boolean turnsOutLarge(List<StatementCommand> tried, CommandResult result) {
     boolean large =
         sinks != null

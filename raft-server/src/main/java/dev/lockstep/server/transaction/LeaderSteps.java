@@ -45,7 +45,10 @@ final class LeaderSteps {
     return script;
   }
 
-  /** Counts as so many statements, because {@code random()} in later steps depends on that. */
+  /**
+   * Returns a no-op step with the same statement count, on which later {@code random()} calls
+   * depend.
+   */
   private static Step placeholder(int executions) {
     StatementCall call =
         new StatementCall("SELECT 1", Collections.nCopies(executions, new Object[0]));

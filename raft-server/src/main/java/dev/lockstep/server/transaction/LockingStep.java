@@ -37,10 +37,10 @@ final class LockingStep {
   /** Rows that one statement locks. */
   private static final int ROWS_MAX = LockedRows.KEYS_MAX;
 
-  /** Of more rows, a query locks the ranges that it has read in place of each row's. */
+  /** Above this many rows, the query locks its read ranges instead of one range per row. */
   private static final int ROW_RANGES_MAX = 128;
 
-  /** How it has ended: with one of these. */
+  /** The step's outcome: either a result or a lock conflict. */
   record End(StepResult result, RowLockedException taken) {}
 
   private final TransactionContext context;
@@ -69,7 +69,7 @@ final class LockingStep {
     this.executor = executor;
     this.lock = lock;
     for (RowLock.Key key : lock.keys()) {
-      // Has the analyzer remember the table.
+      // Load the table into the analyzer's cache.
       context.analyzer.rowRanges(key, List.of(), null);
     }
   }
@@ -104,10 +104,10 @@ final class LockingStep {
             .runStep(withText(step, keyQuery).statements(), session.script().aside());
     if (keys instanceof CommandResult.Failed failed
         && failed.sqlState().equals(StatementRefused.TOO_LARGE)) {
-      // The query alone might just have room, and would lock nothing.
+      // Fail here: without the key columns the query might fit, but would lock nothing.
       return new End(new StepResult(keys, null), null);
     }
-    // If it fails otherwise, the query itself does, and says why.
+    // On any other failure the query itself fails too, and reports the error.
     List<Lock> rows =
         keys instanceof CommandResult.Executed executed
             ? rowsOf(executed.results().get(0).rows())
@@ -215,7 +215,7 @@ final class LockingStep {
   private void add(RowLock.Key key, Object identity, SnapshotReader committed, Set<Lock> rows)
       throws SQLException {
     String table = key.table();
-    if (steps.definesSchema()) { // The analyzer does not know the table as it is here.
+    if (steps.definesSchema()) { // The analyzer does not see this transaction's DDL.
 
       rows.add(new Lock(LockMode.ROW, KeyRange.wholeTable(table), identity));
       hasOwnRows = true;

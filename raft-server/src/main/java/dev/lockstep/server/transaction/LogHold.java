@@ -6,28 +6,28 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * What others propose is kept back, so that a transaction works on the committed state, and nothing
- * that is applied undoes its steps. Safe for use by several threads.
+ * A barrier that queues other proposals, so that applying cannot roll back a long transaction's
+ * steps. Thread-safe.
  */
 public interface LogHold extends AutoCloseable {
-  /** Who keeps it back. */
+  /** Creates holds. */
   interface Source {
     /**
-     * Waits until everything that was proposed before is applied here. Blocks; not to be called
-     * with the writer's lock.
+     * Starts a hold, and waits until all earlier proposals are applied. Must not be called with the
+     * writer's lock.
      *
-     * @param session of the transaction, or {@link SessionId#NONE}
-     * @param sql what takes long, for those who wait
-     * @param wanted asked every few milliseconds whether to go on waiting
-     * @param look to be called every few milliseconds until it is closed
-     * @return null if that cannot be had at present
+     * @param session the transaction's session, or {@link SessionId#NONE}
+     * @param sql the long statement, to show to waiting clients
+     * @param wanted polled every few milliseconds; false aborts the wait
+     * @param look run every few milliseconds until the hold is closed
+     * @return null if no hold is possible now
      */
     LogHold hold(SessionId session, String sql, BooleanSupplier wanted, Runnable look);
   }
 
   /**
-   * Has the log set aside numbers of sequences, for those who ask meanwhile. To be called first,
-   * once. Blocks; not to be called with the writer's lock.
+   * Reserves sequence values for other clients to use during the hold. Call once, first. Blocks,
+   * and must not be called with the writer's lock.
    *
    * @param statements what the transaction has run or is about to; their sequences are left alone
    * @param wanted as for {@link Source#hold}
@@ -35,12 +35,12 @@ public interface LogHold extends AutoCloseable {
   default void setNumbersAside(List<StatementCommand> statements, BooleanSupplier wanted) {}
 
   /**
-   * The transaction runs these statements next. If they would see that numbers are set aside, these
-   * are given back first. Blocks like {@link #setNumbersAside}.
+   * Announces the next statements. Reserved sequence values are returned first if the statements
+   * could observe them. Blocks like {@link #setNumbersAside}.
    */
   default void expect(List<StatementCommand> statements, BooleanSupplier wanted) {}
 
-  /** Whether somebody waits for the end. */
+  /** Whether a client's proposal is waiting for the hold to end. */
   boolean isWaitedFor();
 
   /** Whether {@link #close} was called. A hold may close itself after an error. */
@@ -49,12 +49,12 @@ public interface LogHold extends AutoCloseable {
   }
 
   /**
-   * Lets through what the caller proposes in this call; gives back what it returns. If the hold is
-   * closed during the call, the others go on only after it.
+   * Runs {@code proposal} so that it bypasses the hold, and returns its result. A concurrent close
+   * takes effect after the call.
    */
   boolean pass(BooleanSupplier proposal);
 
-  /** The others go on, soon. Idempotent; never blocks. */
+  /** Releases the queued proposals asynchronously. Idempotent; never blocks. */
   @Override
   void close();
 }

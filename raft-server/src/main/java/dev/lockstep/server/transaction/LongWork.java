@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets work that takes long come to its end beside the writes of others. It climbs a ladder, and
- * what others wait meanwhile is charged to one {@link BlockingBudget}:
+ * Lets a long transaction finish despite concurrent writes. It escalates in three stages, and
+ * charges the time that others wait to one {@link BlockingBudget}:
  *
  * <ol>
  *   <li>Others interrupt it three times, and it runs again.
@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
  * Safe for use by several threads; its monitor is held for moments only.
  */
 final class LongWork implements WriterLock.Interruptible {
-  /** The next pause between two requests may be so many times as long as the last one. */
+  /** The client's next pause may be this many times as long as its last one. */
   private static final int PAUSE_MARGIN = 4;
 
   private final TransactionContext context;
@@ -43,7 +43,7 @@ final class LongWork implements WriterLock.Interruptible {
   private volatile WriterLease reservation;
   private volatile boolean mayHang;
 
-  // Guarded by this.
+  // This and the following fields are guarded by this.
   private long lookedNanos;
   private boolean working;
   private boolean worksUntilProposal;
@@ -105,8 +105,8 @@ final class LongWork implements WriterLock.Interruptible {
   }
 
   /**
-   * The work has ended. Nobody waits for the next request longer than a replay would take, nor for
-   * a client that has paused longer than that before.
+   * Ends a request's work, and sets how long a hold may wait for the next request: at most the time
+   * of a replay, and not at all if the client's last pause was longer.
    */
   synchronized void end(long replayNanos) {
     working = worksUntilProposal;
@@ -133,7 +133,7 @@ final class LongWork implements WriterLock.Interruptible {
     context.counters.count(Event.INTERRUPTION);
     budget.interrupted();
     if (budget.isStarved() && context.replica.lockHolders().contains(session)) {
-      // As a migration has, whose statements its author does not run one by one.
+      // A session with a named lock is probably a migration, whose statements cannot be split up.
       budget.allow(BlockingBudget.LONGEST_MILLIS);
     }
     if (budget.isStarved() && budget.isUsedUp()) {
@@ -141,7 +141,7 @@ final class LongWork implements WriterLock.Interruptible {
     }
   }
 
-  /** The steps have just been replayed in so much time. With the writer's lock held. */
+  /** Leases the writer for as long as the replay took. The caller must hold the writer's lock. */
   void replayed(long nanos) {
     synchronized (this) {
       if (nanos <= pauseNanos) {
@@ -211,7 +211,7 @@ final class LongWork implements WriterLock.Interruptible {
     try {
       look();
     } catch (RuntimeException | Error e) {
-      // Nobody looks again.
+      // This check will not run again, so release the hold.
       release();
       throw e;
     }
@@ -239,12 +239,12 @@ final class LongWork implements WriterLock.Interruptible {
     if (works && budget.isUsedUp()) {
       state.end(budget.exceeded());
     } else if (pauses || budget.isUsedUp()) {
-      // The next request may find its steps undone, and a commit goes its way in the log.
+      // The next request may have to replay its steps. A proposed commit is unaffected.
       releaseLog();
     }
   }
 
-  /** Proposes ahead of what is kept back, if anything is; gives back what the proposal returns. */
+  /** Runs the proposal ahead of any queued by the hold, and returns its result. */
   boolean propose(BooleanSupplier proposal) {
     LogHold present = hold;
     return present == null ? proposal.getAsBoolean() : present.pass(proposal);
@@ -255,7 +255,7 @@ final class LongWork implements WriterLock.Interruptible {
     return hold;
   }
 
-  /** Whether one of its holds has not ended yet; false for null. */
+  /** Whether the given hold is the current one and still open. False for null. */
   boolean isInForce(LogHold one) {
     return one != null && one == hold && !one.isClosed();
   }
@@ -273,7 +273,7 @@ final class LongWork implements WriterLock.Interruptible {
     return inForce[0] ? Optional.of(given) : Optional.empty();
   }
 
-  /** Others need not wait any more. Idempotent; never blocks. */
+  /** Releases the writer lease and the log hold. Idempotent; never blocks. */
   void release() {
     WriterLease present = reservation;
     if (present != null) {

@@ -17,7 +17,7 @@ record NewStep(StepRanges ranges, int bytes, boolean ifFailing, LargeResult larg
     return ranges.statements();
   }
 
-  /** Whether a result is the step's in the script; else the client is told, and it is no step. */
+  /** Whether to record the step with this result. Otherwise the result only goes to the client. */
   boolean counts(CommandResult result, TransactionLimits limits) {
     return result != ValueLimit.EXCEEDED
         && !limits.refuse(result)

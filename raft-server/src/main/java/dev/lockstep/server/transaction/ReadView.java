@@ -21,17 +21,17 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Runs the queries of a transaction that need none of its own writes, on a snapshot.
+ * Runs on a snapshot those queries of a transaction that do not depend on its own writes.
  *
- * <p>The snapshot stays as long as no applied entry changes what a new query reads. Otherwise it
- * moves to the latest state, and the earlier steps that are hit run again there. If one shows
- * something else, a transaction that has only read stays on its old snapshot. So every step sees a
- * state in which all earlier steps show what they have shown.
+ * <p>The snapshot is kept until an applied entry changes what a new query reads. It then advances
+ * to the latest state, where the affected earlier steps are replayed. If a result differs, a
+ * read-only transaction stays on its old snapshot. Every step thus sees a state consistent with all
+ * earlier results.
  *
- * <p>For the working thread, except where it says otherwise.
+ * <p>Confined to the working thread, except where noted.
  */
 final class ReadView {
-  /** So often one query moves the snapshot; under constant change it then runs where it is. */
+  /** How often one query may advance the snapshot before it runs on the current one regardless. */
   private static final int MOVES_MAX = 2;
 
   private final TransactionContext context;
@@ -61,7 +61,9 @@ final class ReadView {
     this.locks = locks;
   }
 
-  /** The transaction will only read, or has so little hope to write that locks are not worth it. */
+  /**
+   * Fixes the snapshot and releases the read locks, for a transaction that is unlikely to write.
+   */
   void freeze() {
     if (!frozen) {
       frozen = true;
@@ -91,7 +93,7 @@ final class ReadView {
   /** Returns what the step reads, once it has its locks and a snapshot that is fresh enough. */
   private List<KeyRange> lockAndRefresh(NewStep step, List<KeyRange> unresolved, QueryMemory room)
       throws SQLException, TransactionLostException, LockWaitException {
-    // Without a snapshot that lasts, only locks keep the reads of a reader together.
+    // If the snapshot cannot be kept, only locks keep the reads consistent.
     boolean locking =
         !steps.onlyPlainReads()
             || (!frozen && (locks.profile().takesLocks() || context.readers.areScarce()));
@@ -126,9 +128,9 @@ final class ReadView {
   }
 
   /**
-   * Moves to the latest state, or stays for good if an earlier step shows something else there.
+   * Advances the snapshot, or freezes it if an earlier step's result differs in the latest state.
    *
-   * @return false if only the writer can tell
+   * @return false if the steps must be validated on the writer
    */
   private boolean move(QueryMemory room) throws SQLException, TransactionLostException {
     setCandidate(context.readers.take());
@@ -209,7 +211,7 @@ final class ReadView {
     taken.ranAt = snapshot.index();
     steps.add(taken, step.bytes(), script.statementsRun(), ProcessorTime.nanos() - began);
     if (steps.onlyPlainReads() && steps.processorNanos() > BlockingBudget.SHORT_NANOS) {
-      // A report: moving it would cost too much, and its locks would stop writers.
+      // A long-running report: replaying it would be costly, and its locks would block writers.
       freeze();
     }
     return result;
@@ -274,7 +276,9 @@ final class ReadView {
     }
   }
 
-  /** Whether it reads without locks, so that a later state would probably show something else. */
+  /**
+   * Whether the transaction has read without locks, so that a later state would probably conflict.
+   */
   private boolean needsSnapshot() {
     return steps.onlyPlainReads() && steps.count() > 1 && haveRunTogether();
   }

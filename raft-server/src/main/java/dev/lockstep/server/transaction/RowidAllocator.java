@@ -7,21 +7,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The generated keys that open transactions were given, so that nobody else gets them. A
- * transaction that is alone gets the key that SQLite would choose. Safe for use by several threads.
+ * Allocates generated keys, so that concurrent transactions get different ones. A lone transaction
+ * gets the key that SQLite would choose. Thread-safe.
  */
 public final class RowidAllocator {
   /** Greater keys are left to SQLite: a receipt has no room for them. */
   public static final int KEY_BITS = 40;
 
-  /** So long after they have met a transaction, autocommit inserts go on drawing keys. */
+  /** How long autocommit inserts keep using the allocator after overlapping with a transaction. */
   private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final class Counter {
     /** The greatest key of each open transaction. */
     final Map<Object, Long> open = new HashMap<>();
 
-    /** That of an autocommit insert, which may still be on its way; 0 if there was none. */
+    /** The greatest key of autocommit inserts, which may not be applied yet; 0 if none. */
     long proposed;
 
     /** When an autocommit insert last came while a transaction had keys. */
@@ -54,7 +54,7 @@ public final class RowidAllocator {
   }
 
   /**
-   * Draws keys for a step.
+   * Allocates consecutive keys for a step.
    *
    * @param stored the greatest key in the table, with the earlier steps of the transaction
    * @return the first of them; 0 if they are left to SQLite
@@ -69,7 +69,7 @@ public final class RowidAllocator {
     return last + 1;
   }
 
-  /** A transaction has keys up to this one. */
+  /** Records that a transaction holds keys up to {@code key}. */
   synchronized void keep(Object transaction, String table, long key) {
     Counter counter = counters.computeIfAbsent(table, first -> new Counter());
     counter.open.merge(transaction, key, Math::max);
@@ -91,7 +91,7 @@ public final class RowidAllocator {
     return counter.proposed - count + 1;
   }
 
-  /** Its keys are stored now, or free. */
+  /** Releases the keys of a transaction that has committed or rolled back. */
   synchronized void release(Object transaction) {
     counters
         .values()
@@ -102,14 +102,14 @@ public final class RowidAllocator {
                     && counter.proposed == 0);
   }
 
-  /** Called now and then. */
+  /** Removes counters that are no longer in use. Call periodically. */
   synchronized void expire(long now) {
     counters
         .values()
         .removeIf(counter -> counter.open.isEmpty() && now - counter.metNanos > LINGER_NANOS);
   }
 
-  /** A table may be another one of the same name now. */
+  /** Drops the counters without open transactions, since their tables may have been replaced. */
   public synchronized void schemaChanged() {
     counters.values().removeIf(counter -> counter.open.isEmpty());
   }

@@ -12,22 +12,22 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a transaction has of sequences: numbers that the log has set aside for it, or the sequence
- * itself, as a row. For the thread that works on the transaction.
+ * A transaction's use of sequences. It either consumes values reserved through the log, or updates
+ * the sequence's table like an ordinary row. Confined to the working thread.
  */
 public final class SequenceReservations {
-  /** Tells what statements touch. */
+  /** Determines which tables a statement uses. */
   public interface Tables {
     /** Whether the statement may read or change the table, other than by {@code nextval()}. */
     boolean mayUse(String sql, String table) throws SQLException;
   }
 
-  /** What is known of one sequence. */
+  /** The transaction's reserved values of one sequence. */
   private static final class Stock {
     /** Numbers that no step has got yet, or null. */
     NumberRange left;
 
-    /** How many it was given, and how often. */
+    /** The total number of values handed out, in {@link #times} portions. */
     long given;
 
     long times;
@@ -41,12 +41,15 @@ public final class SequenceReservations {
   private final LongWork longWork;
   private final Map<String, Stock> stocks = new HashMap<>(0);
 
-  /** The sequences that it takes like rows. */
+  /** The sequences that the transaction updates as ordinary rows. */
   private final Set<String> asRows = new HashSet<>(0);
 
   private Map<String, Long> lacking = Map.of();
 
-  /** Whether a step that lacks numbers is undone, because somebody gets them and runs it again. */
+  /**
+   * Whether a step that runs out of values is rolled back, for the caller to reserve more and
+   * retry.
+   */
   private boolean strict;
 
   SequenceReservations(ExecutedSteps steps, WriterSession session, LongWork longWork) {
@@ -55,19 +58,19 @@ public final class SequenceReservations {
     this.longWork = longWork;
   }
 
-  /** Whether its steps may update a sequence without a word of it. */
+  /** Whether any sequence is updated as a row, which the steps' SQL may not reveal. */
   public boolean takesAnyAsRow() {
     return !asRows.isEmpty();
   }
 
-  /** From now on its steps take the numbers of this sequence's table. */
+  /** Makes later steps update this sequence's table directly. */
   public void takeAsRow(String sequence) {
     asRows.add(sequence);
   }
 
   /**
-   * Whether it does so. It must once its steps would show something else, or count otherwise, if
-   * the log took a number.
+   * Whether the transaction must update this sequence as a row, because a reservation through the
+   * log would change the results of its steps.
    */
   public boolean takesAsRow(String sequence, Tables tables) throws SQLException {
     if (steps.definesSchema() || asRows.contains(sequence)) {
@@ -89,7 +92,7 @@ public final class SequenceReservations {
     return stocks.computeIfAbsent(sequence, first -> new Stock());
   }
 
-  /** Gives out so many of the numbers that are left, or all of them; null if none are. */
+  /** Takes up to {@code countMax} reserved values, or returns null if none are left. */
   public NumberRange takeLeft(String sequence, long countMax) {
     Stock stock = stockOf(sequence);
     NumberRange left = stock.left;
@@ -107,10 +110,10 @@ public final class SequenceReservations {
   }
 
   /**
-   * The log is about to take so many numbers for it. That entry must not be kept back for the
-   * transaction itself, and makes it run its steps again. So a long one doubles what it has had.
+   * Prepares a reservation through the log by releasing the transaction's own hold. Each
+   * reservation forces a replay, so a long transaction doubles its total.
    *
-   * @return how many to take besides
+   * @return how many values to reserve in addition to {@code count}
    */
   public long beforeDraw(String sequence, long count) {
     longWork.release();
@@ -118,19 +121,19 @@ public final class SequenceReservations {
     return session.isCheap() ? 0 : Math.min(stock.given, count * stock.times);
   }
 
-  /** The log has taken these, when none were left. */
+  /** Adds newly reserved values, after the previous ones were used up. */
   public void add(NumberRange drawn) {
     stockOf(drawn.sequence()).left = drawn;
   }
 
-  /** From now on the caller looks after {@link #takeLacking}. Until then steps take rows. */
+  /** Enables reservations: the caller must now check {@link #takeLacking} after each step. */
   public void reserveFromNowOn() {
     strict = true;
   }
 
   /**
-   * How many numbers the last step has lacked, by sequence. If any, it was undone and is no step.
-   * Told once.
+   * Returns and clears the number of values that the last step lacked, by sequence. If there are
+   * any, the step was rolled back and not recorded.
    */
   public Map<String, Long> takeLacking() {
     Map<String, Long> told = lacking;
@@ -138,13 +141,13 @@ public final class SequenceReservations {
     return told;
   }
 
-  /** A new step runs next. After DDL the log may not even know the sequence. */
+  /** Prepares a step. DDL disables reservations, since the sequence may not be committed yet. */
   void beforeStep(ScriptRunner runner, List<StatementCommand> statements) {
     strict &= !steps.definesSchema() && !ScriptContext.containsDefinition(statements);
     runner.limitNextStep(strict ? asRows::contains : null);
   }
 
-  /** Whether it has lacked numbers, and so has failed. */
+  /** Whether the step failed because it ran out of reserved values. */
   boolean lacked(ScriptRunner runner) {
     if (runner.lackingNumbers().isEmpty()) {
       return false;

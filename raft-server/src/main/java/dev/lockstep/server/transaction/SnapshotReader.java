@@ -38,7 +38,7 @@ final class SnapshotReader implements AutoCloseable {
   private int schemaVersion;
   private long index;
 
-  /** Since when the pool has kept it; guarded by the pool. */
+  /** When the reader was returned to the pool. Guarded by the pool. */
   long unusedSinceNanos;
 
   SnapshotReader(Path file) throws SQLException {
@@ -46,7 +46,7 @@ final class SnapshotReader implements AutoCloseable {
     this.reader = SqliteReader.open(file);
   }
 
-  /** A schema that nobody changes here; whether it uses the session is not worth a question. */
+  /** Schema access for a reader: allows no DDL, and assumes that session functions are in use. */
   private static final class Unchanging implements SchemaAccess {
     @Override
     public boolean schemaUsesSession() {
@@ -81,7 +81,7 @@ final class SnapshotReader implements AutoCloseable {
   void pin() throws SQLException {
     int version = reader.begin();
     if (statements == null || version != schemaVersion) {
-      // It remembers the columns of results.
+      // Replace the runner, which caches result columns.
       statements = new StatementRunner(reader, new Unchanging());
       schemaVersion = version;
     }
@@ -148,7 +148,7 @@ final class SnapshotReader implements AutoCloseable {
     }
   }
 
-  /** Ends what it runs, now and until its connection resumes. For any thread. */
+  /** Interrupts current and later queries, until the connection is resumed. Thread-safe. */
   void interrupt() {
     try {
       reader.interrupt();

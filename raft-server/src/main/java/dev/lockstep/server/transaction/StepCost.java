@@ -4,11 +4,11 @@ import dev.lockstep.server.execute.ValueLimit;
 import dev.lockstep.sql.program.StatementCost.Loops;
 
 /**
- * What the analysis says that the statements of a step may take.
+ * The estimated cost of a step's statements.
  *
- * @param mayHang whether SQLite may compute for hours before it looks whether they are to end
+ * @param mayHang whether SQLite may ignore an interrupt for hours
  */
 public record StepCost(Loops loops, ValueLimit valueLimit, boolean mayHang) {
-  /** Of statements that take next to nothing. */
+  /** The cost of trivial statements. */
   public static final StepCost NONE = new StepCost(Loops.NONE, ValueLimit.NONE, false);
 }

@@ -61,11 +61,11 @@ final class StepExecutor {
     return context.writer.connection().writer();
   }
 
-  /** Runs the steps that another one needs, and returns their numbers. */
+  /** Replays the earlier steps that a new step depends on, and returns their numbers. */
   BitSet prepare(StepRanges ranges, List<KeyRange> reads)
       throws SQLException, Interrupted, TransactionLostException {
     if (session.isLong()) {
-      // All are in place. Nobody asks a long transaction what one of its steps needs.
+      // A long transaction has replayed all its steps, and does not track dependencies.
       return new BitSet(0);
     }
     Set<String> appended = ranges.appendedTables();
@@ -159,7 +159,7 @@ final class StepExecutor {
     boolean inPlace = true;
     try {
       capture.begin(ranges.ranges().get(0), ranges.parameterRows());
-      // Without steps under it, a rollback undoes it more cheaply than a savepoint.
+      // Without earlier steps to preserve, a full rollback is cheaper than a savepoint.
       boolean hasSavepoint = session.holdsAnyStep();
       if (hasSavepoint) {
         connection.savepoint();
@@ -232,9 +232,9 @@ final class StepExecutor {
   }
 
   /**
-   * What the statements have come to.
+   * The result of running a step's statements.
    *
-   * @param step null if they are no step of the script; they are undone then
+   * @param step null if the statements were rolled back and are not recorded
    */
   private record Run(
       CommandResult result, Step step, int statementsRun, long operations, long cpuNanos) {

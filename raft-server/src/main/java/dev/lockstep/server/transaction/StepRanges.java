@@ -72,7 +72,7 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
     return statements.stream().anyMatch(each -> each.rows() != StatementCommand.Rows.NONE);
   }
 
-  /** Whether it is one write whose changes SQLite's update hook can name. */
+  /** Whether the step is a single write whose changed rows SQLite's update hook can report. */
   boolean canCapture() {
     return ranges.size() == 1
         && statements.get(0).kind() == Kind.CHANGE
@@ -84,7 +84,7 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
     return statements.get(0).call().parameterRows();
   }
 
-  /** What it reads, as far as the parameters tell. */
+  /** Returns the read ranges that follow from the parameters alone. */
   List<KeyRange> reads() {
     if (ranges.size() == 1) {
       return ranges.get(0).reads(parameterRows());
@@ -101,7 +101,7 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
     return ranges.size() == 1 && ranges.get(0).needsLookups();
   }
 
-  /** What it reads in the state that a connection sees, with the keys of joins looked up. */
+  /** Returns the read ranges in the connection's state, with join keys looked up. */
   List<KeyRange> reads(ScriptConnection connection) throws SQLException {
     try {
       return needsLookups() ? ranges.get(0).reads(parameterRows(), connection) : reads();
@@ -114,7 +114,7 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
     }
   }
 
-  /** What it may change, whatever the state is. */
+  /** Returns the ranges that the step may change in any state. */
   List<KeyRange> coarseChanges() {
     List<KeyRange> changes = new ArrayList<>();
     for (int i = 0; i < ranges.size(); i++) {

@@ -31,7 +31,10 @@ final class TransactionContext {
   /** Null where the log cannot be held. */
   volatile LogHold.Source holds;
 
-  /** Stands for the ranges of every statement, to show that no commit relies on them; or null. */
+  /**
+   * Overrides the ranges of all statements, to test that correctness does not rely on them; or
+   * null.
+   */
   volatile StatementRanges rangesForTests;
 
   TransactionContext(
@@ -61,7 +64,7 @@ final class TransactionContext {
     return isAnalyzerCurrent() ? analyzer.ranges(sql) : StatementRanges.OPAQUE;
   }
 
-  /** The same for the holder of the writer's lock, who must not wait for an analysis. */
+  /** Like {@link #rangesOf}, but never blocks. For callers that hold the writer's lock. */
   StatementRanges knownRangesOf(String sql) {
     if (rangesForTests != null) {
       return rangesForTests;
@@ -70,7 +73,7 @@ final class TransactionContext {
     return known == null ? StatementRanges.OPAQUE : known;
   }
 
-  /** The analyzer hears of a definition a moment after its commit. */
+  /** Whether the analyzer has the committed schema. It lags briefly after DDL. */
   private boolean isAnalyzerCurrent() {
     return analyzer.schemaVersion() == writer.schema().version();
   }

@@ -33,7 +33,7 @@ final class TransactionCounters {
     }
   }
 
-  /** What a transaction waits for beside locks. */
+  /** This and {@link #LOG_HOLD} are the wait types other than locks. */
   static final String READ_INDEX = "snapshot";
 
   static final String LOG_HOLD = "log";

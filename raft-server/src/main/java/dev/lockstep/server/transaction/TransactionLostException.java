@@ -3,8 +3,8 @@ package dev.lockstep.server.transaction;
 import dev.lockstep.server.state.ReplicaFault;
 
 /**
- * The transaction is rolled back and its object of no use any more. The client's connection is
- * usable at once; the application may run the transaction again.
+ * Signals that the transaction was rolled back. The connection remains usable, and the application
+ * may retry.
  */
 public final class TransactionLostException extends Exception {
   private static final long serialVersionUID = 1L;
@@ -12,7 +12,7 @@ public final class TransactionLostException extends Exception {
   private final String sqlState;
 
   TransactionLostException(String sqlState, String message) {
-    // Without a stack: each transaction ends with one, and nobody logs it.
+    // Skip the stack trace: every transaction creates this exception, and it is never logged.
     super(message, null, true, false);
     this.sqlState = sqlState;
   }

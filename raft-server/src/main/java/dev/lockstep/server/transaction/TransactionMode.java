@@ -1,9 +1,9 @@
 package dev.lockstep.server.transaction;
 
-/** How a transaction stands to others that run at the same time. */
+/** The concurrency control of a transaction. */
 public enum TransactionMode {
-  /** It takes locks, and waits for those of others. */
+  /** The transaction takes locks and waits for conflicting ones. */
   QUEUED,
-  /** It waits for no lock: for applications that run a transaction again when it is lost. */
+  /** The transaction does not wait for locks. For applications that retry on conflict. */
   OPTIMISTIC
 }

@@ -4,8 +4,8 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.server.execute.TransactionLimits;
 
 /**
- * How a node runs transactions before their commit, while it leads. The nodes of a cluster may
- * differ in it: nothing that the log decides depends on it.
+ * The leader's settings for open transactions. They may differ between nodes, since no replicated
+ * result depends on them.
  *
  * @param limits what a single one may take at most
  * @param lendAfterMillis how long a transaction may be idle before others revoke its locks

@@ -49,7 +49,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   private long lastId;
   private boolean leads;
 
-  /** Written by the one thread that looks for it. */
+  /** Whether a hung statement was detected. Written only by {@link #expire}. */
   private volatile boolean hangs;
 
   private TransactionRegistry(TransactionContext context, Alarm alarm) {
@@ -77,13 +77,13 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   }
 
   private final class Host implements ActiveTransaction.Host {
-    /** One transaction gets whatever it wants while no other one holds anything. */
+    /** A sole holder may exceed the budget. */
     @Override
     public boolean takeRoom(long id, long bytes) {
       synchronized (TransactionRegistry.this) {
         long others = stepBytes - heldBytes.getOrDefault(id, 0L);
         if (!open.containsKey(id)) {
-          // It finds out by itself that it is over, and gives nothing back any more.
+          // The transaction has ended and would never release a reservation.
           return true;
         } else if (others > 0 && others + bytes > stepBytesMax) {
           return false;
@@ -126,12 +126,14 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     return transaction;
   }
 
-  /** To be called once, before the first transaction; without it others undo long ones' steps. */
+  /**
+   * Enables log holds, which protect long transactions. Call once, before the first transaction.
+   */
   public void useHolds(LogHold.Source source) {
     context.holds = source;
   }
 
-  /** For tests, which want less than a part of their heap. */
+  /** Lowers the memory budget for steps. For tests. */
   synchronized void limitSteps(long bytesMax) {
     stepBytesMax = bytesMax;
   }
@@ -184,7 +186,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     return hangs;
   }
 
-  /** Transactions that are not at their end, those included that are being committed. */
+  /** Returns the number of open transactions, including those being committed. */
   public int count() {
     return open.size();
   }
@@ -194,7 +196,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     return open.values().stream().map(transaction -> transaction.view(now)).toList();
   }
 
-  /** Adds how transactions stand, and what has happened to them, for a node's status. */
+  /** Adds transaction counts to the node's status. */
   public void describe(Map<String, String> values) {
     long proposed =
         open.values().stream().filter(each -> each.state().phase() == Phase.COMMITTING).count();

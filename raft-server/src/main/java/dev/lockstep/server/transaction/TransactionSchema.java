@@ -23,7 +23,7 @@ public final class TransactionSchema {
   }
 
   /**
-   * What a text's statements do. Blocks like a step.
+   * Analyzes SQL against the transaction's schema. Blocks like a step.
    *
    * @throws StatementException if a statement is wrong or refused; the transaction goes on
    * @throws SQLException a fault of this node
@@ -35,7 +35,7 @@ public final class TransactionSchema {
         : analyzer.analyze(sql);
   }
 
-  /** The types of one statement of a text, as {@link #analyze} tells what it does. */
+  /** Returns the types of one statement, against the transaction's schema. */
   public DescribedStatement describe(StatementAnalyzer analyzer, String sql, int number)
       throws TransactionLostException, LockWaitException, StatementException, SQLException {
     if (!transaction.definesSchema()) {
@@ -47,7 +47,7 @@ public final class TransactionSchema {
     }
   }
 
-  /** What is asked of the schema that the transaction has made. */
+  /** An analysis that runs on the writer, where it sees the transaction's DDL. */
   private interface Question<T> {
     T ask(SqliteWriter writer) throws StatementException, SQLException;
   }

@@ -3,7 +3,7 @@ package dev.lockstep.server.transaction;
 import java.util.function.LongSupplier;
 
 /**
- * Where a transaction stands. All transitions are here:
+ * The state machine of a transaction:
  *
  * <pre>
  * IDLE ⇄ WORKING → COMMITTING → ENDED     (and from IDLE and WORKING to ENDED)
@@ -106,17 +106,17 @@ final class TransactionState {
     }
   }
 
-  /** The present request is to end. */
+  /** Marks the current request as cancelled. */
   void cancel() {
     cancelled = true;
   }
 
-  /** Whether work for the present request is in vain. */
+  /** Whether the request was cancelled or the transaction has ended. */
   boolean isUnwanted() {
     return cancelled || isOver();
   }
 
-  /** Its client has shown that it is still there. */
+  /** Records client activity, which resets the idle timer. */
   void touch() {
     activeNanos = nanoTime.getAsLong();
   }

@@ -3,7 +3,7 @@ package dev.lockstep.server.transaction;
 import dev.lockstep.protocol.SessionId;
 
 /**
- * An open transaction as others see it.
+ * A description of an open transaction, for monitoring.
  *
  * @param session {@link SessionId#NONE} if it has none (yet)
  * @param mode {@code queued}, {@code optimistic} or {@code read only}

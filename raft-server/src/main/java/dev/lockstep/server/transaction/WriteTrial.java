@@ -9,9 +9,9 @@ import dev.lockstep.server.transaction.TransactionCounters.Event;
 import java.util.function.BiPredicate;
 
 /**
- * Runs a long autocommit write on the leader before the log has it: there nobody could end it any
- * more. It is {@link LongWork} like the steps of a long transaction, but it holds the log from the
- * start, and waits for no rows. For one thread, except {@link #cancel} and {@link #ended}.
+ * Runs a long autocommit write on the leader before proposing it, because it cannot be cancelled
+ * once in the log. It is {@link LongWork} that holds the log from the start and takes no row locks.
+ * Only {@link #cancel} and {@link #ended} are thread-safe.
  */
 public final class WriteTrial implements AutoCloseable {
   /** Time is limited by the request and the blocking budget, and size by what the log takes. */
@@ -98,7 +98,7 @@ public final class WriteTrial implements AutoCloseable {
     return new CommandResult.Failed(CommandResult.Cause.STATEMENT, sqlState, message);
   }
 
-  /** Whether a write creates an index, which comes to the same whatever clock and session are. */
+  /** Whether the write is a CREATE INDEX, whose result depends on neither clock nor session. */
   public static boolean makesIndex(ExecuteCommand command) {
     String sql = command.statements().get(0).call().sql();
     return command.statements().size() == 1
@@ -149,7 +149,7 @@ public final class WriteTrial implements AutoCloseable {
     transaction.rollback();
   }
 
-  /** Undoes what the log has not been given. Idempotent; never blocks. */
+  /** Rolls back the trial unless the write was proposed. Idempotent; never blocks. */
   @Override
   public void close() {
     if (!proposed) {

@@ -35,7 +35,7 @@ final class WriterSession {
 
   private static final int SHORT_OPERATIONS_MAX = 50_000;
 
-  /** SQLite takes at least so long for an operation. Readers count time in their place. */
+  /** The minimum time per SQLite operation, to estimate operations from a reader's CPU time. */
   private static final int NANOS_PER_OPERATION = 10;
 
   /** Work on the writer. It begins with {@link #validate}, and then {@link #replay}s. */
@@ -106,7 +106,7 @@ final class WriterSession {
         && !longWork.holdsLog();
   }
 
-  /** Makes a transaction long that has become too large or too slow to be undone all the time. */
+  /** Marks the transaction as long if it has become too large or slow for repeated replays. */
   void becomeLongIfCostly() {
     if (costly
         || steps.count() >= SHORT_STEPS_MAX
@@ -141,7 +141,7 @@ final class WriterSession {
     return !ran.isEmpty();
   }
 
-  /** The step that was added last has run here. */
+  /** Records that the latest step's effects are in the open SQLite transaction. */
   void ranLastStep() {
     ran.set(steps.count() - 1);
   }
@@ -195,7 +195,7 @@ final class WriterSession {
       throws TransactionLostException, LockWaitException, Interrupted {
     try {
       if (steps.count() > 0 && !isLong) {
-        // Analyses their texts now, so that nobody waits for that with the writer's lock held.
+        // Analyze the applied statements now, rather than while holding the writer's lock.
         context.changesAfter(steps.validAt());
       }
     } catch (SQLException e) {
@@ -220,7 +220,7 @@ final class WriterSession {
     } finally {
       access.lock().unlock();
       if (state.isOver()) {
-        // It ended while nobody else could roll it back.
+        // The transaction ended while this thread held the writer, so roll it back here.
         access.abandon(this);
       }
     }
@@ -251,7 +251,7 @@ final class WriterSession {
     access.start(longWork);
     try {
       if (state.isUnwanted()) {
-        // That came before there was anything to interrupt.
+        // The cancel arrived before the work could be interrupted.
         throw new Interrupted();
       }
       return work.run();
@@ -259,7 +259,7 @@ final class WriterSession {
       if (SqlErrors.classify(e).kind() == SqlFailure.Kind.INTERRUPTED) {
         throw new Interrupted();
       } else if (SqlErrors.classify(e).isStatementError()) {
-        // Steps return their errors. So this is a lookup of keys, made for another schema.
+        // Steps return their errors as results, so this is a key lookup for an outdated schema.
         access.rollback();
         throw state.lose(locks.conflict());
       }
@@ -281,9 +281,9 @@ final class WriterSession {
   }
 
   /**
-   * Makes sure that all steps show on the latest state what they have shown.
+   * Checks that every step has the same result on the latest state.
    *
-   * @throws TransactionLostException 40001 if one does not
+   * @throws TransactionLostException with 40001 if a result differs
    */
   void validate() throws SQLException, Interrupted, TransactionLostException {
     long latest = context.replica.appliedIndex();
@@ -317,8 +317,8 @@ final class WriterSession {
   }
 
   /**
-   * Runs all writes again, with the queries that are hit or need one. A write may now change other
-   * rows than before, so ranges and dependencies are found anew.
+   * Replays all writes, and the queries that overlap the changes or depend on a write. Ranges and
+   * dependencies are recomputed, because a write may now affect different rows.
    */
   private void renew(List<KeyRange> changes)
       throws SQLException, Interrupted, TransactionLostException {
@@ -352,10 +352,10 @@ final class WriterSession {
   }
 
   /**
-   * Puts these steps in place, after {@link #validate}. Others that are there stay: they are the
-   * transaction's own.
+   * Replays the given steps that are not yet in the open SQLite transaction. Call after {@link
+   * #validate}.
    *
-   * @return whether any had to run
+   * @return whether any step had to run
    */
   boolean replay(BitSet needed) throws SQLException, Interrupted, TransactionLostException {
     BitSet missing = (BitSet) needed.clone();
@@ -401,7 +401,7 @@ final class WriterSession {
         return result;
       }
     } catch (TransactionAbortedException e) {
-      // It has not done that before.
+      // The first run did not abort, so this is a conflict.
     } catch (Interrupted e) {
       if (!writer.isOverLimit()) {
         throw e;
@@ -420,7 +420,9 @@ final class WriterSession {
     return state.lose(locks.conflict());
   }
 
-  /** A step has shown something else although nobody has changed what it reads. */
+  /**
+   * Records that a step's result changed although its read set did not, and forces full replays.
+   */
   void missedDependency() {
     context.counters.count(Event.MISSED_DEPENDENCY);
     locks.profile().requireFullReplay();

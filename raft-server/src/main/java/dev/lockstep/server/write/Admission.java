@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How many writes, and how many bytes of them, may wait for consensus. What is admitted is given
- * back with the answer, whatever it is. Safe for use by several threads.
+ * Limits the number and total size of writes that await consensus. Every answer releases its share.
+ * Thread-safe.
  */
 final class Admission {
   private final int countMax;
@@ -18,7 +18,7 @@ final class Admission {
     this.bytesMax = bytesMax;
   }
 
-  /** One write is admitted whatever its size, so that none is refused for ever. */
+  /** Tries to admit a write. A lone write may exceed the byte limit, so that none starves. */
   boolean tryAcquire(long writeBytes) {
     if (count.incrementAndGet() <= countMax) {
       if (bytes.addAndGet(writeBytes) <= bytesMax || count.get() == 1) {

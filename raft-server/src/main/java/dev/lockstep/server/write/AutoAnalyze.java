@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 public final class AutoAnalyze implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AutoAnalyze.class);
 
-  /** After a table it rests so many times as long as it has measured: 2 % of one processor. */
+  /** The pause after a table, as a multiple of the time spent on it: 2 % of one core. */
   private static final int REST_FACTOR = 50;
 
   private static final long STOP_SECONDS = 5;

@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
 
 /** Sets the time of the database back when an operator says so. */
 public final class ClockReset {
-  /** Writes that have the wrong time already are in the log then. */
+  /** The time allowed for writes with the wrong timestamp to reach the log before the reset. */
   private static final long DRAIN_MILLIS = 1_000;
 
   private ClockReset() {}
 
-  /** Does not block. */
+  /** Starts the reset, and answers the request asynchronously. */
   public static void begin(ServedDatabase database, Request request) {
     Failure refusal = refusal(database);
     if (refusal != null) {

@@ -15,20 +15,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node does for its clients while a disk of the database is full, or it finds no memory for
- * what is committed: a leader takes no new writes and offers the leadership to others, writes on
- * their way are told that their outcome is not known, reads that would wait for what cannot be
- * applied are ended. Safe for use by several threads.
+ * Handles clients while the disk is full or applying lacks memory. A leader refuses new writes and
+ * tries to transfer leadership. Pending writes fail with an unknown outcome, and reads that wait
+ * for unapplied entries are aborted. Thread-safe.
  */
 final class DiskFullGuard {
   private static final Logger LOG = LoggerFactory.getLogger(DiskFullGuard.class);
 
-  /** All disks may be full: then the leadership must not go round and round. */
+  /** The initial backoff between leadership transfers, since all disks may be full. */
   private static final long HAND_OVER_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
 
   private static final long HAND_OVER_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
-  /** Memory comes back mostly sooner than another member could take over. */
+  /** How long to tolerate a lack of memory, which usually ends sooner than a failover would. */
   private static final long MEMORY_PATIENCE_MILLIS = 5_000;
 
   private final String node;
@@ -71,7 +70,7 @@ final class DiskFullGuard {
     return replica.withoutMemoryMillis() > MEMORY_PATIENCE_MILLIS;
   }
 
-  /** What this node lacks, or the empty text. */
+  /** Describes the shortage of disk space or memory, or returns an empty string. */
   private String lack() {
     String full = database.fullDisk();
     return full.isEmpty() ? isStarved() ? "has no memory" : "" : "has no room on its disk: " + full;
@@ -91,12 +90,15 @@ final class DiskFullGuard {
     return writes.stream().anyMatch(write -> write.is(session, sequence));
   }
 
-  /** Ends all attempts of this autocommit write that are on their way, if they come back undone. */
+  /** Aborts all pending attempts of this write. Takes effect if the log returns them unapplied. */
   void end(SessionId session, long sequence, Failure why) {
     writes.stream().filter(write -> write.is(session, sequence)).forEach(write -> write.end(why));
   }
 
-  /** Called now and then, by one thread. */
+  /**
+   * Fails blocked requests and offers leadership during a shortage. Call periodically, on one
+   * thread.
+   */
   void sweep(long nanoTime) {
     String lack = lack();
     if (!lack.isEmpty()) {
@@ -138,7 +140,7 @@ final class DiskFullGuard {
           if (failure != null) {
             LOG.warn("nobody took the leadership over: {}", failure.message());
           }
-          // If it comes back, the others are no better off.
+          // If leadership returns to this node, the others have the same problem.
           offerFailed = true;
         });
   }

@@ -29,7 +29,7 @@ final class FaultyLeader {
     this.replica = replica;
   }
 
-  /** Called now and then, by one thread. */
+  /** Transfers leadership if the replica has a fault. Call periodically, on one thread. */
   void sweep(long nanoTime) {
     if (replica.fault().isEmpty() || !log.status().leads() || membership.members().size() == 1) {
       return;

@@ -21,8 +21,7 @@ final class Followers {
   }
 
   /**
-   * Whether a majority of those who vote has applied an entry, as this node has, which votes too.
-   * Blocks for 1 s at most.
+   * Whether a majority of voters, counting this node, has applied the index. Blocks for up to 1 s.
    */
   boolean haveApplied(long index) {
     Map<String, PeerStatus> statuses = others.ask();

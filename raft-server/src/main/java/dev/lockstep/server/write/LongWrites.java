@@ -31,10 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Autocommit writes that take long, or may never end. Each is run here first, one after the other
- * on a thread of its own, where its client, its limit of time and an operator can end it. Only if
- * it succeeds does the log get it. What others propose waits meanwhile, so that nothing changes the
- * state between the two runs. Reads go on. Safe for use by several threads.
+ * Handles autocommit writes that are slow or may never finish. Each gets a cancellable trial run on
+ * a single background thread, and is proposed only if that succeeds. Other proposals wait
+ * meanwhile, so that the state cannot change between trial and apply. Reads continue. Thread-safe.
  */
 final class LongWrites {
   private static final Logger LOG = LoggerFactory.getLogger(LongWrites.class);
@@ -42,13 +41,13 @@ final class LongWrites {
   private static final long LOOK_MILLIS = 100;
   private static final long THREAD_IDLE_SECONDS = 10;
 
-  /** The longest time for which others go first after such a write. */
+  /** The longest pause after a long write, during which other writes go first. */
   private static final long REST_MILLIS_MAX = 10_000;
 
-  /** What takes less is not worth a word, and no follower falls behind by it. */
+  /** Shorter writes are not logged, and do not make followers lag. */
   private static final long SHORT_MILLIS = 100;
 
-  /** A database in which an index may take more than every write may. */
+  /** The database size above which CREATE INDEX counts as a long write. */
   private static final long LARGE_BYTES = 16L << 20;
 
   private static final int TRIALS_MAX = 5;
@@ -60,10 +59,12 @@ final class LongWrites {
   private final ThreadPoolExecutor thread;
   private final Set<LongWrite> open = ConcurrentHashMap.newKeySet();
 
-  /** Until then others go first. Of the one thread. */
+  /** The end of the pause after the last long write. Confined to the long-write thread. */
   private long restsUntilNanos = System.nanoTime();
 
-  /** Whether others may still be applying the last one. Of the one thread. */
+  /**
+   * Whether followers may still be applying the last long write. Confined to the long-write thread.
+   */
   private boolean followersLag;
 
   LongWrites(ServedDatabase database, Proposals proposals, Followers followers) {
@@ -83,9 +84,9 @@ final class LongWrites {
   }
 
   /**
-   * Who proposes an autocommit write, and runs it here if it comes back.
+   * Returns a proposer that gives the write a trial run if the log returns it as over budget.
    *
-   * @param refusals decides if it does not get into the log
+   * @param refusals answers the request if the write is not applied
    */
   PendingWrite.Proposer proposerOf(
       ExecuteCommand command, Plan plan, PendingWrite.Proposer refusals) {
@@ -93,8 +94,8 @@ final class LongWrites {
   }
 
   /**
-   * Whether a write is a long one without a dry run: it may never end, SQLite may not notice that
-   * it is to end, or it builds an index in a large database.
+   * Whether a write counts as long without a dry run: it may never finish, may ignore interrupts,
+   * or builds an index in a large database.
    */
   boolean comesFirst(Plan plan, ExecuteCommand command) {
     return plan.loops() == Loops.RECURSIVE
@@ -103,7 +104,7 @@ final class LongWrites {
   }
 
   /**
-   * Runs a write before the log has it for the first time.
+   * Gives a write a trial run before its first proposal.
    *
    * @param request is claimed
    * @param refusals as for {@link #proposerOf}
@@ -113,15 +114,12 @@ final class LongWrites {
     new LongWrite(command, refusals, 0, plan, null).returned(request);
   }
 
-  /**
-   * Whether this write came back, and is neither in the log again nor given up: then another
-   * attempt must not be refused as if nothing came of it.
-   */
+  /** Whether this write is queued or in its trial. A retry must then not be told that it failed. */
   boolean holds(SessionId session, long sequence) {
     return open.stream().anyMatch(write -> write.is(session, sequence));
   }
 
-  /** Ends all attempts of this write that came back, as far as their outcomes are open. */
+  /** Aborts all attempts of this write that are queued or in their trial. */
   void end(SessionId session, long sequence, Failure why) {
     open.stream()
         .filter(write -> write.is(session, sequence))
@@ -132,7 +130,7 @@ final class LongWrites {
     thread.shutdown();
   }
 
-  /** One that was proposed, and may have been run here before. */
+  /** One attempt of an autocommit write, with its number of earlier trials. */
   private final class LongWrite implements PendingWrite.Proposer {
     private final ExecuteCommand command;
     private final PendingWrite.Proposer refusals;
@@ -143,7 +141,7 @@ final class LongWrites {
     /** The trial whose proposal this is; null if there was none. */
     private final WriteTrial trial;
 
-    /** The request, from when the write came back. */
+    /** The request; set when the write is queued for a trial. */
     private volatile Request returned;
 
     LongWrite(
@@ -258,7 +256,7 @@ final class LongWrites {
 
     private Failure failed(Request request, Failure why, Throwable cause) {
       LOG.error("a long write failed", cause);
-      // If it was about to be proposed, nobody else may ever answer.
+      // If the request was already claimed, no other party will answer it.
       request.outcome().decide(Failures.outcomeUnknown(cause.toString(), database.topology()));
       return why;
     }
@@ -297,7 +295,7 @@ final class LongWrites {
     }
   }
 
-  /** Answers a request whose statement SQLite does not end. */
+  /** Answers the request if its statement hangs despite an interrupt. */
   private Future<?> watchForHang(Request request) {
     return RepeatedTask.schedule(
         database.timer(),
@@ -310,7 +308,7 @@ final class LongWrites {
         });
   }
 
-  /** Who has kept others waiting lets them go on for as long. */
+  /** Lets pending writes run for as long as the previous long write blocked them. */
   private void rest() {
     long left = restsUntilNanos - System.nanoTime();
     while (left > 0 && proposals.count() > 0) {
@@ -324,9 +322,8 @@ final class LongWrites {
   }
 
   /**
-   * Waits until a majority has applied the last long write. It takes the others as long as this
-   * node, and if the next one came at once they would fall behind without limit; so long would a
-   * failover take.
+   * Waits until a majority has applied the last long write. Back-to-back long writes would let
+   * followers lag without bound, and delay a failover by as much.
    */
   private void awaitFollowers(Request request) {
     long begun = System.nanoTime();
