@@ -40,6 +40,7 @@ public final class ContentionPolicy {
    * A table as one query of a profile reads it.
    *
    * @param shape the {@link #shapeOf} the query
+   * @param table null if the query counts as reading the whole database
    */
   public record Site(int shape, String table) {}
 
@@ -49,6 +50,7 @@ public final class ContentionPolicy {
     private final Map<Site, Integer> updateLocksLeft = new ConcurrentHashMap<>();
 
     private volatile int locksLeft = MEMORY;
+    private volatile boolean wrote;
     private volatile boolean recurring;
     private volatile boolean needsFullReplay;
     private final DeadlockForecast forecast = new DeadlockForecast();
@@ -62,6 +64,16 @@ public final class ContentionPolicy {
 
     public boolean takesLocks() {
       return locksLeft > 0;
+    }
+
+    /** Whether one of the profile's transactions has tried to write. */
+    public boolean hasWritten() {
+      return wrote;
+    }
+
+    /** Whether a recent transaction has changed what it read at the site; false for a new site. */
+    public boolean hasRewritten(Site site) {
+      return updateLocksLeft.getOrDefault(site, 0) > PROBATION;
     }
 
     public boolean takesUpdateLock(Site site) {
@@ -174,6 +186,9 @@ public final class ContentionPolicy {
    * @param sites for each site of its queries, whether it has tried to change what it read there
    */
   public synchronized void learn(Profile profile, boolean wrote, Map<Site, Boolean> sites) {
+    if (wrote) {
+      profile.wrote = true;
+    }
     profile.locksLeft = wrote ? MEMORY : Math.max(0, profile.locksLeft - 1);
     if (profile.updateLocksLeft.size() > SITES_MAX) {
       profile.updateLocksLeft.clear();

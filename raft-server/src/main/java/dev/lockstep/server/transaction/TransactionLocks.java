@@ -110,19 +110,14 @@ final class TransactionLocks {
   void lockReads(int shape, List<KeyRange> read) throws LockWaitException {
     List<Lock> locks = new ArrayList<>(read.size());
     for (KeyRange range : read) {
-      if (isLockable(range)) {
-        Site site = new Site(shape, range.table());
-        locks.add(
-            lock(
-                profile.takesUpdateLock(site) && profile.takesLocks()
-                    ? LockMode.UPDATE
-                    : LockMode.SHARED,
-                range));
+      LockMode mode = modeOfRead(new Site(shape, range.table()), range);
+      if (mode != null) {
+        locks.add(lock(mode, range));
       }
     }
     acquire(locks);
     for (KeyRange range : read) {
-      if (isLockable(range) && reads.size() < RANGES_MAX) {
+      if (reads.size() < RANGES_MAX) {
         Site site = new Site(shape, range.table());
         reads.add(new Read(site, range));
         sites.putIfAbsent(site, false);
@@ -130,17 +125,34 @@ final class TransactionLocks {
     }
   }
 
-  /** An open range would lock a whole table for a few rows. */
+  /** The lock that a query takes on one of its ranges; null for none. */
+  private LockMode modeOfRead(Site site, KeyRange range) {
+    if (range.table() == null) {
+      // A lock on the whole database stops every writer, so a new query does not take it.
+      return profile.hasRewritten(site) ? LockMode.UPDATE : null;
+    }
+    if (profile.takesUpdateLock(site) && profile.takesLocks()) {
+      return LockMode.UPDATE;
+    }
+    // An open range may be a whole table. Only transactions that write need to lock that much.
+    return !range.isOpen() || wrote || profile.hasWritten() ? LockMode.SHARED : null;
+  }
+
+  /** Writes and FOR UPDATE lock the rows that they have found in place of their open ranges. */
   private static boolean isLockable(KeyRange read) {
     return !read.isOpen() && read.table() != null;
   }
 
   /** The transaction tries to make these changes, whatever comes of that. */
   void noteIntent(List<KeyRange> changes) {
+    noteIntent(changes, false);
+  }
+
+  private void noteIntent(List<KeyRange> changes, boolean lost) {
     wrote = true;
     for (Iterator<Read> each = reads.iterator(); each.hasNext(); ) {
       Read read = each.next();
-      if (KeyRange.anyOverlap(changes, List.of(read.range))) {
+      if (isRewritten(read, changes, lost)) {
         sites.put(read.site, true);
         if (read.range.isOneRow()) {
           rewritten.add(read.range);
@@ -150,9 +162,21 @@ final class TransactionLocks {
     }
   }
 
+  /**
+   * Whether the changes are a reason to take an update lock for this read next time. A read of the
+   * whole database, such as a full-text search, overlaps every change. Such a read counts only
+   * before a write that locks the whole database anyway, and only once a transaction was lost.
+   */
+  private boolean isRewritten(Read read, List<KeyRange> changes, boolean lost) {
+    if (read.range.table() == null) {
+      return changes.contains(KeyRange.EVERYTHING) && (lost || profile.hasRewritten(read.site));
+    }
+    return KeyRange.anyOverlap(changes, List.of(read.range));
+  }
+
   /** The transaction was lost, and has ended, when it was about to make these changes. */
   void learnFromLoss(List<KeyRange> changes) {
-    noteIntent(changes);
+    noteIntent(changes, true);
     context.policy.learn(profile, true, sites);
   }
 
