@@ -258,6 +258,7 @@ final class Committer {
    * the ranges have missed a dependency. For any thread.
    */
   void refused() {
+    locks.learnIfDeadlockVictim();
     AppliedChanges.Captured known = captured;
     if (known != null && context.applied.wasUndisturbed(known, context::knownRangesOf)) {
       session.missedDependency();

@@ -330,13 +330,18 @@ final class TransactionLocks {
   /** A step shows something else than before: returns the 40001, and learns from it. */
   TransactionLostException conflict() {
     context.counters.count(Event.LOST);
+    learnIfDeadlockVictim();
+    return new TransactionLostException(
+        "40001", "could not serialize access: what the transaction read has changed");
+  }
+
+  /** Reports a lost transaction to admission control if a deadlock caused it. For any thread. */
+  void learnIfDeadlockVictim() {
     LockOwner winner = owner.yieldedTo();
     if (winner != null) {
       context.counters.count(Event.LOST_DEADLOCK);
       context.policy.lostDeadlock(profile, (Profile) winner.tag());
     }
-    return new TransactionLostException(
-        "40001", "could not serialize access: what the transaction read has changed");
   }
 
   /** Releases all locks. Called once, by any thread. */

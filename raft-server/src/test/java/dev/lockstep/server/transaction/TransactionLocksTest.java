@@ -328,6 +328,23 @@ final class TransactionLocksTest extends TransactionFixture {
   }
 
   @Test
+  void deadlockOfTwoCommitsThatCertificationDecidesAlsoLimitsTheProfile() throws Exception {
+    commitEach(20, read(1), add(3));
+    TestTransaction older = begin(alice, read(1), add(2));
+    TestTransaction younger = begin(bob, read(2), add(1));
+    younger.sendCommit();
+    older.commit();
+    younger.answer();
+    cluster.deliverAll();
+    assertThat(cluster.counter("lostAtCommit")).isEqualTo(1);
+
+    begin(alice, read(3));
+
+    assertThat(begin(bob).send(read(4)).waits()).isTrue();
+    assertThat(cluster.counter("lostInDeadlocks")).isEqualTo(1);
+  }
+
+  @Test
   void transactionsThatOftenShareSeveralRowsGoOneAtATimeBeforeAnyLoss() throws Exception {
     for (int i = 0; i < 4; i++) {
       commit(begin(alice, read(1), read(2), add(1), add(2)));
