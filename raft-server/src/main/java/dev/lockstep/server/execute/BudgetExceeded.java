@@ -3,9 +3,9 @@ package dev.lockstep.server.execute;
 import dev.lockstep.server.command.CommandResult;
 
 /**
- * A command has come to the end of its budget of operations, or near it. The SQLite transaction
- * must be begun again, with nothing in it. If the command has not run alone, on statements compiled
- * for it, it must do so: only then its count is the same on all replicas, and this its result.
+ * Signals that a command has reached or approached its operation budget. The SQLite transaction
+ * must be restarted. The count is deterministic, and the result final, only if the command ran
+ * alone on freshly compiled statements; otherwise it must be retried that way.
  */
 public final class BudgetExceeded extends Exception {
   private static final long serialVersionUID = 1L;

@@ -10,10 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Has FTS5 read the settings of its tables before a statement may write one. What {@code rebuild}
- * and {@code delete-all} store is marked with the number of the settings that the connection has
- * read, which is 0 as long as it has not searched: so a node that was started anew would store
- * another mark than the others.
+ * Makes FTS5 load its tables' settings before a write. {@code rebuild} and {@code delete-all} store
+ * the version of the loaded settings, which is 0 until the connection's first search. A restarted
+ * node would otherwise store different bytes than the others.
  */
 final class FullTextSettings {
   private final SqliteWriter writer;
@@ -32,7 +31,7 @@ final class FullTextSettings {
     writes.schemaChanged();
   }
 
-  /** To be called before a statement that changes rows. */
+  /** Loads the settings if the statement may write a virtual table. Call before each write. */
   void readBefore(String sql) throws SQLException {
     if (searches == null) {
       searches = searches();
@@ -67,7 +66,7 @@ final class FullTextSettings {
         rows.next();
       }
     } catch (SQLException e) {
-      // A table that cannot be searched will say so itself.
+      // The statement itself will report a broken table.
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }

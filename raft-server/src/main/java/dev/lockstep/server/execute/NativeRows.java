@@ -30,7 +30,7 @@ public final class NativeRows {
         .pointer.safeRunInt((database, pointer) -> reading.read(new NativeRows(database, pointer)));
   }
 
-  /** Appends the values of the row that the statement stands on. */
+  /** Appends the encoded values of the current row. */
   public void encode(int columns, WireWriter out) throws SQLException {
     RowEncoder.encodeRow(database, pointer, columns, out);
   }

@@ -1,8 +1,8 @@
 package dev.lockstep.server.execute;
 
 /**
- * A transaction that was run before its command came cannot stand as it is: its session has gone or
- * has other values. The SQLite transaction must be begun again, with nothing in it.
+ * Signals that the leader's earlier execution of a command cannot be committed in place, for
+ * example because its session has changed. The SQLite transaction must be restarted.
  */
 public final class NotInPlace extends Exception {
   private static final long serialVersionUID = 1L;

@@ -17,25 +17,25 @@ import dev.lockstep.server.state.StateConnection;
  * runs 1 to 35 million. The count is exact to 1,000 operations.
  */
 public final class OperationBudget {
-  /** The log's format from which on there are budgets. */
+  /** The first log format with budgets. */
   public static final int FORMAT = 2;
 
   /** The format from which on replicas apply every command to its end. */
   public static final int UNCOUNTED_FORMAT = 3;
 
-  /** Every command may take so many. */
+  /** The minimum budget of a command. */
   public static final long LEAST = 1_000_000;
 
-  /** Every row of parameters may take so many, if that is more. */
+  /** The budget per parameter row. */
   static final long EACH_ROW = 500;
 
-  /** The commit of every transaction may take so many. */
+  /** The minimum budget of a transaction's commit. */
   public static final long SCRIPT_LEAST = 10_000_000;
 
-  /** The commit of a transaction may take so many times what its steps took, if that is more. */
+  /** The budget of a commit, as a multiple of the operations that its steps took. */
   private static final long SCRIPT_SPARE = 10;
 
-  /** A write that was tried may take so many times what it took. */
+  /** The budget of a write, as a multiple of the operations that its trial took. */
   private static final long SPARE = 2;
 
   private OperationBudget() {}
@@ -46,20 +46,20 @@ public final class OperationBudget {
   }
 
   /**
-   * What to allow a command that took so many operations where it was tried. In its place in the
-   * log it finds the same state, or nearly; what it cannot do is go on for ever.
+   * Returns the budget for a command, given its trial's operations. The margin allows for a
+   * slightly different state, but stops endless loops.
    */
   public static long afterTrial(long operations) {
     return SPARE * operations + LEAST;
   }
 
-  /** What to allow a command at least after a trial, which may not have come to its end. */
+  /** Returns the minimum budget after a trial, which may have been incomplete. */
   public static long untried(ExecuteCommand command) {
     return 10 * ofFormat(command);
   }
 
   /**
-   * What the command of a commit must say that it may take; 0 if that is what every one may.
+   * Returns the budget to put in a commit's command, or 0 if the default suffices.
    *
    * @param operations what its steps took when they last ran, one after the other
    */
@@ -68,12 +68,12 @@ public final class OperationBudget {
     return operationsMax > SCRIPT_LEAST ? operationsMax : 0;
   }
 
-  /** What the leader allows steps that it runs again, and that have taken so many operations. */
+  /** Returns the leader's budget for replaying steps, given their original operations. */
   public static long forReplay(long operations) {
     return Math.max(SCRIPT_LEAST, SCRIPT_SPARE * operations);
   }
 
-  /** What a command with statements may take. */
+  /** Returns the budget of a write or a commit. */
   public static long of(Command command) {
     if (command instanceof TransactionCommand transaction) {
       return transaction.operationsMax() > 0 ? transaction.operationsMax() : SCRIPT_LEAST;
@@ -91,13 +91,11 @@ public final class OperationBudget {
   }
 
   /**
-   * What a command may take that runs together with others, on statements compiled before: their
-   * count may be too high, and never is by more than a tenth too low. Who takes more is run again
-   * alone.
+   * Returns the limit for a command that runs in a batch on cached statements. There the count may
+   * be too high, or up to a tenth too low. A command above this limit is rerun alone.
    *
-   * <p>A script takes less where reads are passed over that have not changed: at most what they
-   * took before the commit, which is a tenth of the budget. At half of it all replicas agree that
-   * it must be counted, or that it need not.
+   * <p>A commit may count up to a tenth of its budget less where unchanged reads are skipped. With
+   * a limit of half the budget, all replicas still reach the same result.
    */
   public static long unchecked(Command command) {
     long budget = of(command);

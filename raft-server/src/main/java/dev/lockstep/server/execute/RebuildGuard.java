@@ -33,7 +33,7 @@ final class RebuildGuard {
   /** The state before a definition. */
   record Before(String sql, int statement, Set<String> missingParents) {}
 
-  /** To be called before a definition runs; null if {@link #check} has nothing to look at. */
+  /** Captures the state before a DDL statement. Returns null if no {@link #check} is needed. */
   Before before(StateConnection connection, String sql, int statement) throws SQLException {
     if (deferredAt == NEVER) {
       if (begins(sql, "PRAGMA") && DEFERS.matcher(sql).find() && connection.hasAgreedOn(FORMAT)) {
@@ -47,7 +47,7 @@ final class RebuildGuard {
   }
 
   /**
-   * To be called when the definition has run.
+   * Checks a DDL statement after it has run.
    *
    * @param totalChangesBefore SQLite's count after the session's values were set, which moves it
    */

@@ -13,8 +13,8 @@ import org.sqlite.core.CoreStatement;
 import org.sqlite.core.DB;
 
 /**
- * Between SQLite's values and the protocol's. Rows are read below JDBC: a {@code ResultSet} asks
- * several times for what one call of SQLite tells.
+ * Converts SQLite values to the protocol's encoding. Uses the native API, which needs fewer calls
+ * than a {@code ResultSet}.
  */
 public final class RowEncoder {
   private static final VarHandle LONGS =
@@ -23,7 +23,7 @@ public final class RowEncoder {
 
   private RowEncoder() {}
 
-  /** Appends the values of the row that the statement stands on. */
+  /** Appends the encoded values of the current row. */
   public static void encodeRow(PreparedStatement statement, int columns, WireWriter out)
       throws SQLException {
     ((CoreStatement) statement)
@@ -43,7 +43,7 @@ public final class RowEncoder {
     }
   }
 
-  /** The bytes of the texts and blobs in the row that the statement stands on. Copies them. */
+  /** Returns the total size of the current row's texts and blobs, which requires copying them. */
   public static long bytesOfRow(PreparedStatement statement, int columns) throws SQLException {
     return ((CoreStatement) statement)
         .pointer.safeRunLong(

@@ -5,10 +5,10 @@ import java.util.List;
 
 /** Takes the rows of a result of any size, which are not kept in memory. */
 public interface RowSink {
-  /** For runs that only compare. */
+  /** Discards the rows, for runs that only compare digests. */
   RowSink NOWHERE = () -> false;
 
-  /** For a connection that cannot have another open result. */
+  /** Refuses the result, for a connection that has too many open results. */
   RowSink TOO_MANY =
       new RowSink() {
         @Override
@@ -22,15 +22,15 @@ public interface RowSink {
         }
       };
 
-  /** The statement runs, perhaps not for the first time: rows that came before do not count. */
+  /** Starts a result, and discards the rows of any earlier attempt. */
   default void begin(List<Column> columns) throws StatementRefused {}
 
   /** Takes the encoded values of one row; the array stays the caller's. */
   default void add(byte[] row, int length) throws StatementRefused {}
 
-  /** These were all rows. The statement can still be undone. */
+  /** Called after the last row, while the statement can still be rolled back. */
   default void end() throws StatementRefused {}
 
-  /** Whether it has made the statement fail, which on other nodes would not. */
+  /** Whether this sink has failed the statement, an error that other nodes would not reproduce. */
   boolean hasRefused();
 }

@@ -16,16 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rows in a temporary file, each behind its length: written to the end, then read once. The file
- * loses its name as soon as it is open, so not even a crash leaves it behind. For one thread at a
- * time.
+ * Length-prefixed rows in a temporary file, written completely and then read once. The file is
+ * unlinked on opening, so that not even a crash leaves it behind. Not thread-safe.
  */
 public final class RowSpool implements RowSink, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RowSpool.class);
 
   private static final int BUFFER_BYTES = 64 << 10;
 
-  /** So much is written between two looks at the disk. */
+  /** The number of bytes between checks for free space. */
   private static final int LOOK_BYTES = 4 << 20;
 
   private final Path directory;
@@ -38,7 +37,7 @@ public final class RowSpool implements RowSink, AutoCloseable {
   private long allowedBytes;
   private long rowsLeft;
 
-  /** Makes no file yet. */
+  /** Creates a spool. Its file is created by {@link #begin}. */
   public RowSpool(Path directory, FileOperations disk) {
     this.directory = directory;
     this.disk = disk;
@@ -87,7 +86,9 @@ public final class RowSpool implements RowSink, AutoCloseable {
     }
   }
 
-  /** As much stays free as the file takes, so that an endless query keeps nobody from writing. */
+  /**
+   * Requires as much free space as the file already takes, so that a query cannot fill the disk.
+   */
   private void takeRoom(int more) throws IOException {
     bytes += more;
     if (bytes > allowedBytes) {
@@ -177,7 +178,7 @@ public final class RowSpool implements RowSink, AutoCloseable {
     }
   }
 
-  /** Gives the room on the disk back. Idempotent. */
+  /** Closes and deletes the file. Idempotent. */
   @Override
   public void close() {
     try {

@@ -3,14 +3,14 @@ package dev.lockstep.server.execute;
 import java.sql.SQLException;
 
 /**
- * A statement that failed may have given a row the greatest rowid before (see {@code
- * GreatestRowid}), so that its error may be one of chance: it must be undone and run again under
- * watch.
+ * Signals that a failed statement may have used the maximum rowid (see {@code GreatestRowid}),
+ * which would make its error nondeterministic. It must be rolled back and rerun with watch
+ * triggers.
  */
 public final class RowidDoubt extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** What it failed with. */
+  /** The statement's original error. */
   private final SQLException failure;
 
   RowidDoubt(SQLException failure) {

@@ -9,19 +9,18 @@ import dev.lockstep.sql.program.RowidRisk;
 import java.sql.SQLException;
 
 /**
- * Sees to it that no run of one statement, with all its rows of parameters, leaves a row with the
- * greatest rowid behind, or has a result that depends on one it had on the way.
+ * Ensures that a statement neither leaves a row with the maximum rowid nor depends on a temporary
+ * one.
  *
- * <p>Mostly {@code last_insert_rowid()} and SQLite's counters say all there is to know. Else the
- * tables are looked at after each execution. What is hidden even so, inside one execution, is
- * watched by triggers; for executions that fail only in a second run, which a {@link RowidDoubt}
- * asks for.
+ * <p>Usually {@code last_insert_rowid()} and SQLite's counters suffice. Otherwise the tables are
+ * checked after each execution. Triggers catch rows that exist only during an execution; for a
+ * failed execution they are installed in a second run, requested by a {@link RowidDoubt}.
  *
- * <p>This costs next to nothing for statements of one row that come again, about as much as running
- * it for an INSERT of several rows, and many times as much for a watched one: mostly {@code INSERT
- * OR REPLACE} of several rows with given keys into a table with another UNIQUE column. Not noticed
- * is a row that a virtual table gets and loses within one execution, with another row inserted
- * between.
+ * <p>The cost is negligible for repeated single-row statements, about that of the statement for a
+ * multi-row INSERT, and many times more with triggers. Those are mostly needed for a multi-row
+ * {@code INSERT OR REPLACE} with explicit keys into a table with another UNIQUE column. A row that
+ * is added to and removed from a virtual table in one execution, with another insert in between,
+ * goes unnoticed.
  */
 final class RowidWatch {
   private final GreatestRowid rowids;
@@ -55,7 +54,9 @@ final class RowidWatch {
     this.careful = careful;
   }
 
-  /** To be called before the first execution; {@link #end} must follow. */
+  /**
+   * Installs watch triggers if needed. Call before the first execution; {@link #end} must follow.
+   */
   void begin() throws SQLException {
     risk = rowids.of(sql);
     if ((careful || risk.isHidden()) && rowids.needsWatch(risk)) {
@@ -65,11 +66,11 @@ final class RowidWatch {
   }
 
   /**
-   * To be called when nothing comes before the first execution any more.
+   * Records the counters, immediately before the first execution.
    *
    * @param rowid the session's {@code last_insert_rowid()}
-   * @param followsChanges whether the connection's counts only after a row was changed
-   * @param appends whether SQLite picks all rowids, each the one after the table's greatest
+   * @param followsChanges whether the connection's value is valid only after a row has changed
+   * @param appends whether SQLite assigns all rowids, each after the table's greatest
    */
   void count(long rowid, boolean followsChanges, boolean appends) throws SQLException {
     this.lastInsertRowid = rowid;
@@ -78,7 +79,7 @@ final class RowidWatch {
     totalBefore = connection.totalChanges();
   }
 
-  /** An execution has succeeded, and has changed so many rows by itself. */
+  /** Checks a successful execution, given the number of rows that it changed directly. */
   void executed(long changes) throws SQLException, StatementRefused {
     long total = connection.totalChanges();
     // A trigger could have given a row any rowid.
@@ -117,9 +118,9 @@ final class RowidWatch {
   }
 
   /**
-   * An execution has failed.
+   * Checks a failed execution.
    *
-   * @return what it is to be reported as
+   * @return the exception to report
    */
   SQLException failed(SQLException failure) throws SQLException, StatementRefused, RowidDoubt {
     SqlFailure.Kind kind = SqlErrors.classify(failure).kind();
@@ -132,7 +133,7 @@ final class RowidWatch {
       throw StatementRefused.greatestRowid(seen);
     }
     if (!full && connection.totalChanges() != totalBefore) {
-      // It has kept what it had done until then, by OR FAIL.
+      // With OR FAIL, the changes before the error are kept.
       look();
     }
     if (!careful && !watching && rowids.needsWatch(risk)) {
@@ -141,14 +142,14 @@ final class RowidWatch {
     return failure;
   }
 
-  /** An execution was given up, and has had its effect. */
+  /** Checks an execution that was refused after it had taken effect. */
   void refused() throws SQLException, StatementRefused {
     if (risk != null && connection.totalChanges() != totalBefore) {
       look();
     }
   }
 
-  /** To be called in the end, whatever has happened. */
+  /** Removes the watch triggers. Must always be called. */
   void end() throws SQLException {
     if (watching) {
       watching = false;

@@ -6,9 +6,8 @@ import dev.lockstep.server.state.SessionValues;
 import java.util.List;
 
 /**
- * The surroundings that the statements of one command or one transaction share: clock, seed, the
- * count of statements so far, and what the functions of the session answer. Provisional and
- * certified runs of a script make the same sequence of these.
+ * The context shared by the statements of a command or transaction: clock, random seed, statement
+ * count and session values. The leader's first run and certification see the same values.
  */
 public final class ScriptContext {
   private final long clockMillis;
@@ -27,7 +26,7 @@ public final class ScriptContext {
     this.values = values;
   }
 
-  /** The same surroundings for a query that leaves no trace in the script. */
+  /** Returns a copy for a query that must not affect the script. */
   public ScriptContext aside() {
     ScriptContext aside = new ScriptContext(clockMillis, seed, values);
     aside.statementsRun = statementsRun;
@@ -51,7 +50,7 @@ public final class ScriptContext {
     return statementsRun;
   }
 
-  /** Goes back to before a step that does not count. */
+  /** Sets the statement count, to discard or replay a step. */
   public void setStatementsRun(int count) {
     statementsRun = count;
     if (rebuilds != null) {
@@ -66,7 +65,7 @@ public final class ScriptContext {
     return rebuilds;
   }
 
-  /** What the functions of the session answered before the first statement. */
+  /** Returns the session values before the first statement. */
   public SessionValues valuesBefore() {
     return valuesBefore;
   }

@@ -36,7 +36,7 @@ import java.util.function.Predicate;
  * before their commit, and the same steps when they are certified are executed.
  */
 public final class ScriptRunner {
-  /** Of no run. */
+  /** An empty placeholder, used outside a run. */
   private static final StepNumbers NO_NUMBERS = new StepNumbers(List.of());
 
   private final StateConnection connection;
@@ -45,10 +45,10 @@ public final class ScriptRunner {
   private final StepDigest digest = new StepDigest();
   private long stepOperations;
 
-  /** Of the run in progress, or the last one. */
+  /** The sequence values of the current or last run. */
   private StepNumbers numbers = NO_NUMBERS;
 
-  /** The sequences of whose tables the next run may take numbers; null for all. */
+  /** The sequences whose tables the next run may update directly; null for all. */
   private Predicate<String> nextMayTake;
 
   public ScriptRunner(StateConnection connection, DiskSpace room) {
@@ -78,7 +78,7 @@ public final class ScriptRunner {
         list.size() > 1
             || list.get(0).call().parameterRows().size() > 1
             || list.get(0).rows() != Rows.NONE
-            // It may be refused when it has been executed.
+            // DDL may be refused after it has run.
             || list.get(0).kind() == Kind.DEFINITION;
     return run(list, script, savepoint, resultBytesMax, null);
   }
@@ -90,8 +90,7 @@ public final class ScriptRunner {
   }
 
   /**
-   * The same, with less room for rows than a script's steps have: if it fails for that, it cannot
-   * be a step of a script.
+   * Runs a step with a lower limit on its result size. A step that exceeds it must not be recorded.
    */
   public CommandResult runStep(
       List<StatementCommand> list, ScriptContext script, int resultBytesMax)
@@ -120,19 +119,19 @@ public final class ScriptRunner {
   }
 
   /**
-   * Makes the next step fail if it {@linkplain #lackingNumbers lacks numbers} of other sequences
-   * than these. It cannot be a step of a script then.
+   * Makes the next step fail if it {@linkplain #lackingNumbers runs out of reserved values} of any
+   * sequence but these. Such a step must not be recorded.
    */
   public void limitNextStep(Predicate<String> sequences) {
     nextMayTake = sequences;
   }
 
-  /** How many more numbers than it carries the last step has asked for, by sequence. */
+  /** Returns how many values beyond its reservation the last step requested, by sequence. */
   public Map<String, Long> lackingNumbers() {
     return numbers.lacking();
   }
 
-  /** Where the rows of results of any size go from now on. */
+  /** Sets the sink for the rows of unlimited results. */
   public void sendRowsTo(RowSink sink) {
     statements.sendRowsTo(sink);
   }
@@ -143,11 +142,11 @@ public final class ScriptRunner {
   }
 
   /**
-   * Runs the steps of a script until one shows something else than it has shown before.
+   * Replays steps until a result differs from its recorded digest.
    *
-   * @return its number, or -1 if there is none
-   * @throws TransactionAbortedException with {@link #changed} if a step undoes the SQLite
-   *     transaction around it, which no step of a script that is to be committed did before
+   * @return the number of that step, or -1 if all match
+   * @throws TransactionAbortedException with {@link #changed} if a step aborts the SQLite
+   *     transaction, which its first run cannot have done
    */
   public int firstDifference(List<Step> steps, ScriptContext script)
       throws TransactionAbortedException, Interrupted {
@@ -167,7 +166,7 @@ public final class ScriptRunner {
     return -1;
   }
 
-  /** The result of a script of which a step shows something else than before. */
+  /** Returns the serialization failure for a step whose result has changed. */
   public static Failed changed(int step) {
     return new Failed(
         Cause.TRANSACTION_LOST,
@@ -186,7 +185,7 @@ public final class ScriptRunner {
         "could not serialize access: the transaction takes too long on what others have written");
   }
 
-  /** What can only stand alone, and was let through by the leader nevertheless. */
+  /** Returns a failure if the list has a statement that must run alone, otherwise null. */
   private static Failed refuse(List<StatementCommand> list, Kind refused) {
     for (int i = 0; i < list.size(); i++) {
       Kind kind = list.get(i).kind();
@@ -346,8 +345,7 @@ public final class ScriptRunner {
   }
 
   /**
-   * Refuses to leave the cluster without anybody who could change its users. Here, because only the
-   * state in which the statements stand tells.
+   * Refuses to leave the cluster without an administrator. Only the state at apply time can tell.
    */
   private void checkAdministrator(List<StatementCommand> list)
       throws SQLException, StatementRefused {
@@ -380,7 +378,9 @@ public final class ScriptRunner {
     };
   }
 
-  /** Replicas that read only the first format do not know these words. */
+  /**
+   * Maps sequence exhaustion to 2200H, except in format 1, whose replicas do not know this error.
+   */
   private SqlError withStateOfSequences(SqlError error) {
     return error.message().equals(SequenceUpdate.AT_ITS_END)
             && connection.hasAgreedOn(NextValueFunction.FORMAT)
@@ -446,7 +446,7 @@ public final class ScriptRunner {
     connection.writer().requestStop(requested);
   }
 
-  /** To be called when a transaction that may have changed the schema was rolled back. */
+  /** Clears schema caches. Call after rolling back a transaction that may have run DDL. */
   public void schemaMayHaveChanged() {
     statements.schemaMayHaveChanged();
   }

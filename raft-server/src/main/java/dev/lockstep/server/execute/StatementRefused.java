@@ -7,7 +7,7 @@ import dev.lockstep.sql.connection.GreatestRowid;
 import java.io.IOException;
 import org.sqlite.SQLiteErrorCode;
 
-/** A statement does not run, or not to its end, for a reason that is not SQLite's. */
+/** Signals that Lockstep, rather than SQLite, rejects or aborts a statement. */
 public final class StatementRefused extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -61,7 +61,7 @@ public final class StatementRefused extends Exception {
             + " prevent: roll back, and rebuild the table after PRAGMA foreign_keys = OFF");
   }
 
-  /** Nobody could log in any more, or change users and rights. */
+  /** Returns the error for a change that would leave no administrator with a password. */
   static StatementRefused noAdministrator() {
     return new StatementRefused(
         "55000",

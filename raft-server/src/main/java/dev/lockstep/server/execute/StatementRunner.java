@@ -35,29 +35,29 @@ import java.util.function.LongToIntFunction;
 public final class StatementRunner {
   private static final int KNOWN_COLUMNS_MAX = 512;
 
-  /** So many changes are set about as fast as the schema is searched for who reads them. */
+  /** Up to this value, setting changes() is as cheap as searching the schema for its use. */
   private static final int FEW_CHANGES = 200;
 
   /** Parameters from this size on are not left bound to a statement that stays open. */
   private static final int LARGE_BYTES = 16 << 10;
 
-  /** Of a row in a result of any size, which must fit an answer. A part of the log's format. */
+  /** The size limit for one row of an unlimited result. Part of the log format. */
   private static final int ROW_BYTES_MAX = 33 << 20;
 
   private final SchemaAccess schema;
   private final ScriptConnection connection;
 
-  /** Looks after what changes rows; null where nothing can. */
+  /** Guards against the maximum rowid; null on a reader. */
   private final GreatestRowid rowids;
 
   private final InsertedRowids inserted;
 
-  /** The same for tables of full-text search. */
+  /** Loads full-text settings before writes; null on a reader. */
   private final FullTextSettings fullText;
 
   private RowSink sink = RowSink.NOWHERE;
 
-  /** Whether any statement may come to a function of the session; null if not known. */
+  /** Whether the schema may call a session function; null if not yet known. */
   private Boolean schemaUsesSession;
 
   /** The columns of statements that return rows, by text; they change with the schema only. */
@@ -99,7 +99,7 @@ public final class StatementRunner {
     this.inserted = inserted;
   }
 
-  /** What the statements of one command or step share, and how far they are. */
+  /** The shared context and progress of the statements of one command or step. */
   public static final class Run {
     private final ScriptContext script;
     private final int resultBytesMax;
@@ -140,7 +140,7 @@ public final class StatementRunner {
     return new Run(script, resultBytesMax, totalChanges, false);
   }
 
-  /** The same again after a {@link RowidDoubt}: slower, and without doubts. */
+  /** Begins a slower run with watch triggers, after a {@link RowidDoubt}. */
   Run beginCarefully(ScriptContext script, int resultBytesMax, long totalChanges) {
     return new Run(script, resultBytesMax, totalChanges, true);
   }
@@ -166,7 +166,7 @@ public final class StatementRunner {
       schemaMayHaveChanged();
     }
     if (command.kind() == Kind.DEFINITION) {
-      // Here and not in the analysis: the other table may have come to be in between.
+      // Check at apply time, since the virtual table may have been created after the analysis.
       String table = schema.referringToShadowTable();
       if (table != null) {
         throw StatementRefused.refersToShadowTable(table);
@@ -176,8 +176,8 @@ public final class StatementRunner {
   }
 
   /**
-   * Makes the functions of the session answer as they should, where they could be called. SQLite's
-   * {@code changes()} is set by changing as many rows.
+   * Loads the session's values into the connection if the statement may read them. SQLite's {@code
+   * changes()} can only be set by changing that many rows.
    *
    * @param needsRowid whether {@code last_insert_rowid()} is read afterwards, set or not
    */
@@ -193,7 +193,7 @@ public final class StatementRunner {
     run.totalChangesBefore = connection.totalChanges();
   }
 
-  /** Only what is true of the committed schema is remembered: another one may be rolled back. */
+  /** Whether the schema may use session values. Cached only for the committed schema. */
   private boolean schemaMayUse(SessionValues values) throws SQLException {
     if (schema.isBeingDefined()) {
       schemaUsesSession = null;
@@ -212,7 +212,7 @@ public final class StatementRunner {
     boolean mayInsert = mayInsert(sql);
     RowidWatch watch = new RowidWatch(rowids, connection, command, mayInsert, run.careful);
     try {
-      // What it compiles moves SQLite's counters on.
+      // Begin the watch first, because its statements advance SQLite's counters.
       watch.begin();
       boolean followsChanges = mayInsert && inserted.followsChanges(sql);
       giveSession(command, mayInsert && !followsChanges, run);
@@ -318,11 +318,11 @@ public final class StatementRunner {
   /** A RETURNING clause's statement has its whole effect only when all rows were read. */
   private static void drain(PreparedStatement statement) throws SQLException {
     while (Stepping.next(statement)) {
-      // Nobody asked for them.
+      // Discard the rows.
     }
   }
 
-  /** To be called when the schema may be another: after definitions, and what undid them. */
+  /** Clears schema caches. Call after DDL and after its rollback. */
   void schemaMayHaveChanged() {
     knownColumns.clear();
     schemaUsesSession = null;
@@ -354,7 +354,7 @@ public final class StatementRunner {
     private List<Column> columns = List.of();
     private long count;
 
-    /** Of rows that go to the sink one by one; null if all are kept. */
+    /** The digest of the rows streamed to the sink; null if the rows are buffered. */
     private final RowsDigest digest;
 
     ReturnedRows(StatementCommand command, Run run) {
@@ -402,7 +402,9 @@ public final class StatementRunner {
       out.reset();
     }
 
-    /** In place of rows that went to the sink it has their number and digest, as no row. */
+    /**
+     * Builds the result. Streamed rows are represented by their count and digest in an empty batch.
+     */
     StatementResult.RowSet toRowSet() throws StatementRefused {
       if (digest != null) {
         sink.end();

@@ -6,10 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Hands out the numbers that a step carries, and counts those that it takes of the sequences'
- * tables beyond them. For one run of the step.
- */
+/** Hands out a step's reserved sequence values during one run, and counts requests beyond them. */
 final class StepNumbers implements ReservedNumbers {
   private final List<NumberRange> ranges;
   private final Map<String, Long> calls = new HashMap<>(0);
@@ -34,7 +31,7 @@ final class StepNumbers implements ReservedNumbers {
     return null;
   }
 
-  /** How many more it has asked for, by sequence. */
+  /** Returns the number of values requested beyond the reservation, by sequence. */
   Map<String, Long> lacking() {
     return lacking;
   }

@@ -5,7 +5,7 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.TransactionCommand;
 
 /**
- * What a transaction may take on the leader before its commit.
+ * The limits of an open transaction on the leader.
  *
  * @param totalMillisMax time from its first request to its commit
  * @param idleMillisMax time between two requests of the client
@@ -21,10 +21,12 @@ public record TransactionLimits(
     int stepsMax,
     int scriptBytesMax,
     int resultBytesMax) {
-  /** What the rows of a step take at most on every node: to exceed it is a replicated result. */
+  /**
+   * The limit on a step's result size. Equal on all nodes, since the error is a replicated result.
+   */
   public static final int RESULT_BYTES_MAX = 15 << 20;
 
-  /** Bytes of a script that can go on at a member which reads only format 1. */
+  /** The largest script that can be resumed on a member that reads only format 1. */
   private static final int FORMAT_1_SCRIPT_BYTES_MAX = 12 << 20;
 
   public static final TransactionLimits DEFAULT =
@@ -61,7 +63,7 @@ public record TransactionLimits(
         totalMillisMax, idleMillisMax, turnMillisMax, stepsMax, bytesMax, resultBytesMax);
   }
 
-  /** These limits, none of them more than the other's. */
+  /** Returns the minimum of each of these limits and its counterpart in {@code max}. */
   public TransactionLimits cappedBy(TransactionLimits max) {
     return new TransactionLimits(
         Math.min(totalMillisMax, max.totalMillisMax),

@@ -29,7 +29,7 @@ public final class VirtualTableWrites {
     known.clear();
   }
 
-  /** Whether a statement may write one, itself or by triggers. Runs nothing. */
+  /** Whether a statement or its triggers may write a virtual table. Does not run the statement. */
   public boolean mayBe(String sql) throws SQLException {
     if (!writer.enforcesForeignKeys()) {
       // The program would lack the cascades, and the triggers that they fire.

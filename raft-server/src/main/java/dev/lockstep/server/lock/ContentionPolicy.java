@@ -24,13 +24,13 @@ import java.util.concurrent.ConcurrentHashMap;
  * Safe for use by several threads.
  */
 public final class ContentionPolicy {
-  /** For so many transactions a write, or a change of what a query has read, is remembered. */
+  /** For how many transactions a profile remembers a write, or a read followed by a change. */
   static final int MEMORY = 256;
 
-  /** A new query takes update locks for so many transactions. */
+  /** For how many transactions a new query takes update locks. */
   static final int PROBATION = 16;
 
-  /** So many commits without a loss double the limit of a group. */
+  /** The number of commits without a lost deadlock after which a group's limit doubles. */
   static final int CLEAN_COMMITS = 1_000;
 
   private static final int PROFILES_MAX = 1_024;
@@ -44,7 +44,7 @@ public final class ContentionPolicy {
    */
   public record Site(int shape, String table) {}
 
-  /** What is known of the transactions that begin with one text. */
+  /** The learned behavior of the transactions that begin with the same SQL. */
   public static final class Profile {
     /** For each site, in how many more transactions it takes update locks. */
     private final Map<Site, Integer> updateLocksLeft = new ConcurrentHashMap<>();
@@ -81,7 +81,7 @@ public final class ContentionPolicy {
     }
 
     /**
-     * Whether more than one has begun: then a program sends them, which does not pause for long.
+     * Whether the profile has been used repeatedly, which suggests a program rather than a person.
      */
     public boolean isRecurring() {
       return recurring;

@@ -19,14 +19,14 @@ final class DeadlockForecast {
   /** The result of {@link #limit} if deadlocks are too rare to limit anything. */
   static final int NO_LIMIT = Integer.MAX_VALUE;
 
-  /** A transaction is compared with so many before it. */
+  /** The number of earlier transactions with which each one is compared. */
   private static final int HISTORY = 128;
 
   private static final int ROWS_MAX = 32;
   private static final int LIMIT_MAX = 64;
   private static final double LOSSES_MAX = 0.001;
 
-  /** Of four transactions. Fewer pairs say too little. */
+  /** The minimum sample size: the pairs among four transactions. */
   private static final int PAIRS_MIN = 6;
 
   /**
@@ -40,7 +40,7 @@ final class DeadlockForecast {
   private int pairs;
   private int shared;
 
-  /** A transaction has ended that has read these single rows, and then changed them. */
+  /** Adds a finished transaction, given the single rows that it read and then changed. */
   void learn(List<KeyRange> rewritten) {
     int[] rows = hashesOfSeveral(rewritten);
     if (rows.length == 0 && samples.isEmpty()) {

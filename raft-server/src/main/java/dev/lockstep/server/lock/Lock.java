@@ -25,7 +25,7 @@ public record Lock(LockMode mode, KeyRange range, Object rowKey) {
     return range.overlaps(held.range) && (!bothRead || range.isComparableWith(held.range));
   }
 
-  /** For people. */
+  /** Returns a human-readable name of the locked resource. */
   String describe() {
     return switch (mode) {
       case WRITER, WRITER_USE -> "the writer";

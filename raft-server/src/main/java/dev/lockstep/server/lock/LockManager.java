@@ -28,10 +28,13 @@ import java.util.function.Predicate;
 public final class LockManager {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** So long a request waits for a pinned lock at a time, and so long it then keeps its place. */
+  /**
+   * How long a request waits for a pinned lock before it must ask again, and how long it then keeps
+   * its place in the queue.
+   */
   private static final long PINNED_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A request waits so many times the long idle time for rows whose owner keeps working. */
+  /** The longest wait for the rows of an active owner, as a multiple of the long idle time. */
   private static final int ROW_WAIT_FACTOR = 4;
 
   /**
@@ -58,7 +61,7 @@ public final class LockManager {
 
   /**
    * @param shortIdleMillis how long an owner may be idle before its locks are revoked
-   * @param longIdleMillis the same for an owner that deserves patience
+   * @param longIdleMillis the same limit for an owner marked as {@code patient} in {@link #setIdle}
    */
   public LockManager(
       LongSupplier nanoTime, Alarm alarm, long shortIdleMillis, long longIdleMillis) {
@@ -83,7 +86,7 @@ public final class LockManager {
     boolean pins = missing.stream().anyMatch(lock -> lock.mode().isPinned());
     boolean asksAgain = owner.request != null && owner.request.conflict == null;
     if (asksAgain && !pins && findConflict(request) == null) {
-      // On its way back to the row it needs other locks, which must not cost it its place.
+      // A retry needs other locks before it asks for the row again. Keep its place in the queue.
       missing.forEach(lock -> table.add(owner, lock));
       return null;
     }
@@ -248,7 +251,7 @@ public final class LockManager {
         || now - request.sinceNanos >= (writer ? 1 : ROW_WAIT_FACTOR) * longIdleNanos;
   }
 
-  /** Takes from the blocker of a request all revocable locks for which the request waits. */
+  /** Revokes the blocker's unpinned locks that conflict with the request. */
   private void revoke(LockRequest request) {
     LockOwner blocker = request.conflict.blocker();
     table.remove(
@@ -346,7 +349,7 @@ public final class LockManager {
     }
   }
 
-  /** The requests that wait. */
+  /** Returns the number of waiting requests. */
   public synchronized long waiting() {
     return queue.stream().filter(request -> request.conflict != null).count();
   }

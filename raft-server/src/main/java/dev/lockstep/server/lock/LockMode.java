@@ -29,7 +29,7 @@ public enum LockMode {
     this.waitType = waitType;
   }
 
-  /** What people are told that a request in this mode waits for. */
+  /** Returns the name under which monitoring shows a wait in this mode. */
   public String waitType() {
     return waitType;
   }

@@ -4,15 +4,13 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/**
- * Whoever holds locks. Its state is guarded by the {@link LockManager}, except where it says so.
- */
+/** A holder of locks. Its state is guarded by the {@link LockManager}, except where noted. */
 public final class LockOwner {
   private final long id;
 
   final Set<Lock> locks = new HashSet<>();
 
-  /** Null unless it is in the queue. */
+  /** The owner's queued request, or null. */
   LockRequest request;
 
   /** Written by the owner's thread: since when it has been idle, or null while it works. */
@@ -23,7 +21,7 @@ public final class LockOwner {
   volatile LockOwner yieldedTo;
   boolean closed;
 
-  /** What the owner stands for, for whoever asks {@link #yieldedTo}. */
+  /** Caller-defined data that identifies the owner returned by {@link #yieldedTo}. */
   private volatile Object tag;
 
   /**
@@ -32,7 +30,7 @@ public final class LockOwner {
   record Idleness(long sinceNanos, BooleanSupplier patient) {}
 
   /**
-   * @param id a younger owner has a greater one
+   * @param id increases with the owner's start time
    */
   public LockOwner(long id) {
     this.id = id;
@@ -57,7 +55,7 @@ public final class LockOwner {
     idleness = new Idleness(nowNanos, patient);
   }
 
-  /** Whether waiting gives nobody the right to revoke its locks. For any thread. */
+  /** Sets whether the owner's locks are exempt from revocation by timeout. Thread-safe. */
   public void setIrrevocable(boolean now) {
     irrevocable = now;
   }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** The locks that are held, by mode and table. Guarded by the {@link LockManager}. */
 final class LockTable {
-  /** Stands for the table of a range that has all tables. */
+  /** The map key for ranges that cover all tables. */
   private static final String ALL_TABLES = "";
 
   private static final LockMode[] MODES = LockMode.values();

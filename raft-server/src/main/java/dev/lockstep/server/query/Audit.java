@@ -4,8 +4,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log of who came and what was changed, by the name {@code dev.lockstep.audit}, so that it can
- * be sent elsewhere. Nothing in it is secret; names from outside stand in it without line breaks.
+ * Logs logins and changes to the separate logger {@code dev.lockstep.audit}. Entries contain no
+ * secrets, and client-supplied names are stripped of line breaks.
  */
 public final class Audit {
   private static final Logger LOG = LoggerFactory.getLogger("dev.lockstep.audit");
@@ -24,7 +24,7 @@ public final class Audit {
     LOG.warn("denied user={} peer={} reason={}", clean(caller.user()), peer, clean(why));
   }
 
-  /** Asked for; whether it was done stands in the database. */
+  /** Logs a requested change, which may still fail. */
   static void changes(Caller caller, String peer, String what) {
     LOG.info("change user={} peer={} statement={}", clean(caller.user()), peer, clean(what));
   }

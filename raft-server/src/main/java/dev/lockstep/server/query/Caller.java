@@ -1,7 +1,7 @@
 package dev.lockstep.server.query;
 
 /**
- * Who is at the other end of a connection.
+ * The identity of a connection's client.
  *
  * @param user the name; empty for {@link Kind#ANYBODY}
  */
@@ -9,7 +9,7 @@ public record Caller(Kind kind, String user) {
   public static final Caller NODE = new Caller(Kind.NODE, "node");
 
   public enum Kind {
-    /** Nobody had to log in when the connection began. */
+    /** An anonymous client that connected while no login was required. */
     ANYBODY,
     USER,
     /** A node, known by its certificate or the cluster's secret: may do everything. */

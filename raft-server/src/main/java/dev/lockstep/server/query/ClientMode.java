@@ -35,7 +35,7 @@ public final class ClientMode {
     }
   }
 
-  /** What the Welcome says. */
+  /** Whether the Welcome message announces the standard mode. */
   public boolean welcomedAsStandard() {
     return welcomedAsStandard;
   }

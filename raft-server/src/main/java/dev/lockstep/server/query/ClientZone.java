@@ -15,7 +15,7 @@ public final class ClientZone {
   private final ZoneOffsets offsets;
 
   /**
-   * @throws dev.lockstep.protocol.ProtocolException if the client has named one that makes no sense
+   * @throws dev.lockstep.protocol.ProtocolException if the client's time zone is malformed
    */
   public ClientZone(ServedDatabase database, Hello hello) {
     String text = hello.properties().get(ZoneOffsets.PROPERTY);
@@ -23,7 +23,7 @@ public final class ClientZone {
     this.offsets = text == null ? null : ZoneOffsets.parse(text);
   }
 
-  /** What the log can be given; null for UTC. */
+  /** Returns the zone offsets for log entries; null for UTC, or if the format has no zones. */
   public ZoneOffsets offsets() {
     return isAgreed() ? offsets : null;
   }
@@ -43,7 +43,7 @@ public final class ClientZone {
     return database.replica().format() >= StatementCommand.ZONE_FORMAT;
   }
 
-  /** Has a reader answer in the zone, inside its snapshot. */
+  /** Sets the client's time zone on a reader, within its snapshot. */
   void use(SqliteReader reader) throws SQLException {
     reader.setZone(offsets == null ? null : offsets::at);
   }

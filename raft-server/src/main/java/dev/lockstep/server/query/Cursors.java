@@ -10,12 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * The open cursors of one connection. One is either here, or taken by the request that fetches from
- * it. Safe for use by several threads.
- */
+/** The open cursors of one connection. A fetch takes a cursor for exclusive use. Thread-safe. */
 public final class Cursors {
-  /** Cursors closed by the idle limit that are remembered, to say so when they are asked for. */
+  /** How many timed-out cursors are remembered, for a precise error message. */
   private static final int EXPIRED_MAX = 256;
 
   private final int cursorsMax;
@@ -67,7 +64,7 @@ public final class Cursors {
     return take(id, QueryCursor.class);
   }
 
-  /** The same for one that is served from a file. */
+  /** Like {@link #take(long)}, for a cursor that reads from a spool file. */
   SpooledRows takeSpooled(long id) {
     return take(id, SpooledRows.class);
   }
@@ -86,7 +83,7 @@ public final class Cursors {
     return entry != null && entry.cursor instanceof SpooledRows;
   }
 
-  /** How many more can be added. */
+  /** Returns how many more cursors may be opened. */
   synchronized int room() {
     return cursorsMax - open.size();
   }

@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What statements are, as clients are told. */
+/** Converts statement descriptions to protocol messages. */
 public final class Descriptions {
   private Descriptions() {}
 

@@ -16,7 +16,7 @@ final class Explanations {
   /** Longer values are cut. */
   private static final int VALUE_CHARACTERS_MAX = 8_192;
 
-  /** More columns are not told. */
+  /** The maximum number of columns listed. */
   private static final int COLUMNS_MAX = 500;
 
   private final StringBuilder rows = new StringBuilder();
@@ -124,7 +124,7 @@ final class Explanations {
         };
   }
 
-  /** What it takes of the session; empty if nothing. */
+  /** Lists the session functions that the statement uses. */
   private static String session(AnalyzedStatement statement) {
     List<String> used = new ArrayList<>(2);
     if (statement.usesLastInsertRowid()) {

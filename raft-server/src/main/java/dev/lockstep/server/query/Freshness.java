@@ -24,18 +24,18 @@ import org.slf4j.LoggerFactory;
 public final class Freshness {
   private static final Logger LOG = LoggerFactory.getLogger(Freshness.class);
 
-  /** Time that a read waits for what its session has seen. */
+  /** How long a session-consistent read waits for this node to catch up. */
   private static final long SESSION_WAIT_MILLIS = 2_000;
 
   /** Applying counts as stalled when it has stored nothing for so long while a read waits. */
   private static final long STALL_MILLIS = 4;
 
-  /** A read that cannot pass looks again at growing intervals, up to this one. */
+  /** The maximum backoff between a read's attempts to overtake unapplied writes. */
   private static final long BACKOFF_MILLIS_MAX = 32;
 
   private final ServedDatabase database;
 
-  /** Of the last state after which applying stalled; null before the first time. */
+  /** The writes behind the last state at which applying stalled, or null. */
   private volatile UnappliedWrites unapplied;
 
   /** When a read index was asked for that this node has applied; the state is at least as new. */
@@ -53,7 +53,7 @@ public final class Freshness {
   }
 
   /**
-   * The same, but not for a long write that leaves the tables of the queries alone.
+   * Like {@link #await(Request, Execute)}, but may overtake a long write to other tables.
    *
    * @param queries all that will be read in that state; null if that is not known yet
    */
@@ -140,7 +140,9 @@ public final class Freshness {
     return everFresh && System.nanoTime() - freshSinceNanos <= millis * 1_000_000;
   }
 
-  /** A node that lags far behind says so: the client may find elsewhere what it has seen. */
+  /**
+   * Waits for the session's last seen index. Times out, so that the client can try another node.
+   */
   private long awaitSeen(Request request, long index) throws RefusedException {
     if (database.replica().appliedIndex() < index) {
       Failure behind =
@@ -177,7 +179,7 @@ public final class Freshness {
     }
   }
 
-  /** What the log has said about one read. */
+  /** Receives the result of one read-index request. */
   private static final class ReadIndex implements ReplicatedLog.ReadIndexCompletion {
     /** Completed with null when the index is applied, or with the reason why it will not be. */
     final CompletableFuture<LogFailure> applied = new CompletableFuture<>();

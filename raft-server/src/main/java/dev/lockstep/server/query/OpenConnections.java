@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** The connections of this node's clients. Safe for use by several threads. */
 public interface OpenConnections {
-  /** By their numbers. */
+  /** Returns the connections, ordered by number. */
   List<OpenConnection> views();
 
   /** The open read-only transactions, by the number of their connection. */

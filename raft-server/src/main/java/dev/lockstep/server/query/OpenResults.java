@@ -20,7 +20,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 
-/** The results of a request in the making, and their cursors. */
+/** The results and cursors of a request while it executes. */
 public final class OpenResults implements AutoCloseable {
   private Plan plan;
   private final List<QueryCursor> cursors = new ArrayList<>(1);
@@ -38,7 +38,7 @@ public final class OpenResults implements AutoCloseable {
     this.memory = new RowsMemory(budget);
   }
 
-  /** Other results of the same request, which the caller closes. */
+  /** Creates another instance for the same request, which the caller must close. */
   public OpenResults others() {
     return new OpenResults(budget, query);
   }
@@ -47,7 +47,7 @@ public final class OpenResults implements AutoCloseable {
     return query.room();
   }
 
-  /** What was executed, as it was planned under the schema that was read; null before that. */
+  /** Returns the executed plan, which matches the snapshot's schema; null before execution. */
   public Plan plan() {
     return plan;
   }
@@ -71,7 +71,7 @@ public final class OpenResults implements AutoCloseable {
     return digest.seen().equals(fetched.rows()) && (!fetched.complete() || cursor.exhausted());
   }
 
-  /** All rows of all results, as far as a transaction that may write could have shown them. */
+  /** Reads all remaining rows, up to the result size limit of a read-write transaction. */
   public List<StatementResult> whole() throws SQLException {
     List<StatementResult> whole = new ArrayList<>(results.size());
     for (int i = 0; i < results.size(); i++) {
@@ -119,7 +119,7 @@ public final class OpenResults implements AutoCloseable {
     if (execute.seen().count() > 0) {
       skip(cursor, execute.seen());
     }
-    // Whole: what a transaction has seen must not depend on the memory of this node.
+    // Read a full batch: a step's result must not depend on this node's free memory.
     RowBatch batch = cursor.next(execute.fetchSize(), memory, true);
     cursor.stayOpen();
     return StatementResult.ofRows(new StatementResult.RowSet(false, cursor.columns(), batch, 0));
@@ -133,7 +133,7 @@ public final class OpenResults implements AutoCloseable {
     return new ServerMessage.Executed(index, false, results);
   }
 
-  /** Passes over the rows that the client has, if they are the same. */
+  /** Skips the rows that the client already has, and fails if they have changed. */
   private void skip(QueryCursor cursor, RowsSeen seen) throws SQLException, RefusedException {
     RowsDigest digest = new RowsDigest();
     take(cursor, seen.count(), digest);

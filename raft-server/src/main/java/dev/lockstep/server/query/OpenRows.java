@@ -1,8 +1,8 @@
 package dev.lockstep.server.query;
 
-/** What has the rest of a result, from which a client fetches. */
+/** The remaining rows of a result, which a client can fetch. */
 public interface OpenRows extends AutoCloseable {
-  /** Gives back all that it holds. Idempotent; may block. */
+  /** Releases all resources. Idempotent; may block. */
   @Override
   void close();
 }

@@ -19,10 +19,7 @@ import dev.lockstep.sql.text.StatementKind;
 import java.sql.SQLException;
 import java.util.List;
 
-/**
- * What the client of one connection may do, by the users and rights that this node has applied.
- * Safe for use by several threads.
- */
+/** Checks one client's permissions against this node's applied users and rights. Thread-safe. */
 public final class Permissions {
   private static final String DENIED = "42501";
 
@@ -31,10 +28,12 @@ public final class Permissions {
   private final String peer;
   private final ClientMode mode;
 
-  /** Whether the present request's denial is logged: it is checked again on a fresh state. */
+  /** Prevents a second audit entry when a denied request is rechecked on a fresh state. */
   private volatile boolean denialLogged;
 
-  /** Whether the present request can change nothing: a write comes again with a session. */
+  /**
+   * Whether the current request has no session. A write is then resent with one, and audited then.
+   */
   private volatile boolean lacksSession;
 
   public Permissions(ServedDatabase database, Caller caller, String peer, ClientMode mode) {
@@ -44,7 +43,7 @@ public final class Permissions {
     this.mode = mode;
   }
 
-  /** The present rights; null if the connection is one of nobody any more. */
+  /** Returns the client's current rights, or null if it must log in again. */
   private Rights rights() {
     return switch (caller.kind()) {
       case NODE -> Rights.ALL;
@@ -58,7 +57,10 @@ public final class Permissions {
     return rights != null && rights.isSuperuser();
   }
 
-  /** Begins a request: why it is refused whatever it says; null if it is not. Does not block. */
+  /**
+   * Begins a request. Returns the refusal for this client and message type, or null. Does not
+   * block.
+   */
   public Failure refusal(ClientMessage message) {
     denialLogged = false;
     lacksSession =
@@ -67,7 +69,7 @@ public final class Permissions {
             && execute.session().isNone();
     Rights rights = rights();
     if (rights == null) {
-      // The driver comes again, and logs in if it can.
+      // The driver reconnects, and logs in if it has credentials.
       return new Failure(
           FailureKind.UNAVAILABLE,
           "28000",
@@ -105,8 +107,7 @@ public final class Permissions {
   }
 
   /**
-   * Refuses a text that changes the schema to whoever may not do that, before anybody has work with
-   * it.
+   * Rejects DDL from an unprivileged user before any time is spent on its analysis.
    *
    * @param number of the text in its request, from 0
    */
@@ -185,7 +186,7 @@ public final class Permissions {
   }
 
   /**
-   * The same, of a statement that runs in the state that a reader has pinned.
+   * Checks the rights to a statement against the schema of a reader's snapshot.
    *
    * @param schemaVersion of that state
    */
@@ -237,7 +238,7 @@ public final class Permissions {
     }
   }
 
-  /** With the first user everybody has to log in, the nodes too. */
+  /** Refuses the first user if the nodes lack credentials, since they would have to log in too. */
   private void checkNodesCanLogIn() throws RefusedException {
     if (!database.replica().users().hasAdministrator()
         && database.topology().members().size() > 1

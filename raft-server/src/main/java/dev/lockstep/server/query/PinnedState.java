@@ -10,8 +10,8 @@ import java.sql.SQLException;
 import java.util.function.Supplier;
 
 /**
- * The state that a reader sees until it lets go of it. Every answer that comes from a reader is of
- * such a state, so that this is the one place that decides whether it may be shown.
+ * A reader's snapshot. Every read goes through this class, which checks that the snapshot is fresh
+ * enough and trustworthy.
  *
  * @param index the last entry of the log whose effect is in it
  * @param schemaVersion compared with that of an analysis, tells whether both are of one schema
@@ -33,7 +33,7 @@ public record PinnedState(long index, int schemaVersion) {
   }
 
   /**
-   * The same.
+   * Pins a state, with a custom health check.
    *
    * @param health asked once the state is pinned: why nothing of it must be shown, or null
    */
@@ -43,7 +43,7 @@ public record PinnedState(long index, int schemaVersion) {
     return new PinnedState(appliedIndex(reader), schemaVersion).checked(indexMin, health);
   }
 
-  /** This state, if a further request may be shown it. */
+  /** Returns this state if it is healthy and fresh enough for another request. */
   PinnedState checked(long indexMin, Supplier<Failure> health) throws RefusedException {
     Failure unavailable = health.get();
     if (unavailable != null) {

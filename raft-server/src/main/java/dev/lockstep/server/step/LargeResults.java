@@ -24,18 +24,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /**
- * The results of one transaction that may write which are too large for an answer. Each is written
- * to a spool while its step runs, and becomes a cursor when the step is taken. For the thread of
- * the request, except where it says otherwise.
+ * The results of a read-write transaction that are too large for one answer. Each is spooled to a
+ * file while its step runs, and then becomes a cursor. Confined to the request's thread, except
+ * where noted.
  */
 final class LargeResults {
   private final SpooledResults results;
   private final Supplier<RowSpool> spools;
 
-  /** Of the request in progress, by the number of their steps. */
+  /** The spools written by the current request, by step number. */
   private final Map<Integer, RowSpool> written = new HashMap<>(2);
 
-  /** The steps that are being taken again; null during other requests. */
+  /** The steps being replayed after a failover; null during other requests. */
   private List<ScriptStep> replayed;
 
   /** Whether the client of the step in progress would rather stream a large result. */
@@ -51,14 +51,12 @@ final class LargeResults {
     this.spools = spools;
   }
 
-  /** Work that takes steps. */
+  /** An action that executes steps. */
   interface Work {
     ServerMessage run() throws RefusedException;
   }
 
-  /**
-   * Where the rows of a step go that has turned out to have a large result; null if it is to fail.
-   */
+  /** Returns the sink for a step's large result, or null if the step should fail. */
   RowSink sinkOf(int step) {
     if (fitsAnswer) {
       return null;
@@ -105,7 +103,7 @@ final class LargeResults {
     }
   }
 
-  /** Takes the steps of another node again, and keeps the results that the client still reads. */
+  /** Replays steps after a failover, and keeps the results that the client is still reading. */
   ServerMessage replay(Resume resume, Work work) throws RefusedException {
     replayed = resume.steps();
     try {
@@ -135,8 +133,8 @@ final class LargeResults {
   }
 
   /**
-   * The cursor for the rest of a result that was begun at another node. Its step has shown the same
-   * here, and steps with the same fingerprint have the same rows.
+   * Continues a result that was started on another node. It is found by its step's fingerprint,
+   * since equal fingerprints mean equal rows.
    */
   ServerMessage claim(Request request, Execute execute, long appliedIndex) throws RefusedException {
     for (Iterator<Map.Entry<Long, Fingerprint>> each = unclaimed.entrySet().iterator();
@@ -151,19 +149,19 @@ final class LargeResults {
     return Failures.protocol("rows to skip in a result that the transaction does not have");
   }
 
-  /** Whether the transaction has had none. For any thread. */
+  /** Whether the transaction has had no large result. Thread-safe. */
   boolean isEmpty() {
     return cursors.isEmpty();
   }
 
-  /** The transaction is over: what the client has not asked for, it cannot. For any thread. */
+  /** Closes the replayed results that the client has not claimed. Thread-safe. */
   void closeUnclaimed() {
     if (!unclaimed.isEmpty()) {
       results.close(unclaimed.keySet());
     }
   }
 
-  /** For any thread; does not block. */
+  /** Closes all large results without blocking. Thread-safe. */
   void closeAll() {
     if (!cursors.isEmpty()) {
       results.close(cursors);

@@ -22,7 +22,7 @@ import java.sql.SQLException;
  * threads.
  */
 final class OpenTransaction {
-  /** In a fingerprint, above a key that the leader has drawn. */
+  /** Marks a fingerprint whose low bits hold a key allocated by the leader. */
   private static final long HAS_KEY = 0x4B4559;
 
   private final long number;
@@ -33,7 +33,7 @@ final class OpenTransaction {
   private boolean committing;
   private boolean rollbackWanted;
 
-  /** What its requests have waited for a thread; they come one by one. */
+  /** The total time that this transaction's requests, which are sequential, have been queued. */
   private long queuedNanos;
 
   OpenTransaction(
@@ -56,14 +56,14 @@ final class OpenTransaction {
     return results;
   }
 
-  /** The time of all its steps. */
+  /** Returns the timestamp that all steps share. */
   long clockMillis() {
     return start.clockMillis();
   }
 
   /**
-   * What the client keeps of a step. A key that was drawn for it takes the place of half the
-   * digest: so any driver brings it to the next leader.
+   * Creates a step's receipt. An allocated key replaces half of the digest, so that every driver
+   * version carries it to the next leader.
    *
    * @param firstKey 0 if none was drawn
    */
@@ -118,7 +118,7 @@ final class OpenTransaction {
             taken.waits() ? FailureKind.BUSY : FailureKind.STATEMENT, "55P03", taken.getMessage()));
   }
 
-  /** How long its commit may wait for those of others. Not at all if others wait for its locks. */
+  /** Returns the group commit delay, which is zero if others wait for this transaction's locks. */
   CommitDelay commitDelay(TransactionRegistry others) {
     return provisional.isWaitedFor()
         ? CommitDelay.NONE
@@ -130,17 +130,17 @@ final class OpenTransaction {
     provisional.endRequest();
   }
 
-  /** Whether nothing more can be done in it. */
+  /** Whether the transaction has ended. */
   synchronized boolean over() {
     return over;
   }
 
-  /** It is lost or at its end; nothing is to be given back any more. */
+  /** Marks the transaction as ended without rolling it back. */
   synchronized void ended() {
     over = true;
   }
 
-  /** From here on the commit decides about the transaction, not the loss of its connection. */
+  /** Starts the commit, during which a disconnect causes no rollback. False if already ended. */
   synchronized boolean beginCommit() {
     if (over) {
       return false;
@@ -149,7 +149,7 @@ final class OpenTransaction {
     return true;
   }
 
-  /** If the commit came to nothing, the transaction goes on, unless its connection is gone. */
+  /** Ends a commit attempt, and performs a rollback that was requested meanwhile. */
   void endCommit() {
     boolean unwanted;
     synchronized (this) {
@@ -163,7 +163,7 @@ final class OpenTransaction {
     }
   }
 
-  /** Rolls back also what is being committed, as long as the log does not have it. */
+  /** Rolls back even during a commit, provided that it has not been proposed. */
   void abort() {
     ended();
     provisional.rollback();

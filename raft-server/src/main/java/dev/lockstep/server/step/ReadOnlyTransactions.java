@@ -50,7 +50,7 @@ public final class ReadOnlyTransactions {
   private final QueryRunner runner;
   private final Reads reads;
 
-  /** The latest one, also when it is over; null before the first. */
+  /** The most recent transaction, open or not; null before the first. */
   private volatile SnapshotTransaction latest;
 
   public ReadOnlyTransactions(
@@ -70,12 +70,12 @@ public final class ReadOnlyTransactions {
     this.reads = reads;
   }
 
-  /** Whether this is the number of the latest one. */
+  /** Whether the most recent transaction has this number. */
   boolean has(long number) {
     return latest != null && latest.number() == number;
   }
 
-  /** Whether a transaction with this number came, or one after it. */
+  /** Whether a transaction with this or a higher number has begun. */
   boolean isPast(long number) {
     return latest != null && latest.number() >= number;
   }
@@ -100,7 +100,7 @@ public final class ReadOnlyTransactions {
     return wanted == 0 ? most : Math.min(wanted, most);
   }
 
-  /** Runs a step of the latest one. */
+  /** Runs a step of the current transaction. */
   public ServerMessage step(Request request, Execute execute) throws RefusedException {
     SnapshotTransaction snapshot = latest;
     // Once the state is pinned, the plan is made under that state's schema.
@@ -112,7 +112,9 @@ public final class ReadOnlyTransactions {
         (lease, results, indexMin) -> step(execute, plan, snapshot, lease, results, indexMin));
   }
 
-  /** Whether the latest one has pinned its state: its statements are of that state's schema. */
+  /**
+   * Whether the current transaction has pinned a snapshot, whose schema its statements must use.
+   */
   boolean isPinned() {
     return latest != null && !latest.over() && latest.pinned();
   }
@@ -130,7 +132,7 @@ public final class ReadOnlyTransactions {
         });
   }
 
-  /** Begins one with the steps that it has taken elsewhere. */
+  /** Resumes a transaction by replaying the steps that it ran on another node. */
   public ServerMessage resume(Request request, Resume resume) throws RefusedException {
     begin(resume.transaction(), resume.options(), resume.clockMillis(), resume.seed());
     SnapshotTransaction snapshot = latest;
@@ -144,7 +146,7 @@ public final class ReadOnlyTransactions {
   /** Work in a snapshot. */
   private interface Work {
     /**
-     * @param indexMin what the snapshot must show
+     * @param indexMin the minimum applied index of the snapshot
      */
     ServerMessage run(ReaderPool.Lease lease, OpenResults results, long indexMin)
         throws SQLException, RefusedException;
@@ -182,7 +184,7 @@ public final class ReadOnlyTransactions {
       if (!SqlErrors.isNoMemory(e)) {
         throw e;
       }
-      // SQLite lets go of the snapshot then: here the transaction would go on in a newer state.
+      // SQLite drops the snapshot when out of memory, so later steps would see a newer state.
       lease.spoil();
       throw new RefusedException(Failures.MEMORY_LOST);
     }
@@ -208,7 +210,7 @@ public final class ReadOnlyTransactions {
       return answer;
     } finally {
       if (!(answer instanceof ServerMessage.Stepped) || execute.seen().count() > 0) {
-        // The client does not know of it where it goes on with the transaction elsewhere.
+        // The client will not replay this statement after a failover, so do not count it.
         snapshot.setStatementsRun(before);
       }
     }
@@ -227,7 +229,7 @@ public final class ReadOnlyTransactions {
           runner.run(execute, plan, lease, results, snapshot::nextClock, indexMin);
       check(snapshot, executed.appliedIndex());
       if (results.plan().isOfTheNode()) {
-        // Another node would answer something else: no step.
+        // The result is node-specific, so it is not recorded as a step.
         return executed;
       }
       return new ServerMessage.Stepped(snapshot.receipt(fingerprint(executed)), executed, null);
@@ -294,14 +296,14 @@ public final class ReadOnlyTransactions {
       if (e.failure().kind() == FailureKind.UNAVAILABLE) {
         throw e;
       }
-      // It was not refused then: a table is gone, or is another one now.
+      // The statement was accepted originally, so a table must have been dropped or replaced.
       return false;
     }
   }
 
   /**
-   * Whether the step showed the same in a transaction that could have written, and has become a
-   * read-only one to have results of any size. There results came whole.
+   * Whether the step's fingerprint matches its complete result. That is the case for steps of a
+   * read-write transaction that was turned read-only to stream large results.
    */
   private static boolean hasShownWhole(
       ServerMessage.Stepped stepped, ScriptStep step, OpenResults results) throws SQLException {
@@ -337,7 +339,7 @@ public final class ReadOnlyTransactions {
     return new Fingerprint(digest.high(), digest.low());
   }
 
-  /** The application reads on in a result of the transaction. */
+  /** Resets the transaction's idle timer while the client fetches rows. */
   public void used() {
     SnapshotTransaction snapshot = latest;
     if (snapshot != null) {
@@ -345,13 +347,13 @@ public final class ReadOnlyTransactions {
     }
   }
 
-  /** What others see of the open one, or null. From any thread. */
+  /** Describes the open transaction for monitoring, or returns null. Thread-safe. */
   TransactionView view(long nanoTime) {
     SnapshotTransaction snapshot = latest;
     return snapshot == null ? null : snapshot.view(nanoTime);
   }
 
-  /** Ends what was idle or took too long. From any thread. */
+  /** Ends the transaction if it has exceeded its idle or total timeout. Thread-safe. */
   public void sweep(long nanoTime) {
     SnapshotTransaction snapshot = latest;
     if (snapshot != null && snapshot.expires(nanoTime)) {
@@ -359,7 +361,7 @@ public final class ReadOnlyTransactions {
     }
   }
 
-  /** Ends what is open; its reader is given back by a worker. */
+  /** Ends the open transaction, and releases its reader on a worker. */
   public void end() {
     SnapshotTransaction snapshot = latest;
     if (snapshot != null && snapshot.finish()) {

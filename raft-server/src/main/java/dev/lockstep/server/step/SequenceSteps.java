@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gets one request of a transaction its numbers of sequences. The log takes them outside of the
- * transaction, so that it waits for no other one. For the thread that works on the request.
+ * Reserves sequence values for one request of a transaction. They are allocated outside the
+ * transaction, so that it does not wait for others. Confined to the request's thread.
  */
 final class SequenceSteps {
   /** A longer name may not fit a receipt. */
@@ -47,15 +47,15 @@ final class SequenceSteps {
     drawn.reserveFromNowOn();
   }
 
-  /** What the request has got so far. */
+  /** Returns the values reserved for this request so far. */
   List<NumberRange> ranges() {
     return List.copyOf(ranges);
   }
 
   /**
-   * Answers a query that asks for nothing but a number, which is no step. Blocks.
+   * Answers a query for just the next value, without recording a step. Blocks.
    *
-   * @return null if the transaction takes the sequence like a row
+   * @return null if the transaction must update the sequence as an ordinary row
    */
   ServerMessage answer(SequenceUpdate.Query query) throws RefusedException, SQLException {
     if (drawn.takesAsRow(query.sequence(), this::stepMayUse) || !take(query.sequence(), 1)) {
@@ -64,7 +64,7 @@ final class SequenceSteps {
     return draws.answer(query, ranges.get(0).first());
   }
 
-  /** Gets so many more numbers of each sequence, so many times. Blocks. */
+  /** Reserves {@code times} times the given count of each sequence. Blocks. */
   void reserve(Map<String, Long> counts, long times) throws RefusedException, SQLException {
     for (Map.Entry<String, Long> count : counts.entrySet()) {
       String sequence = count.getKey();
@@ -100,7 +100,7 @@ final class SequenceSteps {
         || drawn.takesAsRow(sequence, this::stepMayUse);
   }
 
-  /** Returns false if the log cannot take them: the step itself then says why. */
+  /** Reserves values. Returns false if that fails, in which case the step reports the error. */
   private boolean take(String sequence, long count) throws RefusedException {
     long missing = count - takeLeft(sequence, count);
     if (missing > 0) {

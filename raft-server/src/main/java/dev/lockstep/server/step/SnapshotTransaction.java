@@ -29,7 +29,7 @@ final class SnapshotTransaction {
   private boolean over;
   private Failure expired;
 
-  // Used by the step in progress.
+  // The number of statements run so far. Used only by the running step.
   private int statements;
   private long pinnedIndex = -1;
 
@@ -46,28 +46,28 @@ final class SnapshotTransaction {
     return number;
   }
 
-  /** What the client keeps of a step. */
+  /** Creates the receipt with which the client can replay a step. */
   Receipt receipt(Fingerprint seen) {
     return new Receipt(clockMillis, seed, seen);
   }
 
-  /** What gives the reader time and chance for the next statement. */
+  /** Returns an action that sets the reader's clock and random seed for the next statement. */
   Runnable nextClock(SqliteReader reader) {
     int statement = statements++;
     return () -> reader.fixClock(clockMillis, seed, statement);
   }
 
-  /** How many statements had their time and chance. */
+  /** Returns the number of statements run, on which the next statement's random values depend. */
   int statementsRun() {
     return statements;
   }
 
-  /** What came after so many was no step: the next one gets its chance anew. */
+  /** Resets the statement count, to discard statements that were not recorded as steps. */
   void setStatementsRun(int count) {
     statements = count;
   }
 
-  /** Why it was ended by a limit, or null. */
+  /** Returns the failure if the transaction has timed out, otherwise null. */
   synchronized Failure expired() {
     return expired;
   }
@@ -123,9 +123,9 @@ final class SnapshotTransaction {
   }
 
   /**
-   * Ends it for the client; the caller {@link #end}s it.
+   * Marks the transaction as over. The caller must then call {@link #end}.
    *
-   * @return false if it was over
+   * @return false if it was already over
    */
   synchronized boolean finish() {
     boolean open = !over;
@@ -133,7 +133,7 @@ final class SnapshotTransaction {
     return open;
   }
 
-  /** Ends it; a step in progress gives the reader back when it is done. Idempotent. */
+  /** Ends the transaction and releases its reader, after any running step. Idempotent. */
   void end() {
     ReaderPool.Lease unused = null;
     synchronized (this) {
@@ -148,7 +148,9 @@ final class SnapshotTransaction {
     }
   }
 
-  /** Whether a limit of time is over; then the caller {@link #end}s it. */
+  /**
+   * Marks the transaction as over if it has timed out. On true the caller must call {@link #end}.
+   */
   synchronized boolean expires(long nanoTime) {
     if (over || inUse) {
       return false;
@@ -173,7 +175,7 @@ final class SnapshotTransaction {
             + " ms");
   }
 
-  /** What others see of it; null if it is over. */
+  /** Describes the transaction for monitoring, or returns null if it is over. */
   synchronized TransactionView view(long nanoTime) {
     return over
         ? null
@@ -191,7 +193,7 @@ final class SnapshotTransaction {
             null);
   }
 
-  /** The application has fetched from one of its results. */
+  /** Resets the idle timer while the client fetches rows. */
   synchronized void used() {
     idleSinceNanos = System.nanoTime();
   }

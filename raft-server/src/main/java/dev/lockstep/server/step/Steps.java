@@ -116,9 +116,9 @@ public final class Steps {
   }
 
   /**
-   * Gets the numbers of sequences that a statement is known to take, which spares it a run.
+   * Reserves the sequence values that a statement is known to need, which saves a failed run.
    *
-   * @return the answer, if it asks for nothing else; or null
+   * @return the answer if the statement only asks for the next value, otherwise null
    */
   private ServerMessage reserve(Foreseen foreseen, SequenceSteps sequences, boolean isLong)
       throws RefusedException, SQLException {
@@ -128,7 +128,7 @@ public final class Steps {
     }
     Plan.Statement only = plan.statements().get(0);
     SequenceUpdate.Query query = SequenceUpdate.queryOf(only.call().sql());
-    // The steps of a long transaction are not looked at for their rows.
+    // Skip the row access analysis in a long transaction.
     StatementAnalyzer analyzer = database.analyzer();
     RowAccess access =
         isLong ? analyzer.rowAccessIfKnown(only.analyzed()) : analyzer.rowAccess(only.analyzed());
@@ -186,7 +186,9 @@ public final class Steps {
     }
   }
 
-  /** Null if it is not that simple. Whatever is wrong with it is found again by the step. */
+  /**
+   * Plans a simple single-statement request in advance, or returns null. The step reports errors.
+   */
   private Foreseen foresee(Request request, Execute execute, ActiveTransaction provisional) {
     String text = execute.calls().get(0).sql();
     StatementAnalyzer analyzer = database.analyzer();
@@ -246,7 +248,7 @@ public final class Steps {
     return insert == null ? null : new KeyedStep(commands.get(0), insert, given);
   }
 
-  /** Answers what a statement is, under the schema that the transaction sees. No step. */
+  /** Describes a statement against the transaction's schema, without recording a step. */
   public ServerMessage describe(Request request, Describe describe, OpenTransaction transaction)
       throws RefusedException {
     return inRequest(
@@ -298,7 +300,7 @@ public final class Steps {
       transaction.beginRequest(request);
       ServerMessage answer = transaction.withLocks(request, interrupt, work);
       Failure ended = request.leave();
-      // A step that was taken is reported as taken, whatever has ended the request.
+      // An executed step must be reported even if the request was aborted.
       return ended == null || answer instanceof ServerMessage.Stepped ? answer : ended;
     } catch (TransactionLostException e) {
       transaction.ended();
@@ -339,7 +341,7 @@ public final class Steps {
       if (e.probe() == null) {
         throw e;
       }
-      // The schema is another one by now.
+      // The schema has changed since the refusal, so plan again.
       plan = plan(execute, transaction.provisional());
     }
     ModeAnswers.attach(request, plan);
@@ -420,10 +422,9 @@ public final class Steps {
   }
 
   /**
-   * A refusal that tells what the schema is like is seen by the client like rows, and is a step
-   * like a read.
+   * Records a schema-dependent error as a read step, since it reveals state to the client.
    *
-   * @return null if it is none: it does not tell anything, or the schema is another one by now
+   * @return null if the error does not depend on the schema, or no longer occurs
    */
   private static StepResult refusal(RefusedException refused, ActiveTransaction provisional)
       throws TransactionLostException, LockWaitException {
@@ -472,7 +473,7 @@ public final class Steps {
     }
   }
 
-  /** The answer to what is no step. */
+  /** Builds the answer for a statement that is not recorded as a step. */
   private static ServerMessage answer(long index, CommandResult result) {
     return result instanceof CommandResult.Executed executed
         ? new ServerMessage.Executed(index, false, executed.results())
@@ -504,7 +505,7 @@ public final class Steps {
       firstKey = keyed == null ? 0 : given;
       result = run(plan, commands, keyed, new RowChoice(step.lockedRows()), provisional);
     } catch (RefusedException e) {
-      // Was it refused then, and for the same reason? Or is a table gone, or another one now?
+      // The step matches only if it originally failed for the same reason.
       result = refusal(e, provisional);
     }
     if (result != null && result.result() == ActiveTransaction.NO_ROOM) {
@@ -545,7 +546,7 @@ public final class Steps {
     return Plan.of(execute, analyses, Plan.Purpose.TRANSACTION);
   }
 
-  /** The request by which a step was taken, as far as it matters for what the step shows. */
+  /** Reconstructs a step's original request, as far as it affects the result. */
   static Execute executeOf(Resume resume, ScriptStep step) {
     return new Execute(
         resume.session(),

@@ -75,7 +75,7 @@ public final class Transactions {
     return isPast(execute.transaction());
   }
 
-  /** Begins a transaction with the steps that it has taken elsewhere. */
+  /** Resumes a transaction by replaying the steps that it ran on another node. */
   public ServerMessage resume(Request request, Resume resume, boolean foreignKeys)
       throws RefusedException {
     if (isPast(resume.transaction())) {
@@ -101,7 +101,7 @@ public final class Transactions {
         : statements.describe(request, describe);
   }
 
-  /** Whether this one is read-only: its commit does not block. */
+  /** Whether this transaction is read-only, so that its commit does not block. */
   public boolean isReadOnly(long number) {
     return readOnly.has(number);
   }
@@ -113,7 +113,8 @@ public final class Transactions {
     }
     Outcomes.requireSequence(commit.sequence());
     if (database.replica().lastSequence(commit.session()) == commit.sequence()) {
-      // It was committed while it was carried over to here. What is open here keeps others waiting.
+      // The original commit was applied during the failover. Roll back the replay to free its
+      // locks.
       rollback(commit.transaction());
       if (outcomes.answerAgain(request, commit.session(), commit.sequence())) {
         return null;
@@ -124,7 +125,7 @@ public final class Transactions {
 
   // ---- from any thread, without blocking
 
-  /** Rolls this one back, if it is open. */
+  /** Rolls back the transaction with this number, if it is open. */
   public ServerMessage rollback(long number) {
     if (readOnly.has(number)) {
       readOnly.end();
@@ -141,7 +142,7 @@ public final class Transactions {
     readOnly.end();
   }
 
-  /** The application reads on in a result, so its transaction is not idle. */
+  /** Resets the transaction's idle timer while the client fetches rows. */
   public void used() {
     readOnly.used();
     writing.used();

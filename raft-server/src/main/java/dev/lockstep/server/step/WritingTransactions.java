@@ -51,7 +51,7 @@ public final class WritingTransactions {
   private final Steps steps;
   private final SpooledResults spooled;
 
-  /** The latest one, also when it is over; null before the first. */
+  /** The most recent transaction, open or not; null before the first. */
   private volatile OpenTransaction latest;
 
   public WritingTransactions(
@@ -67,7 +67,7 @@ public final class WritingTransactions {
     this.spooled = spooled;
   }
 
-  /** Begins the one whose first step this is. */
+  /** Begins a transaction for its first step. */
   void begin(Execute execute, boolean foreignKeys) {
     begin(
         execute.transaction(),
@@ -90,17 +90,17 @@ public final class WritingTransactions {
     return transaction.results().step(execute, () -> steps.run(request, execute, transaction));
   }
 
-  /** Whether one is open that has changed the schema. */
+  /** Whether the open transaction has run DDL. */
   boolean definesSchema() {
     return latest != null && !latest.over() && latest.provisional().definesSchema();
   }
 
-  /** Describes a statement under that schema. */
+  /** Describes a statement against the open transaction's schema. */
   public ServerMessage describe(Request request, Describe describe) throws RefusedException {
     return steps.describe(request, describe, latest);
   }
 
-  /** Begins a transaction with the steps that it has taken elsewhere. */
+  /** Resumes a transaction by replaying the steps that it ran on another node. */
   public ServerMessage resume(Request request, Resume resume, boolean foreignKeys)
       throws RefusedException {
     if (resume.clockMillis() - database.clockMillis() > CLOCK_AHEAD_MILLIS_MAX) {
@@ -145,13 +145,13 @@ public final class WritingTransactions {
     latest = new OpenTransaction(number, start, provisional, results);
   }
 
-  /** Beside the generations of the state, where a node that starts removes whatever else is. */
+  /** Creates a spool in the state directory, where startup removes leftover files. */
   private RowSpool newSpool() {
     Path generation = database.replica().currentFile().getParent();
     return new RowSpool(generation.getParent(), new FileOperations());
   }
 
-  /** Those asked for; the registry cuts them to the node's own. */
+  /** Returns the limits that the client requests. The registry caps them at the node's limits. */
   private static TransactionLimits limits(TransactionOptions options) {
     TransactionLimits most = TransactionLimits.DEFAULT;
     return new TransactionLimits(
@@ -182,7 +182,7 @@ public final class WritingTransactions {
       transaction.beginRequest(request);
       ActiveTransaction provisional = transaction.provisional();
       if (!provisional.hasWritten() && !provisional.hasReadOneState()) {
-        // What it has read is compared with the state, which must be as fresh as the commit.
+        // The reads are validated against the state, so the state must be current.
         freshness.awaitCommitted(request);
       }
       answer =
@@ -214,7 +214,7 @@ public final class WritingTransactions {
       throws TransactionLostException, LockWaitException {
     ActiveTransaction provisional = transaction.provisional();
     if (transaction.clockMillis() - database.clockMillis() > DatabaseClock.WAIT_MILLIS_MAX) {
-      // It would take the time of the database ahead again.
+      // Committing would move database time into the future again.
       transaction.abort();
       return Failures.transactionLost("the transaction began while a clock was wrong");
     }
@@ -238,7 +238,9 @@ public final class WritingTransactions {
             return answer;
           }
 
-          /** A trigger has come just before it. The driver resumes the transaction, and commits. */
+          /**
+           * The triggers changed just before the commit. Makes the driver replay and commit again.
+           */
           @Override
           public void returned(Request returned, CommandResult why) {
             notDone(returned, Failures.notLeader(database.topology()));
@@ -256,17 +258,17 @@ public final class WritingTransactions {
     return proposed ? null : database.done();
   }
 
-  /** Whether this is the number of the latest one. */
+  /** Whether the most recent transaction has this number. */
   boolean has(long number) {
     return latest != null && latest.number() == number;
   }
 
-  /** Whether a transaction with this number came, or one after it. */
+  /** Whether a transaction with this or a higher number has begun. */
   boolean isPast(long number) {
     return latest != null && latest.number() >= number;
   }
 
-  /** The application reads on in a result. Never blocks. */
+  /** Returns the {@code transaction_id} of the most recent transaction, if any. */
   OptionalLong latestId() {
     OpenTransaction transaction = latest;
     return transaction == null
@@ -281,7 +283,7 @@ public final class WritingTransactions {
     }
   }
 
-  /** Closes the results of the latest one, which would outlive a commit. Never blocks. */
+  /** Closes the transaction's large results, which a commit would leave open. Never blocks. */
   void closeResults() {
     latest.results().closeAll();
   }

@@ -20,15 +20,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Takes a transaction that has written from its last step into the log. For the working thread. */
+/** Validates and proposes the commit of a writing transaction. Confined to the working thread. */
 final class Committer {
-  /** Of a command beside its steps, at most. */
+  /** An upper bound for the size of a command without its steps. */
   private static final int BESIDE_STEPS_BYTES = 1 << 10;
 
-  /** Fewer operations run again in less time than a SQLite commit of their own takes. */
+  /** Below this many operations, running again is cheaper than a separate in-place commit. */
   private static final int IN_PLACE_OPERATIONS_MIN = 5_000;
 
-  /** So often a commit validates its steps, if its hold on the log ends meanwhile. */
+  /** The maximum number of validations when the log hold keeps expiring. */
   private static final int VALIDATIONS_MAX = 3;
 
   private static final long HOLD_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -46,7 +46,7 @@ final class Committer {
   /** Whether the commit is proposed only under the hold under which its steps were validated. */
   private boolean needsHold;
 
-  /** That hold; null if there was none. */
+  /** The log hold under which the steps were validated, or null. */
   private LogHold validatedUnder;
 
   /** Whether the commit must run on exactly the state on which the leader has tried it. */
@@ -58,7 +58,7 @@ final class Committer {
   /** The entry of its commit, from when that is proposed; else null. */
   private volatile byte[] proposed;
 
-  /** Null until then, and for a long transaction. */
+  /** The read and write sets of the commit. Null before the commit, and for a long transaction. */
   private volatile AppliedChanges.Captured captured;
 
   Committer(
@@ -87,12 +87,15 @@ final class Committer {
     return leaderSteps;
   }
 
-  /** What was captured of its commit, if this is its entry; else null. For any thread. */
+  /**
+   * Returns the read and write sets if this entry is the transaction's commit, else null.
+   * Thread-safe.
+   */
   AppliedChanges.Captured capturedOf(byte[] entry) {
     return Arrays.equals(entry, proposed) ? captured : null;
   }
 
-  /** The transaction is over, and its connection may know it for a long time yet. */
+  /** Frees the entry, because the connection may reference the finished transaction for long. */
   void forget() {
     proposed = null;
     captured = null;
@@ -139,8 +142,8 @@ final class Committer {
 
   private void validateIfNeeded()
       throws TransactionLostException, LockWaitException, Interrupted, SQLException {
-    // Nobody can end a commit once the log has it. So steps that may take another time now, or take
-    // long anyway, first run where they can be interrupted.
+    // A commit cannot be cancelled once it is in the log. Steps that are slow, or may have become
+    // slow, therefore first run where they can be interrupted.
     if (session.isLong()
         || session.hasOldSchema()
         || steps.areHitBy(context.changesAfter(steps.validAt()))) {
@@ -194,7 +197,7 @@ final class Committer {
     try {
       return command.encode(steps.bytes() + BESIDE_STEPS_BYTES);
     } catch (OutOfMemoryError e) {
-      // Else it would wait for the end of a commit that nobody carries out.
+      // End the transaction, which would otherwise wait for a commit that never happens.
       throw state.lose(
           new TransactionLostException(
               "53200", "this node is short of memory: the transaction is rolled back"));
@@ -202,7 +205,7 @@ final class Committer {
   }
 
   /**
-   * Gives an entry to the log that does just what the steps have done.
+   * Proposes the entry that repeats the transaction's steps.
    *
    * @param result the entry's result, if the steps are to be committed in place; else null
    */
@@ -242,7 +245,7 @@ final class Committer {
     WriterAccess access = context.writer;
     access.lock().lock();
     try {
-      // A definition that became no step has left its traces in the connection.
+      // DDL that was not recorded as a step may still have affected the connection.
       if (session.holdsAllSteps()
           && (steps.definesSchema() || !access.connection().isBeingDefined())) {
         ScriptContext script = session.script();

@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * says otherwise.
  */
 final class TransactionLocks {
-  /** Beyond so many ranges, a transaction locks their tables. */
+  /** Above this many ranges, locks escalate to whole tables. */
   private static final int RANGES_MAX = 1_024;
 
   /** Changed rows of one transaction that count as locked for FOR UPDATE. */
@@ -40,7 +40,7 @@ final class TransactionLocks {
   private final LockOwner owner;
   private final boolean optimistic;
 
-  /** What its queries have read, until it is known to have changed that. */
+  /** The ranges that the transaction has read and not yet tried to change. */
   private final List<Read> reads = new ArrayList<>();
 
   /** The single rows that it has read and then changed. */
@@ -74,7 +74,7 @@ final class TransactionLocks {
     return owner;
   }
 
-  /** Null before its first step. */
+  /** Returns the transaction's contention profile, or null before its first step. */
   Profile profile() {
     return profile;
   }
@@ -143,7 +143,7 @@ final class TransactionLocks {
     return !read.isOpen() && read.table() != null;
   }
 
-  /** The transaction tries to make these changes, whatever comes of that. */
+  /** Records that the transaction attempts these changes, whether or not they succeed. */
   void noteIntent(List<KeyRange> changes) {
     noteIntent(changes, false);
   }
@@ -174,7 +174,7 @@ final class TransactionLocks {
     return KeyRange.anyOverlap(changes, List.of(read.range));
   }
 
-  /** The transaction was lost, and has ended, when it was about to make these changes. */
+  /** Updates the profile after the transaction aborted while attempting these changes. */
   void learnFromLoss(List<KeyRange> changes) {
     noteIntent(changes, true);
     context.policy.learn(profile, true, sites);
@@ -190,8 +190,7 @@ final class TransactionLocks {
     List<Lock> locks = new ArrayList<>(read.size() + changes.size());
     for (KeyRange range : read) {
       if (isLockable(range) || changes.contains(KeyRange.EVERYTHING)) {
-        // A write that has not found its row as it wants it is often followed by one that makes it
-        // so.
+        // A write that matched no row is often followed by another write to that row.
         boolean missed = changes.isEmpty() && range.isOneRow();
         locks.add(
             missed ? lock(LockMode.UPDATE, range.withAllColumns()) : lock(LockMode.STABLE, range));
@@ -271,7 +270,9 @@ final class TransactionLocks {
     }
   }
 
-  /** The commit has its place in the log: whoever commits from now on comes after its reads. */
+  /**
+   * Releases the read locks. The commit is ordered in the log, so later writes cannot affect it.
+   */
   void releaseReads() {
     manager.release(
         owner, mode -> mode != LockMode.COMMIT && mode != LockMode.WRITER && !mode.isPinned());
@@ -300,20 +301,20 @@ final class TransactionLocks {
         context.counters.countWait(wait.mode().waitType());
       }
       if (wait != null && wait.mode().isPinned()) {
-        // That wait lasts as long as another client likes.
+        // The wait for a row lock is unbounded, so count as idle.
         owner.setIdle(context.nanoTime.getAsLong(), this::isRecurring);
       }
       throw new LockWaitException(request);
     }
   }
 
-  /** Others may revoke its locks if it stays idle. */
+  /** Marks the transaction as idle, so that others may revoke its locks after a while. */
   void setIdle() {
     awaitsWriter = false;
     manager.setIdle(owner, this::isRecurring);
   }
 
-  /** The same while it runs a query that may take long, and has nothing to lose but its locks. */
+  /** Makes the locks revocable during a query that may run for long. */
   void setScanning() {
     owner.setIdle(context.nanoTime.getAsLong(), () -> wrote && isRecurring());
   }
@@ -327,7 +328,7 @@ final class TransactionLocks {
     return manager.isWaitedFor(owner);
   }
 
-  /** A step shows something else than before: returns the 40001, and learns from it. */
+  /** Records that a replayed step's result has changed, and returns the exception with 40001. */
   TransactionLostException conflict() {
     context.counters.count(Event.LOST);
     learnIfDeadlockVictim();

@@ -14,11 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * A request that takes or releases a named lock. While another session has the lock, it is tried
- * again and again under the same sequence, of which the last try has effect only; no thread waits,
- * and nothing is in the log meanwhile. A try that was proposed is waited for, whatever ends the
- * request: it may have taken the lock, and then that is the answer. Safe for use by several
- * threads.
+ * A request that acquires or releases a named lock. While another session holds the lock, the
+ * command is retried under the same sequence number, without blocking a thread. An abort waits for
+ * a proposed attempt, which may have acquired the lock. Thread-safe.
  */
 final class NamedLockRequest implements PendingWrite.Proposer {
   static final Failure TAKES_LONG =
@@ -30,10 +28,10 @@ final class NamedLockRequest implements PendingWrite.Proposer {
   private final NamedLockWaiters waits;
   private final Request request;
 
-  /** Decides about a try that did not get into the log. */
+  /** Answers the request if an attempt does not enter the log. */
   private final PendingWrite.Proposer refusals;
 
-  /** The command, given whether it waits. */
+  /** Encodes the command, given whether it should wait for the lock. */
   private final Function<Boolean, byte[]> command;
 
   private final long begun = System.nanoTime();
@@ -82,7 +80,7 @@ final class NamedLockRequest implements PendingWrite.Proposer {
       again = false;
       waiting = !last;
     }
-    // What ends the request now, ends it when the try is decided.
+    // From here an abort takes effect only after the attempt is decided.
     if (!request.outcome().claim()) {
       over();
       return false;
@@ -114,7 +112,7 @@ final class NamedLockRequest implements PendingWrite.Proposer {
     refusals.notDone(refused, why);
   }
 
-  /** Another session has the lock; or the statement does more than to ask for it. */
+  /** Waits for a retry if the lock is busy. Fails the request if the statement was over budget. */
   @Override
   public void returned(Request tried, CommandResult why) {
     if (!(why instanceof LockBusy busy)) {
@@ -168,7 +166,7 @@ final class NamedLockRequest implements PendingWrite.Proposer {
     request.outcome().decide(why);
   }
 
-  /** Gives back what the waiting has taken. */
+  /** Cancels the timeout and leaves the wait queue. */
   private void over() {
     String waitedFor;
     synchronized (this) {

@@ -11,9 +11,9 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The requests of this node's clients that wait for named locks, first come first served. The first
- * of each lock tries again when the lock was released, and now and then: the end of a lease is no
- * event. Safe for use by several threads; never blocks. Tries are made by the timer's thread.
+ * FIFO queues of the requests that wait for named locks. The head of a queue retries when the lock
+ * is released, and also periodically, because lease expiry raises no event. Retries run on the
+ * timer thread. Thread-safe; never blocks.
  */
 final class NamedLockWaiters implements ReplicaListener {
   /** Time between two tries, if nobody releases the lock. */
@@ -37,7 +37,7 @@ final class NamedLockWaiters implements ReplicaListener {
     }
   }
 
-  /** The request has ended. */
+  /** Removes a finished request from its queue. */
   void remove(String name, NamedLockRequest request) {
     synchronized (queues) {
       Deque<NamedLockRequest> queue = queues.get(name);
@@ -59,7 +59,7 @@ final class NamedLockWaiters implements ReplicaListener {
     }
   }
 
-  /** Requests that wait. */
+  /** Returns the number of waiting requests. */
   int count() {
     synchronized (queues) {
       return queues.values().stream().mapToInt(Deque::size).sum();
@@ -84,7 +84,7 @@ final class NamedLockWaiters implements ReplicaListener {
     }
   }
 
-  /** Whether somebody waits. */
+  /** Retries the first waiter for a lock. Returns false if there is none. */
   private boolean tryFirst(String name) {
     NamedLockRequest first;
     do {
@@ -92,7 +92,7 @@ final class NamedLockWaiters implements ReplicaListener {
         Deque<NamedLockRequest> queue = queues.get(name);
         first = queue == null ? null : queue.peek();
       }
-      // One that is over takes itself out of the queue, and the next one is the first.
+      // A finished request removes itself, so continue with the next one.
     } while (first != null && !first.tryAgain());
     return first != null;
   }

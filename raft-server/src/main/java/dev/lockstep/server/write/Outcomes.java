@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
  * or send the write again. Safe for use by several threads.
  */
 public final class Outcomes implements PendingWrite.Proposer {
-  /** How often it is looked whether a write that is on its way has ended. */
+  /** The poll interval while an earlier attempt of the write is pending. */
   private static final long LOOK_MILLIS = 20;
 
   private final ServedDatabase database;
@@ -54,18 +54,18 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   /**
-   * Whether a request may be a write that was sent before. One that passes over rows goes on with a
-   * query, and drivers send it with the number of the session's last write.
+   * Whether the request may be a retried write. A request that skips rows resumes a query, although
+   * drivers send it with the sequence number of the last write.
    */
   private static boolean mayWrite(Execute execute) {
     return !execute.readOnly() && execute.seen().count() == 0;
   }
 
   /**
-   * Answers a write that its session has done already. To be asked before anything else is: whether
-   * its text still makes sense, is allowed and has room says nothing of what was done.
+   * Answers a retried write with its stored result. Call before any validation, which could reject
+   * a write that has already been applied.
    *
-   * @return false if it has not, as far as this node has applied the log
+   * @return false if this node has not applied the write
    */
   public boolean answerAgain(Request request, SessionId session, long sequence) {
     if (session.isNone() || sequence < 1 || database.replica().lastSequence(session) != sequence) {
@@ -75,13 +75,13 @@ public final class Outcomes implements PendingWrite.Proposer {
     return true;
   }
 
-  /** The session's last write is this one, or was a moment ago. */
+  /** Answers with the stored result of the session's last write. */
   private void answer(Request request, SessionId session, long sequence) {
     ServerMessage kept = kept(session, sequence);
     if (kept != null) {
       request.answer(kept);
     } else if (takeOver(request)) {
-      // Too large for memory; whatever comes under this number now is answered from the file.
+      // The result is not cached. Any command with this sequence number gets it from the file.
       settle(request, session, sequence, null);
     }
   }
@@ -98,8 +98,8 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   /**
-   * Somebody wants a request to end. If it is a write that was sent before, so is the attempt that
-   * is on its way, whose client may be long gone: its outcome is that of all of them.
+   * Aborts a request, and any earlier pending attempt of the same write, since all attempts share
+   * one outcome.
    */
   public void end(Request request, Failure why) {
     request.outcome().end(why);
@@ -108,7 +108,7 @@ public final class Outcomes implements PendingWrite.Proposer {
         && execute.sequence() > 0
         && execute.transaction() == 0
         && mayWrite(execute)) {
-      // In this order, as in decide.
+      // The order matters; see decide().
       room.end(execute.session(), execute.sequence(), why);
       longWrites.end(execute.session(), execute.sequence(), why);
       room.end(execute.session(), execute.sequence(), why);
@@ -122,16 +122,15 @@ public final class Outcomes implements PendingWrite.Proposer {
     }
   }
 
-  /** Claims a request even if it was ended: that says nothing of what became of its write. */
+  /** Claims a request even if it was aborted, since its write may still have been applied. */
   private static boolean takeOver(Request request) {
     request.outcome().stop();
     return request.outcome().claim();
   }
 
   /**
-   * The refusal of an autocommit write, whatever its cause, says something of this attempt only. An
-   * earlier one may be applied, here or by an earlier leader: a read index shows that. Or it may be
-   * on its way through this leader's log: then the order of the log decides.
+   * Sends a refusal only after ruling out earlier attempts of the same write. A read index reveals
+   * an applied attempt; a pending attempt is awaited.
    */
   @Override
   public void notDone(Request request, Failure why) {
@@ -156,7 +155,8 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   private void decide(Request request, SessionId session, long sequence, Failure refusal) {
-    // In this order: a write leaves one when it is in the next, and a long one is logged twice.
+    // A long write moves from the log to its trial and back, entering each stage before it leaves
+    // the last. Checking in this order cannot miss it.
     boolean onItsWay =
         room.holds(session, sequence)
             || longWrites.holds(session, sequence)
@@ -167,7 +167,7 @@ public final class Outcomes implements PendingWrite.Proposer {
     if (kept != null) {
       request.outcome().decide(kept);
     } else if (last < 0) {
-      // With the session went what it knew.
+      // The session is gone, and with it the record of its last write.
       request.outcome().decide(Failures.sessionUnknown(session));
     } else if (onItsWay) {
       lookAgain(request, refusal);
@@ -188,7 +188,7 @@ public final class Outcomes implements PendingWrite.Proposer {
     }
   }
 
-  /** What ends this attempt does not end the one that is on its way: that one's outcome counts. */
+  /** Checks again later, because the outcome of the pending attempt decides the answer. */
   private void lookAgain(Request request, Failure refusal) {
     try {
       database

@@ -17,47 +17,39 @@ import dev.lockstep.server.request.Request;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/**
- * A write on its way through the log, which decides about its request from now on. Its end gives
- * back what was admitted.
- */
+/** A proposed write. Its completion answers the request and releases its {@link Admission}. */
 public final class PendingWrite implements CommandProposal {
   /**
-   * Whoever has proposed the write. The methods are called by the thread that applies or by the
-   * log's, one of them once, and must not block.
+   * The callbacks of a write's proposer. One of the completion methods is called, once, on the
+   * apply thread or a log thread, and must not block.
    */
   public interface Proposer {
-    /** Unlike the others, it is asked when the write is given to the log. */
+    /** Returns the group commit delay. Called when the write is proposed. */
     default CommitDelay delay() {
       return CommitDelay.NONE;
     }
 
     /**
-     * The log has decided, or it is not known what it will decide.
+     * Called when the write is applied or its outcome is unknown.
      *
-     * @return what the client is told: the answer, or another one
+     * @return the answer to send to the client
      */
     default ServerMessage ended(ServerMessage answer) {
       return answer;
     }
 
-    /**
-     * The write is certainly not in the log: has the request answered by this, or proposes anew.
-     */
+    /** Called when the write did not enter the log. Must answer the request or propose again. */
     default void notDone(Request request, Failure why) {
       request.outcome().decide(ended(why));
     }
 
     /**
-     * The write was in the log and came back undone, with a result that is not for the client:
-     * another session has the named lock that it waits for, or it takes more than every write may.
-     * The proposer makes it possible again, and proposes it again under the same sequence.
+     * Called when the write went through the log without effect, because its named lock was busy or
+     * it exceeded its budget. The proposer may retry under the same sequence number.
      *
-     * <p>This is the place for every such result. First {@code RequestOutcome.takeBack} says
-     * whether the request was cancelled, timed out or lost its client meanwhile; then {@code
-     * RequestOutcome.decide} answers so, truthfully: nothing was done. Else the request waits
-     * again. Work for it goes between {@code RequestOutcome.run} and {@code RequestOutcome.claim},
-     * after which it may be proposed as before; its limit of time goes on all the while.
+     * <p>First call {@code RequestOutcome.takeBack}. If the request was aborted meanwhile, answer
+     * with {@code RequestOutcome.decide}. Otherwise do any work between {@code RequestOutcome.run}
+     * and {@code RequestOutcome.claim}, and propose again. The request's timeout keeps running.
      */
     default void returned(Request request, CommandResult why) {
       throw new IllegalStateException("a command that does not wait came back with " + why);
@@ -73,7 +65,7 @@ public final class PendingWrite implements CommandProposal {
   private final Measurements measurements;
   private final long proposedNanos = System.nanoTime();
 
-  /** Of the thread that applies alone. */
+  /** When the entry was committed. Confined to the apply thread. */
   private long committedNanos;
 
   private final AtomicBoolean ended = new AtomicBoolean();
@@ -105,7 +97,7 @@ public final class PendingWrite implements CommandProposal {
         && execute.session().equals(session);
   }
 
-  /** Its request is to end, if the log gives the write back undone. */
+  /** Aborts the request. Takes effect only if the log returns the write unapplied. */
   void end(Failure why) {
     request.outcome().end(why);
   }
@@ -144,7 +136,7 @@ public final class PendingWrite implements CommandProposal {
       request.outcome().decide(Failures.UNANSWERED);
       throw e;
     } finally {
-      // Not before somebody else has it: who asks for the write finds it in one place or the other.
+      // Unregister last, so that a retry finds the write either here or with its next owner.
       room.ended(this);
     }
   }
@@ -164,7 +156,7 @@ public final class PendingWrite implements CommandProposal {
     }
   }
 
-  /** Whether it has not ended before. */
+  /** Releases the write's admission. Returns false if the write has already completed. */
   private boolean giveBack() {
     if (!ended.compareAndSet(false, true)) {
       return false;

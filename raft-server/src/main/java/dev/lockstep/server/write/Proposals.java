@@ -9,7 +9,7 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
 
-/** Gives the writes of clients to the log, if there is room. Safe for use by several threads. */
+/** Checks the limits for client writes, and proposes them to the log. Thread-safe. */
 public final class Proposals {
   private final ServedDatabase database;
   private final Admission admission;
@@ -24,7 +24,7 @@ public final class Proposals {
     this.measurements = measurements;
   }
 
-  /** Writes that are on their way through the log. */
+  /** Returns the number of pending writes. */
   int count() {
     return admission.count();
   }
@@ -50,7 +50,7 @@ public final class Proposals {
     return propose(request, entry, proposer);
   }
 
-  /** As above, of a command that is encoded. */
+  /** Like {@link #propose(Request, Command, PendingWrite.Proposer)}, for an encoded command. */
   public boolean propose(Request request, byte[] entry, PendingWrite.Proposer proposer) {
     Failure full = room.refusal();
     return propose(request, entry, proposer, full);

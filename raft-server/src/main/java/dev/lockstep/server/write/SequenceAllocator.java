@@ -37,9 +37,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Takes numbers of sequences for open transactions, by a write that is no part of them. So a number
- * is durable before anybody sees it. The write has a session of its own and is never asked for
- * again: if its answer is lost, the sequence has a gap. Safe for use by several threads.
+ * Allocates sequence values for open transactions in a separate write, so that a value is durable
+ * before any client sees it. The write has its own session and is never retried: a lost answer
+ * leaves a gap in the sequence. Thread-safe.
  */
 public final class SequenceAllocator {
   /** The trigger digest of writes to sequences without triggers, made while the log is held. */
@@ -54,19 +54,19 @@ public final class SequenceAllocator {
   }
 
   /**
-   * What came of a draw.
+   * The result of an allocation.
    *
    * @param failure null unless the log has failed
    */
   private record Outcome(List<NumberRange> ranges, LogFailure failure) {}
 
-  /** Takes so many numbers if they are set aside already; else returns null. Does not block. */
+  /** Takes {@code count} values from the cache, or returns null. Does not block. */
   public NumberRange drawAtOnce(String sequence, long count) {
     return stock.take(sequence, count);
   }
 
   /**
-   * Takes so many numbers, and waits until the log has that.
+   * Allocates {@code count} values, and waits until the allocation is applied.
    *
    * @return null if it is no sequence, has not so many left, or has triggers that may take long
    */
@@ -96,7 +96,7 @@ public final class SequenceAllocator {
             : Failures.of(outcome.failure(), database.topology()));
   }
 
-  /** A draw gets no dry run, and nobody can end it once the log has it. */
+  /** Whether the sequence's update is surely short. It gets no dry run, and cannot be cancelled. */
   private boolean isPlainlyShort(String sequence, SchemaStamp schema) throws RefusedException {
     try {
       Analysis analysis = database.analyzer().analyze(SequenceUpdate.ofRange(sequence));
@@ -113,7 +113,7 @@ public final class SequenceAllocator {
     }
   }
 
-  /** The answer to a query that has got this number. */
+  /** Builds the answer to a query for a sequence's next value. */
   public ServerMessage answer(SequenceUpdate.Query query, long number) {
     WireWriter row = new WireWriter();
     Values.writeInteger(row, number);
@@ -130,8 +130,8 @@ public final class SequenceAllocator {
   }
 
   /**
-   * Proposes to take so many numbers of each sequence. The future has those that were taken, once
-   * no entry for it is left: that would wait for a long step, and all reads with it.
+   * Allocates values of several sequences. The future completes only after all entries are applied:
+   * a remaining entry would wait behind a long step, and block reads.
    */
   CompletableFuture<List<NumberRange>> take(long term, Map<String, Long> counts) {
     CompletableFuture<List<NumberRange>> taken = new CompletableFuture<>();
@@ -170,7 +170,7 @@ public final class SequenceAllocator {
     return ranges;
   }
 
-  /** Proposes to give back the last numbers that were taken. If that fails, they are a gap. */
+  /** Proposes to return unused values. A failure only leaves a gap. */
   CompletableFuture<?> giveBack(long term, List<NumberRange> unused) {
     return write(
         term,
@@ -193,7 +193,10 @@ public final class SequenceAllocator {
     return new StatementCommand(call, Kind.CHANGE, Rows.RESULT, 0);
   }
 
-  /** Returns the event that its entries have ended. The last may be refused before the others. */
+  /**
+   * Proposes the updates in a new session. The future awaits both the write and the session's
+   * close, since the close may be rejected first.
+   */
   private CompletableFuture<?> write(
       long term,
       int triggerDigest,

@@ -11,15 +11,14 @@ import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 /**
- * Numbers of sequences that the log has set aside for the time in which it is held for a
- * transaction. Whoever asks gets them without an entry. Safe for use by several threads; never
- * blocks.
+ * Sequence values reserved in advance, which clients can use without a log entry while a long
+ * transaction holds the log. Thread-safe; never blocks.
  */
 final class SequenceCache {
-  /** Numbers of a sequence that nobody has asked for lately. They are lost with the leader. */
+  /** How many values to reserve of an idle sequence. They are lost if the leader fails. */
   static final long IDLE_COUNT = 1_000;
 
-  /** Of one in use: ten thousand a second for as long as a transaction may keep others waiting. */
+  /** How many values to reserve of a busy sequence: 10,000 per second of the blocking budget. */
   static final long BUSY_COUNT = 100_000;
 
   static final int SEQUENCES_MAX = 1_000;
@@ -29,7 +28,7 @@ final class SequenceCache {
   private enum State {
     /** Numbers come from the log. */
     NONE,
-    /** The log is about to be held, or to set them aside. Who asks, waits. */
+    /** A reservation is about to be made, and requests wait for it. */
     EXPECTED,
     FILLED
   }
@@ -52,7 +51,7 @@ final class SequenceCache {
     this.nanoTime = nanoTime;
   }
 
-  /** Takes so many numbers, if they are here now; else returns null. */
+  /** Takes {@code count} cached values, or returns null if there are too few. */
   synchronized NumberRange take(String sequence, long count) {
     NumberRange range = left.get(sequence);
     if (range == null || range.count() < count || !leads.test(term)) {
@@ -70,11 +69,11 @@ final class SequenceCache {
   }
 
   /**
-   * Takes so many numbers, now or as soon as the expected ones have come. One of the two is called,
-   * and must not block.
+   * Takes values, after any pending reservation. Calls exactly one of the callbacks, which must not
+   * block.
    *
-   * @param propose asks the log instead. No stock is expected meanwhile, so the proposal is not
-   *     kept back by a hold that has numbers for it
+   * @param propose allocates through the log instead. It runs under this lock, so no hold that
+   *     could have supplied the values can start meanwhile
    */
   synchronized void take(String sequence, long count, Consumer<NumberRange> got, Runnable propose) {
     if (askedNanos.size() > SEQUENCES_MAX) {
@@ -94,9 +93,9 @@ final class SequenceCache {
   }
 
   /**
-   * To be called before the log is held. If it returns true, {@link #close} must follow.
+   * Announces a reservation before the log is held. On success {@link #close} must follow.
    *
-   * @return false if another hold has the stock
+   * @return false if another hold is using the cache
    */
   synchronized boolean expect() {
     if (state != State.NONE) {
@@ -112,7 +111,7 @@ final class SequenceCache {
     return asked != null && nanoTime.getAsLong() - asked < LATELY_NANOS ? BUSY_COUNT : IDLE_COUNT;
   }
 
-  /** The log has set these aside in this term. Serves those who wait. */
+  /** Stores the values reserved in this term, and serves the waiting requests. */
   synchronized void fill(long inTerm, List<NumberRange> ranges) {
     term = inTerm;
     ranges.forEach(range -> left.put(range.sequence(), range));
@@ -120,9 +119,9 @@ final class SequenceCache {
   }
 
   /**
-   * Nobody gets numbers from here any more.
+   * Empties the cache.
    *
-   * @return those that nobody has got
+   * @return the unused values
    */
   synchronized List<NumberRange> close() {
     List<NumberRange> unused = List.copyOf(left.values());

@@ -22,15 +22,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the log for transactions, and has a {@link SequenceCache} meanwhile. The first entry of a
- * hold takes the numbers, and its last one gives back those that nobody has got. Between the two
- * the log has at most the holder's commit, which leaves these sequences alone. Safe for use by
- * several threads.
+ * A write barrier that fills a {@link SequenceCache} for the duration of each hold. The hold's
+ * first entry reserves values, and its last entry returns the unused ones. Only the holder's commit
+ * can come between them, and it does not touch these sequences. Thread-safe.
  */
 final class SequenceCachingBarrier implements LogHold.Source {
   private static final Logger LOG = LoggerFactory.getLogger(SequenceCachingBarrier.class);
 
-  /** After so long a request that has ended leaves its numbers a gap: the disk may be full. */
+  /** How long an aborted request waits for its reservation, which a full disk may block. */
   private static final long TAKE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final ServedDatabase database;
@@ -94,7 +93,7 @@ final class SequenceCachingBarrier implements LogHold.Source {
     }
   }
 
-  /** One hold, which has the stock until it has given it back. */
+  /** A hold that owns the sequence cache until it returns the unused values. */
   private final class Stocked implements LogHold {
     private final WriteBarrier.Hold hold;
 
@@ -104,10 +103,10 @@ final class SequenceCachingBarrier implements LogHold.Source {
     /** Guarded by the hold's monitor. */
     private boolean hasStock = true;
 
-    /** The outcome of giving it back; guarded alike. */
+    /** Completes when the unused values are returned. Guarded by the hold's monitor. */
     private CompletableFuture<?> givenBack = CompletableFuture.completedFuture(null);
 
-    /** The sequences that it has moved, until that is undone. Of the thread that works. */
+    /** The sequences with an outstanding reservation. Confined to the working thread. */
     private Set<String> moved = Set.of();
 
     Stocked(WriteBarrier.Hold hold, long term) {
@@ -154,7 +153,9 @@ final class SequenceCachingBarrier implements LogHold.Source {
       }
     }
 
-    /** With the hold's monitor, by a thread whose proposals pass. Idempotent. */
+    /**
+     * Returns unused values. Needs the hold's monitor and a thread that bypasses it. Idempotent.
+     */
     private CompletableFuture<?> giveBack() {
       List<NumberRange> unused = hasStock ? stock.close() : List.of();
       hasStock = false;

@@ -26,12 +26,12 @@ public final class SequenceUses {
     this.analyzer = analyzer;
   }
 
-  /** Of a statement of a step. */
+  /** Returns a test for the tables that a step's statement may use. */
   public Predicate<String> ofStep(String sql) throws SQLException {
     return sql.length() > RowAccesses.CHARACTERS_MAX ? named(sql)::contains : ofText(sql);
   }
 
-  /** Of a client's text, whose {@code NEXT VALUE FOR} names a table that it leaves alone. */
+  /** Returns a test for the tables that a client's SQL may use, ignoring {@code NEXT VALUE FOR}. */
   public Predicate<String> ofText(String text) throws SQLException {
     try {
       Set<String> named = new HashSet<>();
@@ -52,8 +52,8 @@ public final class SequenceUses {
   }
 
   /**
-   * The names that stand where a table does: a column is often called like its sequence. A use that
-   * this misses can cost the transaction a 40001, or the sequence a gap.
+   * Returns the names in table position only, since a column is often named like its sequence. A
+   * missed use can cause a 40001 or a gap in the sequence.
    */
   private static Set<String> named(String sql) {
     Set<String> tables = new HashSet<>();

@@ -39,7 +39,7 @@ public final class SizeLimit {
     this.workers = workers;
   }
 
-  /** Why nothing can be added, or null. */
+  /** Returns the failure for a write that would grow a full database, or null. */
   public Failure refusal() {
     long used = usedBytes;
     if (bytesMax == 0 || used < bytesMax) {
@@ -54,7 +54,7 @@ public final class SizeLimit {
             + " MiB are allowed; delete something, or raise the limit");
   }
 
-  /** Has the size looked at again. Called now and then; does not block. */
+  /** Refreshes the size asynchronously. Call periodically. */
   public void sweep() {
     if (bytesMax == 0 || !looking.compareAndSet(false, true)) {
       return;

@@ -27,21 +27,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets one write or transaction at a time work on the committed state for long: what others write
- * waits before the log meanwhile, where it keeps no read waiting. Safe for use by several threads.
+ * Gives one long write or transaction at a time exclusive use of the committed state. Other writes
+ * queue before the log, where they do not block reads. Thread-safe.
  */
 final class WriteBarrier implements LogHold.Source {
   private static final Logger LOG = LoggerFactory.getLogger(WriteBarrier.class);
 
   private static final long LOOK_MILLIS = 20;
 
-  /** How long others wait before they are told for what, and ask again. */
+  /** How long a queued write waits before its client is told the reason and retries. */
   static final long OTHERS_WAIT_MILLIS = 5_000;
 
   /** After a longer hold the clients' own renewals of their named locks may come too late. */
   private static final long RENEWALS_WAIT_MILLIS = 10_000;
 
-  /** What a hold of this length has proposed takes long enough to apply that reads would notice. */
+  /** After a longer hold, its entry is assumed to apply slowly enough to delay reads. */
   private static final long SLOW_APPLY_MILLIS = 50;
 
   private static final int TEXT_CHARACTERS = 100;
@@ -119,14 +119,14 @@ final class WriteBarrier implements LogHold.Source {
     return text.length() <= TEXT_CHARACTERS ? text : text.substring(0, TEXT_CHARACTERS) + "…";
   }
 
-  /** One of them. */
+  /** One use of the barrier. */
   final class Hold implements LogHold {
     private final ReplicatedLog.Hold kept;
     private final long begun = System.nanoTime();
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Future<?> watch;
 
-    /** Whose named locks are to be kept. */
+    /** The sessions whose named locks must not expire during the hold. */
     private volatile Set<SessionId> locked = Set.of();
 
     /** Whether the long work has given its entry to the log. */
@@ -156,7 +156,7 @@ final class WriteBarrier implements LogHold.Source {
       return true;
     }
 
-    /** Waits for what comes of a proposal that has passed; empty if that is in vain. */
+    /** Waits for a proposal that bypassed the hold. Empty if cancelled or leadership is lost. */
     <T> Optional<T> await(CompletableFuture<T> outcome, BooleanSupplier wanted) {
       while (wanted.getAsBoolean() && log.status().leads()) {
         try {
@@ -173,7 +173,7 @@ final class WriteBarrier implements LogHold.Source {
       return Optional.empty();
     }
 
-    /** What this proposes is the hold's last entry, before those that were kept back. */
+    /** Sets the action that proposes the hold's last entry, ahead of the queued ones. */
     synchronized void endWith(Runnable proposal) {
       lastEntry = proposal;
       if (ending) {
@@ -189,7 +189,7 @@ final class WriteBarrier implements LogHold.Source {
                   look.run();
                   giveUpLate();
                 } catch (RuntimeException | Error e) {
-                  // A timer that throws is not called again.
+                  // Without a working check the hold might never end.
                   close();
                   LOG.error("nobody looks after a transaction that takes long", e);
                 }
@@ -209,7 +209,7 @@ final class WriteBarrier implements LogHold.Source {
       return closed.get();
     }
 
-    /** Tells those who have waited for a while what they wait for. */
+    /** Fails long-queued proposals as BUSY, which tells their clients the reason. */
     void giveUpLate() {
       kept.giveUpAfter(OTHERS_WAIT_MILLIS);
     }
@@ -230,7 +230,7 @@ final class WriteBarrier implements LogHold.Source {
       }
     }
 
-    /** By the timer: whoever closes it may be the thread that applies. */
+    /** Ends the hold on the timer thread, because the caller may be the apply thread. */
     @Override
     public void close() {
       if (closed.compareAndSet(false, true)) {
@@ -258,7 +258,7 @@ final class WriteBarrier implements LogHold.Source {
       } catch (RuntimeException e) {
         LOG.error("numbers were not given back, or sessions with named locks not renewed", e);
       } finally {
-        // Whatever became of these: else nobody could write any more.
+        // Always release the hold, or all writes would block forever.
         if (applied == null) {
           release();
         } else {
@@ -294,8 +294,8 @@ final class WriteBarrier implements LogHold.Source {
     }
 
     /**
-     * Renews the sessions with named locks before anybody can ask for one: those who have them
-     * could not.
+     * Renews the leases of lock holders, which the hold has blocked, before others can take the
+     * locks.
      */
     private void renewLocks() {
       LogStatus status = log.status();
@@ -309,7 +309,7 @@ final class WriteBarrier implements LogHold.Source {
     }
   }
 
-  /** Changes nothing else; when it is applied, what was proposed before is, too. */
+  /** An entry that only renews a session. Once it is applied, all earlier proposals are too. */
   private record Barrier(byte[] command, CompletableFuture<LogFailure> failure)
       implements CommandProposal {
     @Override

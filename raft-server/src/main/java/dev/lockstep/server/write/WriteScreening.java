@@ -57,7 +57,7 @@ final class WriteScreening {
   boolean isShort(
       Request request, Plan plan, ExecuteCommand write, SchemaStamp schema, boolean mayBlock)
       throws RefusedException {
-    // Else a node that is elected between here and the proposal would log the write unseen.
+    // Otherwise a node elected just before the proposal would log the write without screening.
     database.requireLeader();
     if (plan.isVacuum()) {
       return true;
@@ -91,7 +91,7 @@ final class WriteScreening {
 
   private DryRun.Verdict dryRun(Plan plan, ExecuteCommand write) throws RefusedException {
     try {
-      // What holds the log comes first, and may change what this write takes.
+      // The holder of the log commits first, and may change the cost of this write.
       return holds.isHeld()
           ? DryRun.Verdict.WRITER_BUSY
           : DryRun.of(database.transactions(), write, limitOf(plan));

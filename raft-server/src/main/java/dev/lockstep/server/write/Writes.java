@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way from a request into the log. Nobody waits for the log: the thread that applies a write
- * answers it, so that the answers of many are flushed together. Safe for use by several threads.
+ * Turns write requests into log proposals. No thread waits for consensus: the apply thread answers,
+ * so that many answers are flushed together. Thread-safe.
  */
 public final class Writes implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Writes.class);
@@ -55,7 +55,7 @@ public final class Writes implements AutoCloseable {
   private final SequenceCache stock;
   private final SequenceAllocator draws;
 
-  /** Held from drawing keys until the log has them, so that it has them in their order. */
+  /** Held from key allocation to proposal, so that keys reach the log in ascending order. */
   private final Object drawing = new Object();
 
   public Writes(
@@ -306,14 +306,14 @@ public final class Writes implements AutoCloseable {
     database.log().propose(status.term(), proposal);
   }
 
-  /** Called now and then, by one thread. */
+  /** Checks disk space, database size and replica faults. Call periodically, on one thread. */
   public void sweep(long nanoTime) {
     room.sweep(nanoTime);
     size.sweep();
     faultyLeader.sweep(nanoTime);
   }
 
-  /** Adds what is on its way, for a node's status. */
+  /** Adds the counts of pending writes and lock waiters to the node's status. */
   public void describe(Map<String, String> values) {
     values.put("writes.inFlight", String.valueOf(admission.count()));
     values.put("writes.inFlightBytes", String.valueOf(admission.bytes()));
