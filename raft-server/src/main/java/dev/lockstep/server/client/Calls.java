@@ -54,11 +54,11 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What is done for each request of one connection: message, call, answer. {@link
- * DatabaseConversation} decides when, and on which thread; it makes one call at a time.
+ * Dispatches each request of one connection to its handler. {@link DatabaseConversation} chooses
+ * the time and the thread, and makes one call at a time.
  */
 final class Calls {
-  /** In place of an answer: the log gives it, or the session has given it again. */
+  /** Returned when the log or the session's stored result answers the request. */
   private static final ServerMessage ANSWERED_ELSEWHERE = null;
 
   /** An Execute of more calls is looked at by a worker, to keep the event loop free. */
@@ -67,7 +67,7 @@ final class Calls {
   /** The log's format that has commands without foreign keys. */
   private static final int FOREIGN_KEYS_FORMAT = 2;
 
-  /** What is answered without a database, too, and while it is out of service. */
+  /** The requests that need no database, and work while it is out of service. */
   private static final Set<MessageType> OF_THE_NODE =
       EnumSet.of(
           MessageType.PING,
@@ -96,7 +96,7 @@ final class Calls {
   private final Transactions transactions;
   private final StateSource stateSource;
 
-  /** Whether what begins from now on enforces foreign keys. */
+  /** Whether new writes and transactions enforce foreign keys. */
   private boolean foreignKeys = true;
 
   /**
@@ -160,7 +160,9 @@ final class Calls {
     return known != null && known.writes() && !writes.isPlain(known) ? null : known;
   }
 
-  /** What ends work or settles a write needs no worker, so it gets through when all are busy. */
+  /**
+   * Chooses where a request runs. Cancels and the like need no worker, so they work under overload.
+   */
   Way wayOf(ClientMessage message, Plan known) {
     if (known != null && known.writes()) {
       return known.usesNamedLocks() ? Way.DIRECT : Way.PROPOSED;
@@ -284,7 +286,7 @@ final class Calls {
         return ANSWERED_ELSEWHERE;
       }
     } catch (RefusedException e) {
-      // It may be a write that was sent before, of which this refusal says nothing.
+      // An earlier attempt of this write may have been applied.
       outcomes.refuse(request, e.failure());
       return ANSWERED_ELSEWHERE;
     }
@@ -353,8 +355,8 @@ final class Calls {
   }
 
   /**
-   * What is sent in place of an answer that is too large. A write is applied whether its answer
-   * fits or not. A step would be a part of the transaction that the client does not know of.
+   * Returns the failure that replaces an oversized answer. A write stays applied. A step rolls back
+   * its transaction, since the client would not know of the step.
    */
   ServerMessage tooLarge(Request request, String why) {
     ServerMessage answer = request.given();
@@ -389,7 +391,7 @@ final class Calls {
     return cursors.count();
   }
 
-  /** Closes what was idle too long. */
+  /** Closes timed-out cursors and read-only transactions. */
   void sweep(long nanoTime) {
     long idleNanosMax = TimeUnit.MILLISECONDS.toNanos(database.limits().cursorIdleMillis());
     closeLater(cursors.expire(nanoTime, idleNanosMax));

@@ -18,6 +18,6 @@ public interface ClientConnection {
   /** The TLS session; null if the connection is in plain text. */
   SSLSession tls();
 
-  /** Runs the task on the connection's event loop; in silence not at all once that is gone. */
+  /** Runs a task on the connection's event loop, or drops it if the loop has shut down. */
   void execute(Runnable task);
 }

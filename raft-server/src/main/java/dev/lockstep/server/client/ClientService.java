@@ -5,12 +5,12 @@ import dev.lockstep.protocol.ServerMessage;
 import dev.lockstep.server.request.MemoryBudget;
 import java.util.concurrent.CompletionStage;
 
-/** Where the front door leads to. Safe for use by several threads. */
+/** The service to which the client listener passes connections. Thread-safe. */
 public interface ClientService {
   /** Answers the first message of a connection. Does not block. */
   Greeting greet(ClientConnection connection, ClientMessage.Hello hello);
 
-  /** Memory for large answers: taken by whoever makes one, and given back when it is sent. */
+  /** Returns the memory budget for large answers that have not been sent yet. */
   MemoryBudget results();
 
   /** A connection was turned away before its service began. */
@@ -18,7 +18,7 @@ public interface ClientService {
 
   /** Takes the next message of a client that logs in. */
   interface LoginStep {
-    /** Does not block. */
+    /** Answers a login message without blocking. */
     Greeting take(ClientMessage.Login login);
   }
 

@@ -14,13 +14,13 @@ import java.sql.SQLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers requests for digests of the content that is kept. */
+/** Answers requests for digests of content pinned for a comparison. */
 final class ContentReads {
   private static final Logger LOG = LoggerFactory.getLogger(ContentReads.class);
 
   private ContentReads() {}
 
-  /** Blocks on the disk. */
+  /** Digests the requested rows. Blocks on the disk. */
   static ServerMessage read(Replica replica, ReadContent request) {
     try {
       ContentPart part =

@@ -20,6 +20,6 @@ public interface Conversation {
   /** The request's answer is on its way to the client. */
   void answered(Request request);
 
-  /** The client is gone. What its requests hold is given back; answers go nowhere. */
+  /** Called when the client has disconnected. Releases its resources, and discards answers. */
   void disconnected();
 }

@@ -19,10 +19,10 @@ import org.slf4j.LoggerFactory;
 final class Conversations implements OpenConnections {
   private static final Logger LOG = LoggerFactory.getLogger(Conversations.class);
 
-  /** Of one answer that tells of connections; a last long one may come on top. */
+  /** The size limit for one page of connections, which the last entry may exceed. */
   private static final int CONNECTIONS_CHARACTERS = 1 << 20;
 
-  /** Of a connection's address and numbers, at least. */
+  /** The assumed size of a connection's address and numbers. */
   private static final int CONNECTION_CHARACTERS = 100;
 
   private final Map<Long, DatabaseConversation> conversations = new ConcurrentHashMap<>();
@@ -59,7 +59,7 @@ final class Conversations implements OpenConnections {
         .toList();
   }
 
-  /** The first of the connections with greater numbers, as many as fit a message well. */
+  /** Returns one page of the connections after the given number. */
   List<OpenConnection> after(long number) {
     List<OpenConnection> part = new ArrayList<>();
     long characters = 0;
@@ -122,12 +122,12 @@ final class Conversations implements OpenConnections {
     }
   }
 
-  /** Called now and then. */
+  /** Runs the periodic checks of all connections. */
   void sweep(long nanoTime) {
     conversations.values().forEach(conversation -> conversation.sweep(nanoTime));
   }
 
-  /** Adds how many there are, for a node's status. */
+  /** Adds the counts of connections, requests and cursors to the node's status. */
   void describe(Map<String, String> values) {
     int cursors =
         conversations.values().stream().mapToInt(each -> each.calls().openCursors()).sum();

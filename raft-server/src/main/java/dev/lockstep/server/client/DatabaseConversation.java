@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The order of one connection's requests: one begins when the one before it is answered, except
- * that autocommit writes of known texts may follow each other into the log. Lives on the
- * connection's event loop; what other threads may call says so.
+ * Runs one connection's requests in order. Each starts after the previous answer, except that
+ * autocommit writes with cached plans are pipelined. Confined to the connection's event loop,
+ * except where noted.
  */
 final class DatabaseConversation implements Conversation {
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseConversation.class);
@@ -50,13 +50,13 @@ final class DatabaseConversation implements Conversation {
   /** Writes that were proposed and are not answered yet. */
   private int proposed;
 
-  /** What goes on when they are answered, or null. */
+  /** The action to run once all proposed writes are answered, or null. */
   private Runnable whenQuiet;
 
   /** The last request besides Ping, until it is answered; then null. */
   private volatile Request latest;
 
-  /** Of the last Execute; null before the first. */
+  /** The SQL of the last Execute, or null. */
   private volatile String latestSql;
 
   private volatile SessionId latestSession = SessionId.NONE;
@@ -95,11 +95,11 @@ final class DatabaseConversation implements Conversation {
   @Override
   public void receive(Request request) {
     if (request.message() instanceof Ping) {
-      // A sign of life: asked for by a client whose other request takes long, so not kept waiting.
+      // Answer pings out of order: clients send them during long requests.
       request.answer(ended ? ENDED : shared.database().done());
       return;
     }
-    // Before a cancel can find it.
+    // Set the abort handler before a cancel can find the request.
     request.outcome().await(why -> calls.endedBeforeCall(request, why));
     shared.conversations().requestBegan();
     latest = request;
@@ -135,7 +135,7 @@ final class DatabaseConversation implements Conversation {
     }
     Plan known = calls.knownPlan(request.message());
     if (known != null && !known.writes()) {
-      // Of a read, the end is the answer.
+      // An aborted read can be answered at once.
       request.outcome().await();
     }
     limit(request);
@@ -150,7 +150,7 @@ final class DatabaseConversation implements Conversation {
     }
   }
 
-  /** Goes on when all writes before are answered: what comes now may depend on them. */
+  /** Runs the action after all earlier writes are answered, since it may depend on them. */
   private void whenQuiet(Runnable next) {
     if (proposed == 0) {
       next.run();
@@ -192,10 +192,10 @@ final class DatabaseConversation implements Conversation {
     }
   }
 
-  /** Answers first: to log it takes memory, too. */
+  /** Answers an unexpected failure before logging it, since logging may run out of memory. */
   private static void failed(Request request, Failure why, Throwable cause) {
     if (!request.answer(why)) {
-      // It was about to be proposed, so that perhaps nobody else will answer.
+      // The request may already be claimed, in which case no other party will answer.
       request
           .outcome()
           .decide(
@@ -269,12 +269,12 @@ final class DatabaseConversation implements Conversation {
     }
     whenQuiet = null;
     Failure why = Failures.unavailable("the client is gone");
-    // With their answers, which go nowhere, they give back the memory that they hold.
+    // Answering releases the requests' memory, although the answers are discarded.
     waiting.forEach(request -> request.answer(why));
     waiting.clear();
     Request present = present();
     if (present != null) {
-      // This attempt alone: the client may have sent the write again, to get its result.
+      // Abort only this attempt: the client may have resent the write to get its result.
       present.outcome().end(why);
     }
     calls.release();
@@ -282,7 +282,7 @@ final class DatabaseConversation implements Conversation {
 
   // ---- from any thread
 
-  /** Ends what is running, if the key is right. */
+  /** Cancels the current request if the cancel key matches. */
   void cancel(long key) {
     if (key == cancelKey) {
       endPresent(Failures.statement("57014", "canceling statement due to user request"));
@@ -300,11 +300,11 @@ final class DatabaseConversation implements Conversation {
   /** The request that is being carried out, or null. */
   private Request present() {
     Request present = running;
-    // Without a running one the latest is a write that the log has; it may come back undone.
+    // Otherwise the latest request is a proposed write, which the log may return unapplied.
     return present == null ? latest : present;
   }
 
-  /** The connection, as others see it. */
+  /** Describes the connection for monitoring. */
   OpenConnection connectionView(long nanoTime) {
     String sql = latestSql;
     return new OpenConnection(
@@ -336,7 +336,7 @@ final class DatabaseConversation implements Conversation {
     shared.writes().closeSession(latestSession);
   }
 
-  /** Called now and then. */
+  /** Repeats pending interrupts, and enforces idle timeouts. Call periodically. */
   void sweep(long nanoTime) {
     Request present = running;
     if (present != null) {

@@ -65,7 +65,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   private final SecureRandom random = new SecureRandom();
   private final Future<?> sweeper;
 
-  /** Of the sweeping thread alone. */
+  /** Toggles with each sweep. Confined to the sweep thread. */
   private boolean secondHalf;
 
   /**
@@ -146,7 +146,9 @@ public final class DatabaseService implements ClientService, AutoCloseable {
         connection, hello, (caller, proof) -> letIn(connection, hello, caller, proof));
   }
 
-  /** Does not say the product's version: nobody has logged in yet. */
+  /**
+   * Describes a protocol mismatch. Omits the product version, as the client is not authenticated.
+   */
   private static String versionsDiffer(ClientMessage.Hello hello) {
     return "this node speaks versions "
         + Frame.OLDEST_VERSION
@@ -164,7 +166,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   private Greeting letIn(
       ClientConnection connection, ClientMessage.Hello hello, Caller caller, String proof) {
     ServiceOptions options = database.options();
-    // Without a database: for status and for cancelling, which name none.
+    // Connections for status and cancel requests name no database.
     if (!hello.database().isEmpty() && !hello.database().equals(options.database())) {
       return refusal(
           FailureKind.UNAVAILABLE,
@@ -223,17 +225,17 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     measurements.failed(sqlState);
   }
 
-  /** To be compared with the other nodes' clocks. */
+  /** Returns the clock that timestamps writes. */
   public DatabaseClock clock() {
     return database.clock();
   }
 
-  /** Who leads, with all addresses for clients. */
+  /** Returns the current leader and the client addresses of all members. */
   public Topology topology() {
     return database.topology();
   }
 
-  /** What the service can say of itself, by name. */
+  /** Adds the service's counters and settings to the node's status. */
   public void describe(Map<String, String> values) {
     conversations.describe(values);
     shared.answered().describe(values);
@@ -264,7 +266,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   public void close() {
     refuseRequests();
     sweeper.cancel(false);
-    // Those who wait for a reader are answered; then what runs may end.
+    // Close the pool first, which fails the requests that wait for a reader.
     readers.close();
     writes.close();
     autoAnalyze.close();

@@ -20,9 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the user {@code admin} when this node leads and the cluster has no administrator, as a
- * client inside the process; each of several nodes may try, and one succeeds. Ends when there is
- * one. Lives on the node's timer.
+ * Creates the user {@code admin} through an in-process client, if this node leads and the cluster
+ * has no administrator. Several nodes may try; one succeeds. Runs on the node's timer.
  */
 final class FirstAdministrator implements ClientConnection {
   static final String NAME = "admin";
@@ -47,7 +46,7 @@ final class FirstAdministrator implements ClientConnection {
   }
 
   /**
-   * Begins to look after it.
+   * Starts polling until the cluster has an administrator.
    *
    * @param verifier of the administrator's password
    * @param newConversation for a client that may do everything
@@ -103,7 +102,7 @@ final class FirstAdministrator implements ClientConnection {
                           if (made instanceof ServerMessage.Executed) {
                             LOG.info("the user {} was made, who may do everything", NAME);
                           }
-                          // Also to find out whether it was this node's doing.
+                          // Check again that an administrator now exists.
                           lookLater(LOOK_MILLIS);
                         })));
   }

@@ -22,10 +22,10 @@ import java.util.function.BiFunction;
 import javax.net.ssl.SSLSession;
 
 /**
- * Finds out who connects. Safe for use by several threads; does not block.
+ * Authenticates clients and nodes. Thread-safe; does not block.
  *
- * <p>A password counts on all nodes from the moment on at which its change was acknowledged: before
- * a login this node applies what was committed. Without a leader it goes by what it knows.
+ * <p>The node catches up with the log before a login, so an acknowledged password change is
+ * effective on all nodes. Without a leader it uses its local state.
  */
 final class Logins {
   private static final String WRONG = "28P01";
@@ -39,7 +39,7 @@ final class Logins {
   private final LoginOptions options;
   private final LoginDelays delays = new LoginDelays();
 
-  /** Lets a caller in, with the proof that the node knows them. */
+  /** Admits an authenticated caller, given the server's proof for the client. */
   interface Entrance extends BiFunction<Caller, String, Greeting> {}
 
   Logins(ServedDatabase database, Measurements measurements, LoginOptions options) {
@@ -67,7 +67,7 @@ final class Logins {
               ? "the cluster has no users yet: start a node with --admin-password-file"
               : "a user and a password are needed");
     }
-    // Nobody guesses a node's own secret; who tries is not to hold up its process.
+    // The node's own secret cannot be guessed, and failed attempts must not delay its process.
     long wait = anybody ? 0 : delays.begin(connection.address(), hello.user(), System.nanoTime());
     if (wait > LoginDelays.WAIT_MILLIS_MAX) {
       return refused(connection, hello, "28000", LoginDelays.TOO_MANY_FAILURES);
@@ -105,7 +105,7 @@ final class Logins {
     return Greeting.refusal(Failures.statement(sqlState, why));
   }
 
-  /** One login. */
+  /** The state of one SCRAM exchange. */
   private final class Exchange {
     private final ClientConnection connection;
     private final Hello hello;
@@ -130,7 +130,7 @@ final class Logins {
 
     Greeting first(ClientMessage.Login login) {
       if (caller.kind() == Kind.ANYBODY && database.loginRequired()) {
-        // The node had just started; the client is to come again with another password.
+        // Catching up has revealed users, so the client must reconnect with a user's password.
         return Greeting.refusal(Failures.unavailable("the cluster has users now: log in"));
       }
       failuresBefore = delays.failures(connection.address(), hello.user());

@@ -9,7 +9,7 @@ final class NodeReports {
   private static final Set<String> PUBLIC_STATUS =
       Set.of("cluster", "node", "database", "role", "leader", "term", "version.lockstep");
 
-  /** Of a text for a diagnosis: what fits a value of a message, whatever the characters are. */
+  /** The chunk size for diagnostic files, which fits a message value with any characters. */
   private static final int PART_CHARS = 16_000;
 
   private static final int PARTS_MAX = 150;
@@ -21,7 +21,7 @@ final class NodeReports {
   }
 
   /**
-   * @param all or only what any user may know
+   * @param all false to return only the values that every user may see
    */
   Map<String, String> status(boolean all) {
     Map<String, String> values = status.values();
@@ -33,7 +33,7 @@ final class NodeReports {
     return some;
   }
 
-  /** Texts by name, those that are too long for one value in several. */
+  /** Returns the diagnostic files, split into chunks named {@code file#n}. */
   Map<String, String> diagnosis() {
     Map<String, String> parts = new LinkedHashMap<>();
     status

@@ -2,11 +2,11 @@ package dev.lockstep.server.client;
 
 import java.util.Map;
 
-/** What this node says of itself. Safe for use by several threads. */
+/** This node's status and diagnostics. Thread-safe. */
 public interface OwnStatus {
-  /** By name; for {@code lockstep status} and the other nodes. */
+  /** Returns the status values by name, for {@code lockstep status} and other nodes. */
   Map<String, String> values();
 
-  /** Texts by the names of files, for whoever has to find out what is wrong. Takes its time. */
+  /** Returns diagnostic texts by file name. May be slow. */
   Map<String, String> diagnosis();
 }

@@ -34,7 +34,9 @@ import org.slf4j.LoggerFactory;
 final class SlowStatements {
   private static final Logger LOG = LoggerFactory.getLogger("lockstep.slow");
 
-  /** Lines in a second; a node that is slow as a whole is not to be made slower. */
+  /**
+   * The limit on log lines per second, so that logging does not slow an overloaded node further.
+   */
   private static final int LINES_MAX = 10;
 
   private static final int PARAMETERS_CHARS_MAX = 1_000;
@@ -70,7 +72,7 @@ final class SlowStatements {
     return nanosMin;
   }
 
-  /** Called once a second. */
+  /** Resets the rate limit, and logs the number of dropped lines. Call once a second. */
   void sweep() {
     left.set(LINES_MAX);
     int more = dropped.getAndSet(0);
@@ -79,7 +81,7 @@ final class SlowStatements {
     }
   }
 
-  /** Does not block. */
+  /** Logs a slow request asynchronously. */
   void log(Request request, long nanos, long connection, Hello hello) {
     boolean statement = request.message() instanceof Execute || request.message() instanceof Commit;
     if (!statement) {
@@ -209,7 +211,7 @@ final class SlowStatements {
     }
   }
 
-  /** How SQLite executes it now; empty where that cannot be told. */
+  /** Returns SQLite's current query plan, or an empty string if it is unavailable. */
   private String plan(Execute execute) {
     List<String> steps = new ArrayList<>();
     try (SqliteReader reader = SqliteReader.open(database.replica().currentFile())) {

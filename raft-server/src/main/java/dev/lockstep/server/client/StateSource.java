@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What one connection reads of this node's state: a copy on disk, made by the request for its
- * beginning and removed with the connection or by the next such request. Copied and sent at the
- * pace of snapshots. Safe for use by several threads; blocks on the disk and the pace.
+ * Serves a copy of this node's state to one connection. A request for offset 0 creates the copy;
+ * the next such request or a disconnect deletes it. Uses the snapshot rate limit. Thread-safe;
+ * blocks.
  */
 final class StateSource {
   private static final Logger LOG = LoggerFactory.getLogger(StateSource.class);
@@ -80,7 +80,7 @@ final class StateSource {
     copy = database.replica().copyState(directory, () -> !closed);
     String fault = database.replica().fault().orElse(null);
     if (fault != null) {
-      // The index that was waited for counts as applied also where it was dropped.
+      // A condemned replica drops entries, so the copy may lack the awaited index.
       throw new IOException("the state is not served any more: " + fault);
     }
     checksum = Files.asByteSource(copy.file().toFile()).hash(Hashing.murmur3_128()).asBytes();
@@ -115,7 +115,7 @@ final class StateSource {
 
   /** Removes the copy. */
   void close() {
-    // Before the lock is taken: who makes the copy has it, and gives up.
+    // Set before locking, so that a running copy aborts and releases the lock.
     closed = true;
     synchronized (this) {
       remove();

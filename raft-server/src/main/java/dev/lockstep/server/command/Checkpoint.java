@@ -6,9 +6,8 @@ import dev.lockstep.protocol.WireWriter;
 import java.util.Arrays;
 
 /**
- * A place in the log at which all replicas compare themselves: their digests of all results up to
- * here, and a digest of a slice of the content as it is here. The entry holds nobody's digest: the
- * replicas exchange them, so that the leader is not right because it leads.
+ * Makes all replicas compare their running result digest and a digest of one slice of the content.
+ * The entry carries no digest: replicas exchange theirs, so the leader's has no special weight.
  *
  * @param place where the slice begins; empty for the beginning of the content
  * @param rowsMax rows of the slice, about

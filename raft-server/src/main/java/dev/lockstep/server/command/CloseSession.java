@@ -4,7 +4,7 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 
-/** Forgets a session; an unknown one is forgotten already. */
+/** Closes a session. Does nothing if the session is unknown. */
 public record CloseSession(String database, SessionId session, long clockMillis)
     implements Command {
   @Override

@@ -30,7 +30,7 @@ public sealed interface Command
   /** Bytes of an encoded command: whatever fits a frame of the client protocol fits an entry. */
   int BYTES_MAX = Limits.FRAME_BYTES_MAX + (1 << 20);
 
-  /** Bytes of an encoded command that members can take which read only format 1. */
+  /** The maximum size of an encoded command for members that read only format 1. */
   int FORMAT_1_BYTES_MAX = Limits.VERSION_1_FRAME_BYTES_MAX + (1 << 20);
 
   String database();
@@ -41,15 +41,14 @@ public sealed interface Command
    */
   long clockMillis();
 
-  /** What the clock of a replica is when the command is applied: it never goes back by itself. */
+  /** Returns the replica's clock after this command. Only {@link SetClock} can move it back. */
   default long clockAfter(long beforeMillis) {
     return Math.max(beforeMillis, clockMillis());
   }
 
   /**
-   * A digest of the triggers and views under which the leader has judged what the command takes; 0
-   * if the command does not say. Replicas that find others return the command undone, because it
-   * may run SQL that the leader has not seen.
+   * Returns the digest of the triggers and views with which the leader estimated the command's
+   * cost, or 0. On a mismatch replicas do not run the command, since it could run unscreened SQL.
    */
   default int triggerDigest() {
     return 0;
@@ -58,14 +57,14 @@ public sealed interface Command
   CommandType type();
 
   /**
-   * The oldest format that has this command with all that is in it. The entry says it, so that one
-   * that uses nothing new is read by older versions too.
+   * Returns the oldest format that can represent this command, so that older versions can read
+   * entries without new features.
    */
   default int entryFormat() {
     return 1;
   }
 
-  /** Writes what follows the head. */
+  /** Writes the fields after the common header. */
   void encodeBody(WireWriter out);
 
   /**

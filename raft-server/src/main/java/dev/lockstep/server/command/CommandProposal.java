@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /**
- * A {@link Command} on its way through the log, with whoever waits for its result. Ends with
- * exactly one call of {@link #applied} or {@link #failed}.
+ * A proposed {@link Command}. Completes with exactly one call of {@link #applied} or {@link
+ * #failed}.
  */
 public interface CommandProposal extends Proposal {
   /**
@@ -27,7 +27,7 @@ public interface CommandProposal extends Proposal {
   void applied(long index, CommandResult result);
 
   /**
-   * The proposal of a command. Neither of the two that are told its end may block.
+   * Creates a proposal from two callbacks, which must not block.
    *
    * @param onApplied is given the result, and the index of the entry
    */

@@ -10,12 +10,12 @@ import dev.lockstep.protocol.WireWriter;
 import java.util.List;
 
 /**
- * What a command did, the same on every replica: the client's answer, what the session keeps for a
- * repetition, and what the digest is made of.
+ * The result of a command, identical on every replica. It is sent to the client, stored in the
+ * session for retries, and added to the running digest.
  */
 public sealed interface CommandResult {
 
-  /** A session was opened or closed, a transaction committed, content fixed. */
+  /** Success without a result, as for a session command, a commit or a checkpoint. */
   record Done() implements CommandResult {
     public static final Done INSTANCE = new Done();
 
@@ -145,7 +145,7 @@ public sealed interface CommandResult {
     SEQUENCE_TOO_OLD(2, FailureKind.PROTOCOL),
     /** What the transaction read has changed. */
     TRANSACTION_LOST(3, FailureKind.TRANSACTION_LOST),
-    /** Only the answer to a repetition: the command took effect, its result was not kept. */
+    /** The answer to a retry: the command took effect, but its result was too large to store. */
     RESULT_NOT_KEPT(4, FailureKind.STATEMENT);
 
     private static final Cause[] VALUES = values();

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
 
-/** 128 bits of murmur3 over something that all replicas must see alike. */
+/** A 128-bit Murmur3 hash of data that must be identical on all replicas. */
 public record Digest(long high, long low) {
   public static final int BYTES = 16;
 

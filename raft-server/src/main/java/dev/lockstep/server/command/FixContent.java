@@ -3,10 +3,7 @@ package dev.lockstep.server.command;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 
-/**
- * A place in the log at which every replica keeps its content readable for a while, so that the
- * whole of it can be compared.
- */
+/** Makes every replica pin its content at this log index for a while, for a full comparison. */
 public record FixContent(String database) implements Command {
   @Override
   public CommandType type() {

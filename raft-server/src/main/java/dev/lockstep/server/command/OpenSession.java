@@ -4,7 +4,7 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 
-/** Makes a session known; for a known one only its time starts anew. */
+/** Opens a session, or renews it if it is already open. */
 public record OpenSession(String database, SessionId session, long clockMillis) implements Command {
   @Override
   public CommandType type() {

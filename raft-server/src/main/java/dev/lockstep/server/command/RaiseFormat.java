@@ -14,12 +14,12 @@ import dev.lockstep.sql.function.RandomKey;
  *     for none. Made by the leader, from a secure source: {@link RandomKey#draw}.
  */
 public record RaiseFormat(String database, int agreed, RandomKey randomKey) implements Command {
-  /** An entry says its format in a byte. */
+  /** The highest possible format, since an entry stores its format in one byte. */
   private static final int FORMAT_MAX = 255;
 
   private static final int FORMAT_WITH_KEY = 2;
 
-  /** Without a key. */
+  /** Creates the command without a random key. */
   public RaiseFormat(String database, int agreed) {
     this(database, agreed, null);
   }

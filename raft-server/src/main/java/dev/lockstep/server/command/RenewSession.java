@@ -4,7 +4,7 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 
-/** Makes the time of an open session start anew; never opens one. */
+/** Resets the idle time of an open session. Never opens a session. */
 public record RenewSession(String database, SessionId session, long clockMillis)
     implements Command {
   @Override

@@ -8,7 +8,7 @@ import dev.lockstep.protocol.WireWriter;
  * with a clock that was ahead.
  */
 public record SetClock(String database, long clockMillis) implements Command {
-  /** The oldest format of the log that has it. */
+  /** The first log format with this command. */
   public static final int FORMAT = 2;
 
   @Override

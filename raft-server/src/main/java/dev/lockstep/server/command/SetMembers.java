@@ -7,9 +7,8 @@ import dev.lockstep.protocol.WireWriter;
 import java.util.List;
 
 /**
- * Says who belongs to the cluster from now on: names, addresses and parts. The leader makes it of
- * the list that it has applied, one change at a time, and the log takes it only in the leader's
- * term: so none is lost to another made at the same time.
+ * Replaces the member list: ids, addresses and roles. The leader derives it from its applied list,
+ * one change at a time and within one term, so concurrent changes are not lost.
  *
  * @param clusterId id of the cluster; a new one where a node goes on alone after the others' loss
  */

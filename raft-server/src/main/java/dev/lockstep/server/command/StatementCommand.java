@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A single statement (never a text of several) as the replicas run it. What the leader found out
- * about it stands beside it, so that no replica decides by itself.
+ * A single SQL statement as replicas run it. It carries the leader's analysis, so that no replica
+ * decides on its own.
  *
  * @param call the text and its rows of parameters
  * @param kind what it does
@@ -38,17 +38,17 @@ public record StatementCommand(
   /** The first format with {@link Rows#ANY_SIZE}. */
   public static final int ANY_SIZE_FORMAT = 2;
 
-  /** A bit beside the kind of the rows. */
+  /** A flag in the statement's first byte: a time zone follows. */
   private static final int HAS_ZONE = 8;
 
-  /** Another one. */
+  /** A flag in the statement's first byte: reserved sequence values follow. */
   private static final int HAS_NUMBERS = 4;
 
   private static final int HAS_SCHEMA_DIGEST = 0x80;
 
   /** What a statement does, as far as the replicas treat it differently. */
   public enum Kind {
-    /** Reads: has no update count. Only a step of a transaction can be one. */
+    /** A query, which has no update count. */
     QUERY(0),
     /** INSERT, REPLACE, UPDATE, DELETE: its update count is what SQLite counts. */
     CHANGE(1),
@@ -67,7 +67,7 @@ public record StatementCommand(
     }
   }
 
-  /** What returned rows are. */
+  /** The meaning of the rows that a statement returns. */
   public enum Rows {
     /** The statement returns none. */
     NONE(0),
@@ -96,13 +96,13 @@ public record StatementCommand(
     this(call, kind, rows, maxRows, null);
   }
 
-  /** A statement without numbers. */
+  /** Creates a statement without reserved sequence values. */
   public StatementCommand(
       StatementCall call, Kind kind, Rows rows, long maxRows, ZoneOffsets zone) {
     this(call, kind, rows, maxRows, zone, List.of(), 0);
   }
 
-  /** The statements of a step, with these numbers. */
+  /** Attaches reserved sequence values to the first statement of a step. */
   public static List<StatementCommand> withNumbers(
       List<StatementCommand> step, List<NumberRange> numbers) {
     if (numbers.isEmpty()) {
@@ -123,12 +123,10 @@ public record StatementCommand(
     return numbered;
   }
 
-  /** The same with another text or other parameters. */
   public StatementCommand withCall(StatementCall other) {
     return new StatementCommand(other, kind, rows, maxRows, zone, numbers, schemaDigest);
   }
 
-  /** The same with another kind of rows. */
   public StatementCommand withRows(Rows other) {
     return new StatementCommand(call, kind, other, maxRows, zone, numbers, schemaDigest);
   }
@@ -155,7 +153,7 @@ public record StatementCommand(
     return changes && NextValueFunction.isCalledBy(call.sql()) ? NextValueFunction.FORMAT : 1;
   }
 
-  /** As {@link #format}, of all of them. */
+  /** Returns the oldest format in which replicas can run all these statements. */
   public static int format(List<StatementCommand> statements) {
     int format = 1;
     for (StatementCommand statement : statements) {

@@ -31,8 +31,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * What an Execute comes to: its statements one by one, checked against what the application allows,
- * before any of them has an effect.
+ * The statements of an Execute request, split and validated before any of them runs.
  *
  * @param statements in their order; none if the texts hold only comments
  * @param writes whether one of them must go through the log
@@ -50,7 +49,7 @@ public record Plan(
   private static final Set<String> GROWING =
       Set.of("INSERT", "REPLACE", "UPDATE", "WITH", "CREATE", "ALTER");
 
-  /** Possibly large values that a plainly short write handles in all. */
+  /** The maximum number of potentially large values in a plainly short write. */
   private static final int SHORT_VALUES_MAX = 100;
 
   /**
@@ -67,7 +66,7 @@ public record Plan(
   }
 
   /**
-   * Checks and flattens.
+   * Validates the request's statements and flattens them into a plan.
    *
    * @param analyses one for each call
    * @throws RefusedException if a statement is not allowed here
@@ -144,7 +143,7 @@ public record Plan(
     return version;
   }
 
-  /** A text is one command anyway, so BEGIN before and COMMIT after it say nothing new. */
+  /** Strips an enclosing BEGIN and COMMIT, since the text runs as one atomic command anyway. */
   private static List<AnalyzedStatement> withoutFrame(List<AnalyzedStatement> text) {
     int last = text.size() - 1;
     return last > 0 && isControl(text.get(0), "BEGIN") && isControl(text.get(last), "COMMIT", "END")
@@ -157,7 +156,7 @@ public record Plan(
         && List.of(verbs).contains(verb(statement));
   }
 
-  /** What replicas run and compare cannot hold an answer that is a node's own. */
+  /** Rejects node-specific statements among others, whose results replicas must reproduce. */
   private static void checkOfTheNode(List<Statement> statements) throws RefusedException {
     for (int i = 0; statements.size() > 1 && i < statements.size(); i++) {
       if (statements.get(i).analyzed().ofTheNode()) {
@@ -176,10 +175,7 @@ public record Plan(
         && statements.stream().anyMatch(statement -> GROWING.contains(verb(statement.analyzed())));
   }
 
-  /**
-   * Whether SQLite may take hours for a single operation of its machine, in which nobody can
-   * interrupt it.
-   */
+  /** Whether a single uninterruptible SQLite operation of the plan may take hours. */
   public boolean mayHang() {
     for (Statement statement : statements) {
       PairwiseCalls calls = statement.analyzed().cost().pairwiseCalls();
@@ -210,8 +206,8 @@ public record Plan(
   }
 
   /**
-   * Whether its programs show that it takes little time, whatever the tables hold. Its time may
-   * still grow with the size of the request itself.
+   * Whether the bytecode proves the plan fast for any table content. Its time may still grow with
+   * the size of the request.
    */
   public boolean isPlainlyShort() {
     long values = 0;
@@ -226,7 +222,7 @@ public record Plan(
         && !mayHang();
   }
 
-  /** What its statements may take as a step, or in a trial. */
+  /** Returns the estimated cost of running the plan as a step or a trial. */
   public StepCost cost(QueryMemoryGuard memory) {
     return new StepCost(loops(), new ValueLimit(memory.valueBytesMax(largeValues())), mayHang());
   }
@@ -252,8 +248,8 @@ public record Plan(
   }
 
   /**
-   * Its statement, if that is one INSERT or REPLACE whose keys could be drawn as far as its size
-   * goes; or null.
+   * Returns the only statement if it is an INSERT or REPLACE small enough for key allocation, or
+   * null.
    */
   public Statement soleInsert() {
     Statement only = statements.size() == 1 ? statements.get(0) : null;
@@ -264,7 +260,7 @@ public record Plan(
         : null;
   }
 
-  /** Whether it has a word for the client's time zone. */
+  /** Whether any statement refers to the client's time zone. */
   boolean namesZone() {
     return statements.stream().anyMatch(statement -> statement.analyzed().dates() == DateUse.NAMED);
   }
@@ -322,7 +318,7 @@ public record Plan(
 
   private static StatementCall single(StatementCall call, AnalyzedStatement statement) {
     if (statement.access() != null && statement.access().password() != null) {
-      // From here on nobody has the password.
+      // Replace the password with its verifier, so that it never reaches the log.
       return new StatementCall(
           statement.sql(), List.<Object[]>of(new Object[] {verifier(statement.access())}));
     }
@@ -335,7 +331,9 @@ public record Plan(
         : new StatementCall(statement.sql(), call.parameterRows());
   }
 
-  /** As PostgreSQL does, takes a verifier that the client has made itself. */
+  /**
+   * Returns the SCRAM verifier for a password. Like PostgreSQL, also accepts a ready-made verifier.
+   */
   private static String verifier(AccessChange change) {
     ScramVerifier given = ScramVerifier.parse(change.password());
     return given != null ? given.toText() : ScramVerifier.of(change.password()).toText();
@@ -426,9 +424,9 @@ public record Plan(
   }
 
   /**
-   * What the replicas are given.
+   * Returns the statements in their form for the log.
    *
-   * @param zone the client's; null for UTC
+   * @param zone the client's time zone; null for UTC
    */
   public List<StatementCommand> commands(long maxRows, ZoneOffsets zone) {
     List<StatementCommand> commands = new ArrayList<>(statements.size());

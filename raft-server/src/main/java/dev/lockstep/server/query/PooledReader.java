@@ -8,12 +8,12 @@ import java.sql.SQLException;
 import java.util.function.Supplier;
 
 /**
- * A reader of the {@link ReaderPool}. To pin a state and let it go costs as much as a query by key.
- * So while nothing is written, the state stays pinned for the next few queries. Beside writes it
- * does not: the WAL begins anew only when nobody reads. For one thread at a time.
+ * A reader of the {@link ReaderPool}. Opening a snapshot costs as much as a query by key, so
+ * several queries share one while there are no writes. Under writes they do not, because open
+ * snapshots prevent WAL resets. Not thread-safe.
  */
 final class PooledReader {
-  /** Queries in a row that find the same state, after which nobody seems to write. */
+  /** The number of consecutive queries on the same state after which sharing starts. */
   static final int CALM_QUERIES = 32;
 
   /** Queries that share one pin at most. */
@@ -22,7 +22,7 @@ final class PooledReader {
   private final SqliteReader reader;
   private final Path file;
 
-  /** What the last query has found, and how many did. */
+  /** The state that the last {@link #queries} queries have seen. */
   private PinnedState found;
 
   private long queries;
@@ -57,7 +57,7 @@ final class PooledReader {
     return state;
   }
 
-  /** Its user is done with it. */
+  /** Called on release. Ends the snapshot unless the next query may share it. */
   void rest() throws SQLException {
     if (!pinned || queries <= CALM_QUERIES || queries % SHARING_MAX == 0) {
       unpin();

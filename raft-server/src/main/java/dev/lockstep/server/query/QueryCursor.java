@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The rows of a query, as far as they were not sent yet. Holds its reader until it is closed. For
- * one thread at a time, besides one that {@linkplain #readAhead(int, RowBatch) reads ahead}.
+ * The unsent rows of a query. Holds its reader until closed. Not thread-safe, apart from one thread
+ * that {@linkplain #readAhead(int, RowBatch) reads ahead}.
  */
 public final class QueryCursor implements OpenRows {
   private static final Logger LOG = LoggerFactory.getLogger(QueryCursor.class);
@@ -41,13 +41,13 @@ public final class QueryCursor implements OpenRows {
   private static final int BATCH_BYTES_MAX = Limits.FRAME_BYTES_MAX - (256 << 10);
 
   /**
-   * How many rows may be copied out of SQLite at a time. How large one is, is known only when its
-   * values are in the heap; in a small one the largest rows of all workers would not have room.
+   * The maximum number of rows copied out of SQLite concurrently. A row's size is known only after
+   * the copy, and a small heap could not hold a maximal row for every worker.
    */
   private static final int COPIES_MAX =
       (int) Math.max(1, Runtime.getRuntime().maxMemory() / 4 / Limits.ROW_BYTES_MAX);
 
-  /** Null where the heap has room for them. */
+  /** Enforces {@link #COPIES_MAX}; null if the heap is large enough. */
   private static final Semaphore COPIES = COPIES_MAX < 7 ? new Semaphore(COPIES_MAX) : null;
 
   private final ReaderPool.Lease lease;
@@ -72,7 +72,7 @@ public final class QueryCursor implements OpenRows {
   /** What this has taken of {@link ReaderPool.Lease#openRows}. */
   private long heldBytes;
 
-  /** Gives back the memory of its sorts; null if they have none to speak of. */
+  /** Releases the memory reserved for the query's sorts, or null. */
   private Runnable onRelease;
 
   private QueryCursor(
@@ -131,7 +131,7 @@ public final class QueryCursor implements OpenRows {
     }
   }
 
-  /** PRAGMAs show their columns only now. */
+  /** Returns the result columns. Those of a PRAGMA are known only after it has started. */
   private static List<Column> columns(PreparedStatement statement, List<ColumnInfo> known)
       throws SQLException {
     List<ColumnInfo> infos = known;
@@ -150,7 +150,7 @@ public final class QueryCursor implements OpenRows {
     return !columns.isEmpty();
   }
 
-  /** The text under which its rows are counted. */
+  /** Returns the SQL under which the statement statistics count this cursor's rows. */
   String counted() {
     return counted;
   }
@@ -218,7 +218,7 @@ public final class QueryCursor implements OpenRows {
    * @return whether it did; then {@link #readAhead} must follow
    */
   boolean reserveAfter(RowBatch batch) {
-    // An interruption, by which the reading is given up, would hit other cursors too.
+    // Require a sole cursor: read-ahead is cancelled by an interrupt, which would hit the others.
     if (ahead != null && ahead.isReading() || !isWorthReadingOn(batch) || !lease.hasOneCursor()) {
       return false;
     }
@@ -244,7 +244,8 @@ public final class QueryCursor implements OpenRows {
    */
   void readAhead(int count, RowBatch before) {
     try {
-      // Another worker takes this one's place: a row may never come, and closing needs a worker.
+      // Free this worker's slot: the next row may never come, and closing the cursor needs a
+      // worker.
       Blocking.run(() -> readAhead(count, before.byteCount() + before.byteCount() / 8));
     } finally {
       lease.readsAhead().release();
@@ -268,7 +269,7 @@ public final class QueryCursor implements OpenRows {
     }
   }
 
-  /** Returns whether the reading goes on. */
+  /** Queues a batch that was read ahead, and returns whether to continue. */
   private synchronized boolean handOver(RowBatch rows, RowsMemory memory, Throwable failure) {
     if (!closed && failure == null) {
       return ahead.add(rows, memory, isWorthReadingOn(rows));
@@ -276,7 +277,7 @@ public final class QueryCursor implements OpenRows {
     memory.close();
     try {
       if (closed) {
-        // Before the reader counts as free: until then the interruption is in force.
+        // Release before marking the reader as free, while the interrupt is still in force.
         release();
       }
     } finally {
@@ -285,7 +286,7 @@ public final class QueryCursor implements OpenRows {
     return false;
   }
 
-  /** The event that {@link #next} may be called. May pause for a moment. */
+  /** Returns a future that completes when {@link #next} may be called. May pause briefly. */
   CompletableFuture<Void> ready() {
     if (ahead == null) {
       return CompletableFuture.completedFuture(null);
@@ -295,9 +296,9 @@ public final class QueryCursor implements OpenRows {
   }
 
   /**
-   * Asks for the memory to stay open after the first batch.
+   * Reserves the memory needed to stay open after the first batch.
    *
-   * @throws RowsMemory.ShortException if other open results have it
+   * @throws RowsMemory.ShortException if other open results have used up the budget
    */
   void stayOpen() throws SQLException {
     if (!onRow) {
@@ -332,7 +333,7 @@ public final class QueryCursor implements OpenRows {
     return onRow && bytes > BATCH_BYTES ? bytes : 0;
   }
 
-  /** Returns false if there is no memory for it; it can be encoded again then. */
+  /** Encodes the current row. Returns false if memory is short; the call may then be retried. */
   private boolean encodeRow(NativeRows rows, WireWriter out, boolean whole) throws SQLException {
     if (COPIES != null) {
       COPIES.acquireUninterruptibly();
@@ -343,7 +344,8 @@ public final class QueryCursor implements OpenRows {
     } catch (RowsMemory.ShortException | OutOfMemoryError e) {
       return false;
     } catch (SQLException e) {
-      // Perhaps it was SQLite that had none, and a read-only transaction must know.
+      // For a whole batch, rethrow: a read-only transaction must learn that SQLite ran out of
+      // memory.
       if (!whole && SqlErrors.isNoMemory(e)) {
         return false;
       }
@@ -383,7 +385,7 @@ public final class QueryCursor implements OpenRows {
       }
       closed = true;
       if (ahead != null && ahead.isReading()) {
-        // Who reads will release it.
+        // The read-ahead thread will release the cursor.
         Reads.interrupt(reader);
         return;
       }

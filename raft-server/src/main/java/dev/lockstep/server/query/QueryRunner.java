@@ -34,9 +34,9 @@ public final class QueryRunner {
     this.zone = zone;
   }
 
-  /** Chance and time of the statements of a read-only transaction. */
+  /** Supplies the clock and random seed for the statements of a read-only transaction. */
   public interface StatementClock {
-    /** Counts a statement; returns what gives the reader its time and chance before each try. */
+    /** Counts a statement, and returns the action that sets clock and seed before each attempt. */
     Runnable next(SqliteReader reader);
   }
 
@@ -93,9 +93,7 @@ public final class QueryRunner {
     return results.executed(state.index());
   }
 
-  /**
-   * The reader serves nobody else afterwards, who would find tables that are not the database's.
-   */
+  /** Attaches the system tables. The reader is not reused, or other queries would see them. */
   private void showSystem(SystemRead read, ReaderPool.Lease lease) throws SQLException {
     if (read != null) {
       lease.spoil();

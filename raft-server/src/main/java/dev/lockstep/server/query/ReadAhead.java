@@ -15,13 +15,13 @@ import java.util.concurrent.locks.LockSupport;
  * reader meanwhile. Safe for use by several threads.
  */
 final class ReadAhead {
-  /** With two, the reading goes on while a fetch takes one. */
+  /** Double buffering: reading continues while a fetch takes a batch. */
   private static final int BATCHES_MIN = 2;
 
-  /** For a client that has taken so many, while there is plenty of memory. */
+  /** The queue depth once the client has fetched this many batches, if memory is plentiful. */
   static final int BATCHES_MAX = 8;
 
-  /** Too short for all of these to be read, if each has at least {@link #LARGE_BYTES}. */
+  /** The pause in {@link #gather}: too short to fill the queue with large batches. */
   private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private static final int LARGE_BYTES = 64 << 10;
@@ -36,7 +36,7 @@ final class ReadAhead {
 
   private int takenBytes;
 
-  /** Kept for the fetch that would have met it. */
+  /** A read error, deferred until a fetch reaches it. */
   private Throwable failure;
 
   private boolean reading;
@@ -82,14 +82,14 @@ final class ReadAhead {
     return reading;
   }
 
-  /** The reading has ended with this. */
+  /** Ends the read-ahead with a failure, which may be null. */
   synchronized void fail(Throwable cause) {
     failure = cause;
     reading = false;
     changed.complete(null);
   }
 
-  /** Ends the reading after its present row; the event tells when the reader is free. */
+  /** Stops reading after the current row. The future completes when the reader is free. */
   synchronized CompletableFuture<Void> hurry() {
     hurried = true;
     return reading ? changed.copy() : CompletableFuture.completedFuture(null);
@@ -104,8 +104,8 @@ final class ReadAhead {
   }
 
   /**
-   * Lets some batches of a long result come together, if none is here. To wake a waiting thread for
-   * each of them costs the reading one a tenth of its time.
+   * Pauses so that batches of a long result accumulate. Waking the consumer for every batch would
+   * cost the producer a tenth of its time.
    */
   void gather() {
     if (isOutrun()) {
@@ -117,17 +117,17 @@ final class ReadAhead {
     return reading && batches.isEmpty() && takenBytes >= LARGE_BYTES && batchesMax() > BATCHES_MIN;
   }
 
-  /** The event that {@link #take} has something, or that the reader is free. */
+  /** Returns a future that completes when a batch is available or reading has stopped. */
   synchronized CompletableFuture<Void> ready() {
     return reading && batches.isEmpty() ? changed.copy() : CompletableFuture.completedFuture(null);
   }
 
-  /** Whether nothing is here, nor on its way. */
+  /** Whether no batch or failure is queued, and no read is running. */
   synchronized boolean isEmpty() {
     return !reading && failure == null && batches.isEmpty();
   }
 
-  /** The first rows that are here, so many at most; null if there are none. */
+  /** Removes up to {@code count} queued rows, or returns null if there are none. */
   synchronized RowBatch take(int count, int columns) throws SQLException {
     Batch batch = batches.poll();
     if (batch == null) {

@@ -36,17 +36,17 @@ public final class ReaderPool implements AutoCloseable {
   /** How long a reader stays open without use. */
   private static final long IDLE_NANOS = 30_000_000_000L;
 
-  /** That of no state. */
+  /** An index that matches no state. */
   private static final long NO_INDEX = -1;
 
   private final Supplier<Path> file;
   private final int readersMax;
   private final int waitersMax;
 
-  /** Accounts the large values that SQLite keeps, beside the heap, for results that stay open. */
+  /** The budget for large values that SQLite holds in native memory for open results. */
   private final MemoryBudget openRows;
 
-  /** Reading ahead is work that nobody may want: it gets half of the processors at most. */
+  /** Limits read-ahead, which is speculative, to half of the processors. */
   private final Semaphore readsAhead =
       new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
@@ -89,7 +89,7 @@ public final class ReaderPool implements AutoCloseable {
     return lease;
   }
 
-  /** The same for the node's own use; null if there was none in time. */
+  /** Waits for a reader for internal use. Returns null if none is available in time. */
   public Lease take() {
     return Blocking.join(queue());
   }
@@ -107,7 +107,7 @@ public final class ReaderPool implements AutoCloseable {
     return turn.completeOnTimeout(null, WAIT_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Closes what was idle too long; the other idle readers let go of their states. */
+  /** Closes readers that have been idle too long, and ends the snapshots of the other idle ones. */
   public void sweep(long nanoTime) {
     List<PooledReader> unused = new ArrayList<>();
     Path current = file.get();
@@ -124,7 +124,7 @@ public final class ReaderPool implements AutoCloseable {
     unused.forEach(ReaderPool::closeQuietly);
   }
 
-  /** Whether an idle reader can serve; it keeps no state but that of this index. */
+  /** Whether an idle reader is reusable. Also ends its snapshot, unless that is at this index. */
   private static boolean isFit(PooledReader reader, Path current, long index) {
     try {
       reader.keepOnly(index);
@@ -148,7 +148,7 @@ public final class ReaderPool implements AutoCloseable {
     return idle.size();
   }
 
-  /** Lends no more, and closes what is idle; what is lent is closed when it comes back. */
+  /** Closes the pool and its idle readers. Leased readers are closed when returned. */
   @Override
   public void close() {
     List<Idle> unused;
@@ -182,7 +182,7 @@ public final class ReaderPool implements AutoCloseable {
     }
   }
 
-  /** Gives a lease that is free to the first who still waits. */
+  /** Passes a released lease to the first waiter. */
   private void passOn() {
     while (!waiters.isEmpty()) {
       if (waiters.poll().complete(new Lease())) {
@@ -200,10 +200,7 @@ public final class ReaderPool implements AutoCloseable {
     }
   }
 
-  /**
-   * The right to use one reader, until it is released as often as it was retained, its taking
-   * included. The reader itself is for one thread at a time.
-   */
+  /** A reference-counted lease on one reader. The reader itself is not thread-safe. */
   public final class Lease {
     private PooledReader reader;
     private long acceptedIndex = NO_INDEX;
@@ -239,7 +236,7 @@ public final class ReaderPool implements AutoCloseable {
       return reader.reader();
     }
 
-    /** The reader may come with the state of this index pinned; {@link #pin} then takes that. */
+    /** Allows {@link #pin} to reuse a pooled reader's snapshot, if it is at this index. */
     void accept(long appliedIndex) {
       acceptedIndex = appliedIndex;
     }
@@ -249,7 +246,7 @@ public final class ReaderPool implements AutoCloseable {
       return reader.pin(indexMin, health);
     }
 
-    /** The reader must not be used by others after this: it failed. */
+    /** Prevents the reader from being reused after this lease. */
     public synchronized void spoil() {
       healthy = false;
     }
@@ -278,7 +275,7 @@ public final class ReaderPool implements AutoCloseable {
       return cursors == 1;
     }
 
-    /** The reader is in use while that reads. */
+    /** Registers the read-ahead for which other requests on this reader must wait. */
     void lendTo(ReadAhead reading) {
       ahead = reading;
     }

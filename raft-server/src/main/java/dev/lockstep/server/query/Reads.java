@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteErrorCode;
 
-/** Reads of one connection: as fresh as asked for, on a reader, in batches. */
+/** Executes one connection's queries at the requested consistency, and returns rows in batches. */
 public final class Reads {
   private static final Logger LOG = LoggerFactory.getLogger(Reads.class);
 
@@ -59,7 +59,7 @@ public final class Reads {
     long indexMin = freshness.await(request, execute, plan);
     ReaderPool.Lease lease = readers.take(request);
     try {
-      // The client may have seen a commit of which the replica has not told yet.
+      // The client may have seen a commit whose index the replica has not published yet.
       lease.accept(Math.max(database.replica().appliedIndex(), execute.appliedIndexMin()));
       return run(
           request, lease, results -> runner.run(execute, plan, lease, results, null, indexMin));
@@ -183,7 +183,7 @@ public final class Reads {
     return Failures.statement("54000", "a row is too large: " + e.getMessage());
   }
 
-  /** What the client is told; a reader that failed is not used any more. */
+  /** Converts a read error to the client's failure. After a fault the reader is not reused. */
   public Failure failure(SQLException e, int statement, ReaderPool.Lease lease) {
     SqlFailure failure = SqlErrors.classify(e);
     return switch (failure.kind()) {

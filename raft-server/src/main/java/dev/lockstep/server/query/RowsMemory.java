@@ -3,15 +3,12 @@ package dev.lockstep.server.query;
 import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.request.MemoryBudget;
 
-/**
- * What the rows of one request take of the memory for answers while they are read: it is asked for
- * before it is taken. For one thread; closed when the rows are complete.
- */
+/** Reserves memory from the result budget before a request's row buffer grows. Not thread-safe. */
 final class RowsMemory implements WireWriter.Growth, AutoCloseable {
   private final MemoryBudget budget;
   private long taken;
 
-  /** Of {@link #taken}, what the budget knows of: all or nothing. */
+  /** The bytes charged to the budget: 0 while the result is small, then all of {@link #taken}. */
   private long held;
 
   RowsMemory(MemoryBudget budget) {
@@ -39,7 +36,7 @@ final class RowsMemory implements WireWriter.Growth, AutoCloseable {
     taken = wanted;
   }
 
-  /** Gives it back. Idempotent. */
+  /** Releases the reservation. Idempotent. */
   @Override
   public void close() {
     budget.release(held);

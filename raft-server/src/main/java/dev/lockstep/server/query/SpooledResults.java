@@ -43,7 +43,7 @@ public final class SpooledResults {
   }
 
   /**
-   * Takes a written spool over, in any case.
+   * Opens a cursor on a finished spool. Takes ownership of the spool, even on failure.
    *
    * @param counted the text under which its rows are counted
    * @return the number of its cursor, or 0 if the connection is gone or has too many
@@ -56,14 +56,14 @@ public final class SpooledResults {
     return id;
   }
 
-  /** Whether the cursor is one of these, and open. */
+  /** Whether this id names an open spooled cursor. */
   public boolean has(long id) {
     return cursors.isSpooled(id);
   }
 
   /**
-   * The first rows for the answer to a step. There is at least one, however short memory is: the
-   * step is taken, and has just had that row in the heap.
+   * Returns the first rows of a step's result, regardless of the memory budget: the step has
+   * already run, and its first row has just fit in the heap.
    */
   public RowSet first(long id, int fetchSize) throws RefusedException {
     return use(
@@ -130,7 +130,7 @@ public final class SpooledResults {
     }
   }
 
-  /** Closes those that are open. Does not block. */
+  /** Closes the cursors with these ids on a worker. */
   public void close(Collection<Long> ids) {
     List<OpenRows> open = ids.stream().map(cursors::remove).filter(Objects::nonNull).toList();
     if (!open.isEmpty()) {

@@ -25,30 +25,30 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Pattern;
 
 /**
- * Counts what clients execute, by text without literals. Safe for use by any number of threads;
- * takes no lock where a text is known, and blocks nobody where one must make room for another.
+ * Execution statistics, keyed by SQL without literals. Thread-safe; known statements take no lock,
+ * and eviction blocks no other thread.
  */
 public final class StatementStatistics {
-  /** Texts that are counted apart, and the characters of all of them. */
+  /** The maximum number of distinct statements tracked. */
   static final int TEXTS_MAX = 1_000;
 
   static final int CHARACTERS_MAX = 1 << 20;
 
-  /** Characters of a text that count; also what a long one is read of at most. */
+  /** The length at which statements are truncated. */
   public static final int TEXT_CHARACTERS_MAX = 4_096;
 
-  /** One of so many makes room when there are too many. */
+  /** An eviction frees one part in this many of the capacity. */
   private static final int MAKES_ROOM = 10;
 
-  /** Characters of the texts as clients sent them whose counters are found without reading them. */
+  /** The size limit of the cache from raw SQL to counters, which saves tokenizing. */
   private static final int ALIAS_CHARACTERS_MAX = 1 << 20;
 
-  /** Of these, what one counts with beside its own. */
+  /** The overhead per entry of that cache, in characters. */
   private static final int ALIAS_CHARACTERS = 64;
 
   private static final Pattern PASSWORD = Pattern.compile("password", Pattern.CASE_INSENSITIVE);
 
-  /** Words after which a statement begins anew. */
+  /** Keywords that may precede the actual statement. */
   private static final Set<String> BEFORE_STATEMENT =
       Set.of("EXPLAIN", "QUERY", "PLAN", "LOCKSTEP");
 
@@ -60,10 +60,10 @@ public final class StatementStatistics {
   private final AtomicLong aliasCharacters = new AtomicLong();
   private final AtomicBoolean makingRoom = new AtomicBoolean();
 
-  /** Of the texts that had to make room. */
+  /** The totals of all evicted statements. */
   private final Counters others = new Counters(null);
 
-  /** What is counted of a text. */
+  /** The counters of one statement. */
   private static final class Counters {
     private final String text;
     private final LongAdder calls = new LongAdder();
@@ -73,7 +73,7 @@ public final class StatementStatistics {
     private final LongAccumulator nanosMax = new LongAccumulator(Math::max, 0);
     private volatile long lastUsedMillis;
 
-    /** Whether its numbers are with the others' now. */
+    /** Whether these counters were evicted and merged into {@code others}. */
     private volatile boolean gone;
 
     Counters(String text) {
@@ -123,7 +123,7 @@ public final class StatementStatistics {
       if (failure != null) {
         counters.errors.increment();
       }
-      // The results of a text of several statements are the text's.
+      // Surplus results come from a multi-statement text, and count for the last call.
       int until = i + 1 == calls.size() ? results.size() : Math.min(i + 1, results.size());
       for (int result = Math.min(i, results.size()); result < until; result++) {
         counters.rows.add(rows(results.get(result)));
@@ -150,7 +150,7 @@ public final class StatementStatistics {
     settle(counters);
   }
 
-  /** What was counted for a text while it had to make room is not lost. */
+  /** Moves counts that raced with an eviction into {@link #others}. */
   private void settle(Counters counters) {
     if (counters.gone) {
       others.addAll(counters);
@@ -176,7 +176,7 @@ public final class StatementStatistics {
       }
     }
     if (sql.length() <= TEXT_CHARACTERS_MAX) {
-      // Also those of no length take room.
+      // Add an overhead, since even an empty text takes memory.
       if (aliasCharacters.addAndGet(sql.length() + ALIAS_CHARACTERS) > ALIAS_CHARACTERS_MAX) {
         byAlias.clear();
         aliasCharacters.set(0);
@@ -186,14 +186,14 @@ public final class StatementStatistics {
     return counters;
   }
 
-  /** By one thread at a time; others go on meanwhile, and may add a few texts more. */
+  /** Evicts the least recently used statements. Other threads may add a few meanwhile. */
   private void makeRoom() {
     if (!makingRoom.compareAndSet(false, true)) {
       return;
     }
     try {
       List<Counters> all = new ArrayList<>(byText.values());
-      // The times go on changing: they are looked at once.
+      // Copy the times, which could change during the sort.
       Map<Counters, Long> times = new IdentityHashMap<>();
       all.forEach(each -> times.put(each, each.lastUsedMillis));
       all.sort(Comparator.comparing(times::get));
@@ -235,7 +235,7 @@ public final class StatementStatistics {
       if (token.isSymbol(read, ';')) {
         secretFrom = Integer.MAX_VALUE;
       } else if (i >= secretFrom) {
-        // Of CREATE USER only these words stay, also where the password is written wrongly.
+        // Keep only the words CREATE USER, so that even a misquoted password is hidden.
         continue;
       } else if (begins
           && i + 1 < tokens.size()
@@ -287,7 +287,7 @@ public final class StatementStatistics {
         SystemTables.time(counters.lastUsedMillis));
   }
 
-  /** Texts that are counted apart. */
+  /** Returns the number of distinct statements tracked. */
   int texts() {
     return byText.size();
   }

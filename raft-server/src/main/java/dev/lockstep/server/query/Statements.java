@@ -20,7 +20,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds out what the statements of one connection are. Safe for use by several threads. */
+/** Analyzes, authorizes and plans the statements of one connection. Thread-safe. */
 public final class Statements {
   private static final Logger LOG = LoggerFactory.getLogger(Statements.class);
 
@@ -75,7 +75,7 @@ public final class Statements {
           }
           Plan.Statement insert = drawingInsert(plan);
           if (insert != null) {
-            // Whoever proposes it must find this without blocking.
+            // Cache the row access, because proposing must not block on it.
             database.analyzer().rowAccess(insert.analyzed());
           }
           ModeAnswers.attach(request, plan);
@@ -83,7 +83,7 @@ public final class Statements {
         });
   }
 
-  /** Answers what a statement is. Blocks. */
+  /** Describes a statement's parameters and columns. Blocks. */
   public ServerMessage describe(Request request, Describe describe) throws RefusedException {
     return confirmed(request, fresh -> described(describe, patienceOf(request)));
   }
@@ -96,7 +96,10 @@ public final class Statements {
     T run(boolean fresh) throws RefusedException, SQLException;
   }
 
-  /** That a statement would be refused is to be found again like the refusal itself. */
+  /**
+   * Throws the refusal that EXPLAIN LOCKSTEP would report, so that it is confirmed on a fresh
+   * state.
+   */
   private static void checkExplained(Plan plan) throws RefusedException {
     for (Plan.Statement statement : plan.statements()) {
       Explanation explanation = statement.analyzed().explanation();
@@ -107,8 +110,8 @@ public final class Statements {
   }
 
   /**
-   * A refusal may come from a state that is behind: the table was created a moment ago, through
-   * another node. It counts only if it is found again after all that is committed was applied.
+   * Runs the work, and retries a refusal once after catching up with the log. This node may not yet
+   * have applied a table that was just created through another node.
    */
   private <T> T confirmed(Request request, Work<T> work) throws RefusedException {
     for (boolean fresh = false; ; fresh = true) {
@@ -129,15 +132,15 @@ public final class Statements {
     }
   }
 
-  /** Analysis goes on as long as the request has neither an answer nor an end. */
+  /** Returns a token that cancels the analysis when the request is over. */
   private static Cancellation patienceOf(Request request) {
     return () -> request.isOver() ? 0 : Long.MAX_VALUE;
   }
 
   /**
-   * The plan. May block on the disk.
+   * Analyzes and plans a request. May block on the disk.
    *
-   * @param patience the request's
+   * @param patience cancels the analysis when the request is over
    */
   public Plan analyze(Execute execute, Plan.Purpose purpose, Cancellation patience)
       throws RefusedException, SQLException {
@@ -186,8 +189,7 @@ public final class Statements {
   }
 
   /**
-   * The plan of reads under the schema of the state that they read: columns, functions and what was
-   * translated for SQLite are that schema's.
+   * Returns a plan that matches the schema of the reader's snapshot.
    *
    * @param schemaVersion of the state that the reader has pinned
    * @param plan returned if it was made under that schema, which is nearly always so; null if there
@@ -227,12 +229,12 @@ public final class Statements {
       if (reader.showsSystem()) {
         throw e;
       }
-      // What is wrong now may have been right then.
+      // The statement may still be valid in the snapshot's schema.
     }
     return database.analyzer().analyzeIn(reader, sql);
   }
 
-  /** Answers what a statement is in the state that a reader has pinned. */
+  /** Describes a statement against the schema of a reader's snapshot. */
   public ServerMessage.Described describedUnder(
       int schemaVersion, SqliteReader reader, Describe describe)
       throws RefusedException, SQLException {

@@ -26,9 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A query of system tables, or of other node-local values, from inside a transaction that may
- * write: beside it, on a reader of its own and the last committed state. {@link #interrupt} may be
- * called by any thread.
+ * Runs a read-write transaction's query of system tables or other node-local values. It uses a
+ * separate reader on the last committed state. Any thread may call {@link #interrupt}.
  */
 public final class SystemQuery {
   private static final Logger LOG = LoggerFactory.getLogger(SystemQuery.class);
@@ -46,7 +45,7 @@ public final class SystemQuery {
   }
 
   /**
-   * Runs it and takes all rows. Blocks.
+   * Runs the query and returns all its rows. Blocks.
    *
    * @throws RefusedException if the query fails
    */

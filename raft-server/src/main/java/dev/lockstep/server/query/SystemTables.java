@@ -34,7 +34,7 @@ public final class SystemTables implements SystemContent {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
 
-  /** Between a node's id and the number of a connection of it. */
+  /** Separates the node id from the connection number in a connection id. */
   private static final char SEPARATOR = '/';
 
   private final ServedDatabase database;
@@ -107,7 +107,7 @@ public final class SystemTables implements SystemContent {
     }
   }
 
-  /** Null where another version of the node says something else, or nothing. */
+  /** Parses a status value. Returns null if it is missing or not a number, as in other versions. */
   private static Long number(Map<String, String> values, String name) {
     try {
       return Long.valueOf(values.getOrDefault(name, ""));
@@ -287,7 +287,7 @@ public final class SystemTables implements SystemContent {
         : others.end(node, number, whole);
   }
 
-  /** As SQLite writes timestamps, UTC. */
+  /** Formats a timestamp in SQLite's format, in UTC. */
   static String time(long millis) {
     long second = Math.floorDiv(millis, 1_000L);
     int nanos = (int) Math.floorMod(millis, 1_000L) * 1_000_000;

@@ -110,7 +110,7 @@ final class UnappliedWrites {
     if (entry == null) {
       return false;
     }
-    // An entry stays a barrier unless its examination comes to a good end.
+    // Treat the entry as a barrier until it has been examined successfully.
     atBarrier = true;
     List<StatementCommand> statements = statementsOf(entry);
     if (statements == null) {
