@@ -1,2 +1,2 @@
-/** The command line: starts a node, and asks one how it is. */
+/** The command line for starting and administering nodes. */
 package dev.lockstep.server.cli;

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The script of a transaction that the application committed: it takes effect if every step still
- * shows the client what it saw, else nothing of it does.
+ * The steps of a transaction to commit. They take effect only if every step reproduces the result
+ * that the client saw.
  *
  * @param sequence the session's number of this write, more than 0
  * @param clockMillis the clock of all steps, fixed when the transaction began
@@ -33,7 +33,7 @@ public record TransactionCommand(
     List<Step> steps,
     int triggerDigest)
     implements Command {
-  /** Steps of a script. */
+  /** The maximum number of steps in a transaction. */
   public static final int STEPS_MAX = 10_000;
 
   private static final int FOREIGN_KEYS_OFF = 1;

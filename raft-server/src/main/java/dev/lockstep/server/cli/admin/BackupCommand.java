@@ -124,7 +124,7 @@ public final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  /** Where in a store; null if it is a file. */
+  /** Returns the target's location in an object store, or null for a local file. */
   private StoreLocation location() {
     if (!StoreLocation.isUrl(file)) {
       return null;

@@ -4,24 +4,24 @@ import dev.lockstep.server.cli.admin.ClusterReport.Member;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Whose clock is wrong: the odd one out among the nodes, or that of the database. */
+/** Reports nodes whose clock differs from the others, and a wrong database time. */
 final class ClockReport {
-  /** By how much a node's clock was ahead of this machine's when it answered. */
+  /** The status key for how far a node's clock was ahead of this machine's. */
   static final String OFFSET = "clock.aheadOfAskerMillis";
 
   private static final long MILLIS_MAX = 2_000;
 
-  /** A node alone is compared with the machine that asks, whose clock may be cared for less. */
+  /**
+   * The larger tolerance for a single node, which can only be compared with this machine's clock.
+   */
   private static final long ALONE_MILLIS_MAX = 300_000;
 
-  /** Time that is not worth a command, since it passes. */
+  /** Database time that is ahead by less needs no reset, since real time soon catches up. */
   private static final long WAIT_MILLIS_MAX = 300_000;
 
   private ClockReport() {}
 
-  /**
-   * @param members those that answer
-   */
+  /** Lists the clock problems of the responding members. */
   static List<String> problems(List<Member> members) {
     List<String> problems = new ArrayList<>();
     List<Member> compared =

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Writes a report for people, and for programs. */
+/** Formats a cluster report as text or JSON. */
 public final class ClusterReportText {
   private static final List<String> HEADER =
       List.of("NODE", "ADDRESS", "IS", "APPLIED", "BEHIND", "CLIENTS", "UP");
@@ -27,7 +27,7 @@ public final class ClusterReportText {
       StringBuilder line = new StringBuilder();
       for (int i = 0; i < widths.length; i++) {
         String blanks = " ".repeat(widths[i] - row.get(i).length());
-        // Texts stand at the left, numbers at the right.
+        // Align text left and numbers right.
         line.append("  ").append(i < 3 ? row.get(i) + blanks : blanks + row.get(i));
       }
       lines.add(line.toString().stripTrailing());
@@ -61,7 +61,7 @@ public final class ClusterReportText {
     return String.format(Locale.ROOT, "%,d", number);
   }
 
-  /** In the greatest unit of which there are two. */
+  /** Formats a duration in the largest unit that gives a value of at least 2. */
   static String duration(long seconds) {
     if (seconds < 120) {
       return seconds + " s";

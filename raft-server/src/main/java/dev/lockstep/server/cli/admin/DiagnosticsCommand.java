@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Collects what all nodes can say of themselves. */
+/** Collects diagnostic files from all nodes. */
 @Command(
     name = "diagnostics",
     description =
@@ -112,7 +112,7 @@ public final class DiagnosticsCommand implements Callable<Integer> {
     return AdminClient.open(opened, host, port, "", timeoutMillis);
   }
 
-  /** What a node says, by the names of files. */
+  /** Fetches a node's diagnostic files, by file name. */
   private Map<String, StringBuilder> ask(Topology.Member member) throws IOException {
     try (AdminClient client = open(member.host(), member.port()).client()) {
       return Diagnosis.ask(client);

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The way back for a node during an upgrade. */
+/** Converts a stopped node's log back for the previous version, to undo an upgrade. */
 @Command(
     name = "downgrade",
     description = {

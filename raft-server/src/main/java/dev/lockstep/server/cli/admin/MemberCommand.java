@@ -59,7 +59,7 @@ public final class MemberCommand implements Runnable {
               + " background. Default: ${DEFAULT-VALUE}.")
   private int waitSeconds;
 
-  /** The members, as far as they are known: the node that was named may be the one that leaves. */
+  /** Fallback addresses of the known members, since the given node may be the one being removed. */
   private List<InetSocketAddress> others = List.of();
 
   private PeerLogin login;
@@ -187,7 +187,7 @@ public final class MemberCommand implements Runnable {
     leaderNanos = Math.max(ELECTION_NANOS, TimeUnit.SECONDS.toNanos(waitSeconds));
   }
 
-  /** Something that asks nodes. */
+  /** An action that sends requests to nodes. */
   private interface Call {
     void run() throws IOException;
   }
@@ -238,7 +238,7 @@ public final class MemberCommand implements Runnable {
     return known;
   }
 
-  /** The leader may change on the way. */
+  /** Polls until the membership change is complete. The leader may change meanwhile. */
   private Members awaitSettled(String node) throws IOException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
     while (true) {

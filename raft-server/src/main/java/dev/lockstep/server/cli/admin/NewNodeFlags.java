@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The options that say which node a new cluster begins with. */
+/** The options that describe the first node of a new cluster. */
 public final class NewNodeFlags {
   @Option(
       names = "--data",
@@ -36,7 +36,7 @@ public final class NewNodeFlags {
       description = "Name of the database. Default: the one it had.")
   private String database;
 
-  /** Whether a node is wanted. */
+  /** Whether any option for a new node was given. */
   public boolean isGiven() {
     return data != null || cluster != null || id != null || address != null;
   }

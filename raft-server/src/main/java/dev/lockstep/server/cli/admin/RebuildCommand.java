@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Has a stopped node take its state from the others. */
+/** Marks a stopped node's state to be rebuilt from another node. */
 @Command(
     name = "rebuild",
     description =

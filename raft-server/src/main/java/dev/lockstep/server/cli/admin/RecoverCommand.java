@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Has a node go on alone after the others are lost. */
+/** Recovers a stopped node after the permanent loss of a majority. */
 @Command(
     name = "recover",
     description = {

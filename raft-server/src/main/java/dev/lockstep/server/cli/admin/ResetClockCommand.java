@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Puts the time of the database right. */
+/** Sets the database time back to the nodes' time. */
 @Command(
     name = "reset-clock",
     description = {

@@ -147,7 +147,9 @@ public final class RestoreCommand implements Callable<Integer> {
         : BackupSource.ofArchive(archive, room());
   }
 
-  /** For what comes from a store: on the data directory's disk, if this account may write there. */
+  /**
+   * Returns the download directory: beside the data directory if writable, else the temporary one.
+   */
   private Path room() {
     Path parent = node.isGiven() ? node.besideData() : null;
     return parent != null && Files.isWritable(parent)
@@ -194,7 +196,8 @@ public final class RestoreCommand implements Callable<Integer> {
     progress.at("writing the node's data directory", "");
     try {
       NewCluster.create(config, target -> Files.copy(backup.file(), target));
-      // The new log of a plain file begins at 1, which would read like a loss.
+      // Report the backup's index. A plain file's new log starts at 1, which would suggest data
+      // loss.
       return made(config, backup.manifest().state());
     } catch (NewerFormatException e) {
       throw new BackupException(

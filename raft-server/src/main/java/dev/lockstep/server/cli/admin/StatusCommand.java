@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Asks all nodes how they are. */
+/** Prints the status of all nodes. */
 @Command(
     name = "status",
     description =
@@ -72,7 +72,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Mixin private AdminLoginFlags flags;
 
-  /** Read once, for all nodes. */
+  /** The credentials, which are read once and used for all nodes. */
   private PeerLogin login;
 
   @Override
@@ -125,7 +125,7 @@ public final class StatusCommand implements Callable<Integer> {
     return report.problems().isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
   }
 
-  /** Asks all at once: one that is gone must not delay the others. */
+  /** Queries all members in parallel, so that a dead one does not delay the others. */
   private ClusterReport report(List<Topology.Member> members) {
     ExecutorService threads = Executors.newFixedThreadPool(Math.max(1, members.size()));
     try {

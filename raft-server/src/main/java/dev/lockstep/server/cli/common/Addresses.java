@@ -4,9 +4,9 @@ import java.net.InetSocketAddress;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
-/** Addresses as operators write and read them. */
+/** Parses and formats {@code HOST:PORT} addresses. */
 public final class Addresses {
-  /** Characters that no address has, but URLs and their properties. */
+  /** Characters that indicate a URL instead of an address. */
   private static final String OF_URLS = "/@?;=";
 
   private Addresses() {}
@@ -18,7 +18,7 @@ public final class Addresses {
    */
   public static InetSocketAddress parse(CommandLine commandLine, String address) {
     if (address.chars().anyMatch(c -> OF_URLS.indexOf(c) >= 0)) {
-      // Not repeated: there may be a password in it.
+      // Do not echo the input, which may contain a password.
       throw new ParameterException(
           commandLine, "an address is HOST:PORT alone, not a URL, and without a user or password");
     }
@@ -29,12 +29,12 @@ public final class Addresses {
         return new InetSocketAddress(address.substring(0, colon), port);
       }
     } catch (IllegalArgumentException e) {
-      // Told below: not a number, or not a port.
+      // An invalid port, reported below.
     }
     throw new ParameterException(commandLine, "'" + address + "' is not of the form HOST:PORT");
   }
 
-  /** As {@link #parse} and URLs take it: an IPv6 address stands in brackets. */
+  /** Formats an address as {@code HOST:PORT}, with an IPv6 address in brackets. */
   public static String text(String host, int port) {
     return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
   }

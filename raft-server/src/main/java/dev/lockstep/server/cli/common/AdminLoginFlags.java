@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import javax.net.ssl.SSLSocketFactory;
 import picocli.CommandLine.Option;
 
-/** How a command makes itself known to the nodes that it asks. */
+/** The login and TLS options of administrative commands. */
 public final class AdminLoginFlags {
   @Option(
       names = "--user",
@@ -42,13 +42,13 @@ public final class AdminLoginFlags {
       description = "PEM file with the certificate's private key.")
   private Path key;
 
-  /** Whether one of them was given. */
+  /** Whether a user, password file, authority or certificate was given. */
   public boolean areGiven() {
     return !user.isEmpty() || password != null || authority != null || certificate != null;
   }
 
   /**
-   * Reads the files.
+   * Reads the password and certificate files.
    *
    * @throws IOException if one cannot be used; the message names it
    */

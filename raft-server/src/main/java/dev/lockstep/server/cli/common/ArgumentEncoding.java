@@ -11,20 +11,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether Java has understood the arguments. It decodes them as the locale says, and puts U+FFFD
- * where it does not know what to do: a text, or the name of a file, that nobody has given.
+ * Detects misdecoded command-line arguments. Java decodes them with the locale's charset and
+ * substitutes U+FFFD for invalid bytes, which silently changes a text or file name.
  */
 public final class ArgumentEncoding {
   static final String ADVICE = "it is not in UTF-8, or the locale is not: set LC_ALL=C.UTF-8";
 
   private static final char UNKNOWN = '\uFFFD';
 
-  /** Where Linux has them as they were given. */
+  /** The raw bytes of the command line, on Linux. */
   private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
 
   private ArgumentEncoding() {}
 
-  /** Whether characters may have been lost; whoever gives U+FFFD itself is rare. */
+  /** Whether the text contains U+FFFD, which almost always indicates lost characters. */
   static boolean isDoubtful(String text) {
     return text.indexOf(UNKNOWN) >= 0;
   }
@@ -35,15 +35,15 @@ public final class ArgumentEncoding {
     try {
       given = Files.readAllBytes(COMMAND_LINE);
     } catch (IOException e) {
-      // Another system: what is doubtful is refused then.
+      // Without /proc, every argument with U+FFFD is rejected.
     }
     return misread(given, args);
   }
 
   /**
-   * As above.
+   * Checks the arguments against the raw command line.
    *
-   * @param given the command line in bytes, a zero behind each argument; empty if nobody knows
+   * @param given the NUL-terminated arguments as bytes; empty if unavailable
    */
   static Optional<String> misread(byte[] given, String... args) {
     List<String> meant = decode(given);
@@ -56,7 +56,7 @@ public final class ArgumentEncoding {
     return Optional.empty();
   }
 
-  /** The arguments by UTF-8; the empty text for one that is something else. */
+  /** Decodes the arguments as UTF-8. An invalid argument becomes an empty string. */
   private static List<String> decode(byte[] given) {
     List<String> texts = new ArrayList<>();
     int start = 0;

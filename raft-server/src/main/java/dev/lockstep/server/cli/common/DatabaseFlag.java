@@ -14,7 +14,7 @@ import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-/** The database of a command that works on one that exists. */
+/** The {@code --database} option of commands that work on an existing database. */
 public final class DatabaseFlag {
   private static final String NAME = "--database";
 
@@ -28,7 +28,10 @@ public final class DatabaseFlag {
 
   private String ofEnvironment = "";
 
-  /** In a node's container, commands then mean the node's database. */
+  /**
+   * Takes the default from the environment, so that commands in a node's container use its
+   * database.
+   */
   public static void useEnvironment(CommandLine program, Map<String, String> environment) {
     String name = environment.getOrDefault(Settings.variable(NAME), "").strip();
     for (CommandLine command : program.getSubcommands().values()) {

@@ -2,7 +2,7 @@ package dev.lockstep.server.cli.common;
 
 import java.io.PrintWriter;
 
-/** What an examination has found, a line each: verdict, what was looked at, and what to do. */
+/** Prints the results of checks, one per line: verdict, subject and advice. */
 public final class Findings {
   private final PrintWriter out;
   private int warnings;

@@ -3,7 +3,7 @@ package dev.lockstep.server.cli.common;
 import java.util.Map;
 
 /**
- * What a node said of itself.
+ * A node's status, with the time at which it was received.
  *
  * @param atMillis this machine's clock when the node answered, about
  * @param tripMillis how long it took, and so by how much {@code atMillis} may be wrong
@@ -13,7 +13,7 @@ public record NodeAnswer(Map<String, String> values, long atMillis, long tripMil
     return values.getOrDefault(name, "");
   }
 
-  /** 0 if the node does not say, or something else. */
+  /** Returns a numeric status value, or 0 if it is missing or not a number. */
   public long number(String name) {
     try {
       return Long.parseLong(get(name));
@@ -22,7 +22,7 @@ public record NodeAnswer(Map<String, String> values, long atMillis, long tripMil
     }
   }
 
-  /** The node's clock before this machine's. */
+  /** Returns how far the node's clock is ahead of this machine's. */
   public long clockAheadMillis() {
     return number("clock.millis") - atMillis;
   }

@@ -1,6 +1,6 @@
 package dev.lockstep.server.cli.common;
 
-/** The number of an option is not allowed. */
+/** Signals that an option's numeric value is out of range. */
 final class OutOfRangeException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 

@@ -4,8 +4,8 @@ import java.io.PrintWriter;
 import java.util.Locale;
 
 /**
- * Tells a person how far something is: a line that is written over in a terminal, a line now and
- * then elsewhere. For one thread.
+ * Prints progress: on one overwritten line in a terminal, otherwise on occasional new lines. Not
+ * thread-safe.
  */
 public final class ProgressLine {
   private static final long TERMINAL_NANOS = 200_000_000L;
@@ -25,7 +25,7 @@ public final class ProgressLine {
   }
 
   /**
-   * Says how far it is.
+   * Reports progress in bytes.
    *
    * @param done bytes; with a total of 0 there is nothing to count
    */
@@ -42,7 +42,7 @@ public final class ProgressLine {
                 100 * done / total));
   }
 
-  /** Says how far it is in any words. */
+  /** Reports progress as free text. */
   public void at(String doing, String how) {
     long now = System.nanoTime();
     boolean changed = !doing.equals(last);

@@ -3,7 +3,7 @@ package dev.lockstep.server.cli.common;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
-/** What the number of an option may be; who gives another one is told the option's name. */
+/** Range checks for numeric options, with error messages that name the option. */
 public final class Range {
   private Range() {}
 
@@ -20,7 +20,7 @@ public final class Range {
     return number;
   }
 
-  /** The same for smaller numbers. */
+  /** Like {@link #check(String, long, long, long)}, for an int. */
   public static int check(String option, int number, int min, int max) {
     return (int) check(option, (long) number, min, max);
   }
@@ -33,15 +33,15 @@ public final class Range {
     return number;
   }
 
-  /** The same for smaller numbers. */
+  /** Like {@link #positive(String, long)}, for an int. */
   public static int positive(String option, int number) {
     return (int) positive(option, (long) number);
   }
 
   /**
-   * Looks at what {@code --timeout-millis} of a command is.
+   * Validates a command's {@code --timeout-millis}.
    *
-   * @throws ParameterException if it is no time
+   * @throws ParameterException if it is not positive
    */
   public static void checkTimeout(CommandLine command, int millis) {
     try {

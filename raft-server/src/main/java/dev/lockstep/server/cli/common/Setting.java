@@ -1,9 +1,9 @@
 package dev.lockstep.server.cli.common;
 
 /**
- * The value of an option that was not given by a flag.
+ * An option's value from the environment or the settings file.
  *
- * @param value as it stands there, without spaces around it
- * @param origin where it stands, for messages
+ * @param value the value, without surrounding spaces
+ * @param origin where it was set, for error messages
  */
 record Setting(String value, String origin) {}

@@ -20,25 +20,22 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
 /**
- * What the options of {@code start} are if they are not given as flags. Each has a variable of the
- * environment and a name in the file of {@code --config}: {@code --checkpoint-millis} is {@code
- * LOCKSTEP_CHECKPOINT_MILLIS} and {@code checkpoint-millis}. A flag counts more than the
- * environment, and it overrides the file. An empty value is as good as none.
+ * Supplies the options of {@code start} that are not given as flags. For example, {@code
+ * --checkpoint-millis} can be set as the environment variable {@code LOCKSTEP_CHECKPOINT_MILLIS},
+ * or as {@code checkpoint-millis} in the {@code --config} file. Flags override the environment,
+ * which overrides the file. Empty values are ignored.
  */
 public final class Settings implements IDefaultValueProvider {
-  /** Names the file. */
+  /** The option that names the settings file. */
   public static final String FLAG = "--config";
 
   private static final String PREFIX = "LOCKSTEP_";
 
-  /** What Kubernetes sets in each pod if there is a service named lockstep…; not meant for us. */
+  /** Ignored variables, which Kubernetes sets in every pod for services named lockstep…. */
   private static final Pattern OF_KUBERNETES =
       Pattern.compile("LOCKSTEP_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT(_\\d+_\\w+)?)");
 
-  /**
-   * Of other commands, and where many have a program's directory: whoever sets them for a shell may
-   * start nodes there.
-   */
+  /** Ignored variables, which a user's shell may set for other commands or for the install path. */
   private static final Set<String> OF_OTHERS = Set.of("LOCKSTEP_URL", "LOCKSTEP_HOME");
 
   private final Map<String, Setting> byOption;
@@ -168,7 +165,7 @@ public final class Settings implements IDefaultValueProvider {
     return PREFIX + option.substring(2).replace('-', '_').toUpperCase(Locale.ROOT);
   }
 
-  /** What the option is; empty if neither the file nor the environment says. */
+  /** Returns an option's value from the environment or the file, if it is set there. */
   public Optional<String> value(String option) {
     return Optional.ofNullable(byOption.get(option)).map(Setting::value);
   }
@@ -183,10 +180,7 @@ public final class Settings implements IDefaultValueProvider {
     return argument instanceof OptionSpec option ? byOption.get(option.longestName()) : null;
   }
 
-  /**
-   * Where the value stands that was refused; the empty text if it was given as a flag, or nobody
-   * can tell.
-   */
+  /** Returns where a rejected value was set, or an empty string if by a flag or unknown. */
   public String origin(ParameterException refused) {
     ArgSpec argument = refused.getArgSpec();
     if (argument != null) {
@@ -198,7 +192,7 @@ public final class Settings implements IDefaultValueProvider {
       Setting setting = byOption.get(number.option());
       return setting == null || parsed.hasMatchedOption(number.option()) ? "" : setting.origin();
     }
-    // Refused when all were looked at together: the one that the message quotes.
+    // The error is not tied to one option, so look for the value that its message quotes.
     List<String> quoted =
         settings(refused.getCommandLine())
             .filter(option -> isQuoted(refused.getMessage(), option, parsed))

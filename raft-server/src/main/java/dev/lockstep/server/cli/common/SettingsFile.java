@@ -19,7 +19,7 @@ import java.util.Map;
  * character in it has a meaning, so that paths of any system can be written as they are.
  */
 final class SettingsFile {
-  /** The file with all settings and their comments has less than a hundredth of it. */
+  /** The size limit: over a hundred times a file with all settings and comments. */
   static final int BYTES_MAX = 1 << 20;
 
   private SettingsFile() {}
@@ -41,7 +41,7 @@ final class SettingsFile {
       String origin = file + ", line " + (i + 1);
       int equals = line.indexOf('=');
       if (equals < 0) {
-        // Not repeated: it may be a password, or the file may be that of one.
+        // Do not echo the line, which may contain a password.
         throw new IOException(origin + " is not of the form name = value");
       }
       String name = line.substring(0, equals).strip();

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** SQLite for a command that opens a database file, also where the system is read-only. */
+/** Loads SQLite for commands that open a database file, even on a read-only system. */
 public final class SqliteLibrary {
   private SqliteLibrary() {}
 

@@ -28,7 +28,7 @@ final class CertificateCheck {
   }
 
   /**
-   * Whether a node could use them, and for how long.
+   * Checks that the TLS files are usable, and when the certificate expires.
    *
    * @param host where others reach the node; the empty text if that is not known
    */
@@ -44,7 +44,7 @@ final class CertificateCheck {
     }
   }
 
-  /** Whether only its owner and his group can read a file with a secret. */
+  /** Checks that only the owner and the group can access a secret file. */
   void secret(Path file) {
     try {
       Set<PosixFilePermission> allowed = Files.getPosixFilePermissions(file);
@@ -57,14 +57,14 @@ final class CertificateCheck {
         findings.good("secret", file + " cannot be read by others");
       }
     } catch (UnsupportedOperationException e) {
-      // Windows: the directory's rules count, which are not looked at.
+      // Windows uses access control lists, which are not checked.
     } catch (IOException e) {
       findings.bad("secret", file + " cannot be read: " + e, "the node must be able to read it");
     }
   }
 
   /**
-   * A certificate that can be used.
+   * Checks a certificate's expiry and host name.
    *
    * @param subject whose it is
    * @param host where clients reach the node that shows it; the empty text if that is not known

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Whom a certificate is made out to, as clients look at it that compare it with the address. */
+/** Matches a certificate's names against a host, as verifying clients do. */
 final class CertificateNames {
   private static final int DNS_NAME = 2;
   private static final int IP_ADDRESS = 7;
@@ -29,7 +29,7 @@ final class CertificateNames {
     }
   }
 
-  /** Whether a client that verifies the host takes the certificate for this one's. */
+  /** Whether the certificate passes host name verification for this host. */
   static boolean isFor(X509Certificate certificate, String host) {
     String wanted = host.toLowerCase(Locale.ROOT);
     int dot = wanted.indexOf('.');

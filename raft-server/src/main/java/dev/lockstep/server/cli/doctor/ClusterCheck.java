@@ -5,9 +5,9 @@ import dev.lockstep.server.cli.common.NodeAnswer;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Compares what the nodes of a cluster say of themselves. */
+/** Checks a cluster by comparing the statuses of its nodes. */
 final class ClusterCheck {
-  /** Differences of clocks that show in timestamps, and that end sessions early. */
+  /** The clock skew that shows in timestamps. {@link #CLOCK_BAD_MILLIS} ends sessions early. */
   private static final long CLOCK_WARNING_MILLIS = 500;
 
   private static final long CLOCK_BAD_MILLIS = 10_000;

@@ -34,7 +34,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Looks for what makes nodes slow, or stops them, before it does. */
+/** Checks a machine, settings or a cluster for problems that would slow down or stop nodes. */
 @Command(
     name = "doctor",
     description =
@@ -82,10 +82,10 @@ public final class DoctorCommand implements Callable<Integer> {
   /** Null without {@code --config}. */
   private NodeSettings settings;
 
-  /** As the last node that was asked knows them. */
+  /** The member list reported by the last node that was asked. */
   private List<ClusterMember> members = List.of();
 
-  /** By the node, which ports of the others it reaches. */
+  /** Each node's report of the peer ports that it can reach. */
   private final Map<String, String> reach = new LinkedHashMap<>();
 
   @Override

@@ -18,12 +18,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Looks at a machine as a node would find it. */
+/** Checks whether this machine is fit to run a node. */
 final class MachineCheck {
   private static final int WRITES = 200;
   private static final int WRITE_BYTES = 4 << 10;
 
-  /** Medians of a forced write; SSDs that survive a loss of power take less than a millisecond. */
+  /** The warning level for median fsync time. SSDs with power-loss protection need under 1 ms. */
   private static final long FORCE_WARNING_MICROS = 5_000;
 
   private static final long FORCE_BAD_MICROS = 50_000;
@@ -116,7 +116,7 @@ final class MachineCheck {
     }
   }
 
-  /** Each write waits for a majority of the nodes to do this. */
+  /** Measures the fsync latency, which every write incurs on a majority of nodes. */
   private void latency(Path directory) throws IOException {
     Path file = Files.createTempFile(directory, "lockstep-doctor", ".tmp");
     long[] micros = new long[WRITES];
@@ -192,7 +192,7 @@ final class MachineCheck {
     }
   }
 
-  /** Each new ext4 volume has the first; a start that failed may leave the others. */
+  /** Whether an unused data directory may have this file, from ext4 or from a failed start. */
   private static boolean mayBeInEmptyOnes(String name) {
     return name.equals("lost+found") || name.startsWith("node.");
   }

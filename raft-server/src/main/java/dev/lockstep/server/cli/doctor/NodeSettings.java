@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /**
- * What the file of a node's settings says of its place and its secrets.
+ * The addresses, paths and secret files named in a node's settings file.
  *
  * @param data the data directory; null if the file names none
  * @param self where others reach the node; null if the file does not say
@@ -40,7 +40,7 @@ record NodeSettings(
     Path adminPassword) {
 
   /**
-   * Reads the file, and no environment, which is not the node's.
+   * Reads a settings file. Ignores the environment, which may differ from the node's.
    *
    * @param start the command whose settings they are
    * @throws CommandLine.ParameterException if the file cannot be read, or has what is not a setting
@@ -98,7 +98,7 @@ record NodeSettings(
   }
 
   /**
-   * As the node itself.
+   * Returns the node's own credentials.
    *
    * @throws IOException if a file cannot be used; the message names it
    */

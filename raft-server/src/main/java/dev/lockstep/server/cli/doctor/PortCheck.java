@@ -15,7 +15,7 @@ final class PortCheck {
   private final Findings findings;
   private final Map<String, String> reports;
 
-  /** Told as nodes that do not answer; that nobody reaches their ports says nothing more. */
+  /** Nodes already reported as down, whose unreachable ports are not reported again. */
   private final Set<String> gone;
 
   /**
@@ -33,12 +33,12 @@ final class PortCheck {
         .forEach(parts -> gone.remove(parts[0]));
   }
 
-  /** Node, address, result. */
+  /** Splits a report line into node, address and result. */
   private static String[] parts(String line) {
     return line.split(" ", 3);
   }
 
-  /** Tries the ports at which the nodes reach each other; those for clients were asked before. */
+  /** Probes the Raft ports from this machine. The client ports have already been checked. */
   void fromHere(List<ClusterMember> members) throws InterruptedException {
     Map<InetSocketAddress, String> owners = new LinkedHashMap<>();
     members.stream()
@@ -71,7 +71,7 @@ final class PortCheck {
     }
   }
 
-  /** Tells what the nodes have found out about each other. */
+  /** Reports the ports that the nodes cannot reach on each other. */
   void betweenNodes() {
     boolean all = true;
     for (Map.Entry<String, String> report : reports.entrySet()) {

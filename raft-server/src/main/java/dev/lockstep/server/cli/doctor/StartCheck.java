@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 
-/** Looks whether a node that does not run yet finds what its settings name. */
+/** Checks the addresses and the archive in the settings of a node that is not running yet. */
 final class StartCheck {
   private final Findings findings;
 
@@ -60,7 +60,7 @@ final class StartCheck {
     }
   }
 
-  /** The address without a port that may stand behind it. */
+  /** Returns the bind address without its port, or the member's host if none is given. */
   private static String bound(String given, String host) {
     return given.isEmpty() ? host : given.replaceFirst("(?<=[^:]):\\d+$", "");
   }
@@ -69,7 +69,7 @@ final class StartCheck {
     try {
       return !InetAddress.getByName(other.host()).isLoopbackAddress();
     } catch (UnknownHostException e) {
-      // It may come later.
+      // The name may become resolvable later.
       return false;
     }
   }
@@ -85,7 +85,7 @@ final class StartCheck {
     }
   }
 
-  /** Does all that an archive needs, with a file of its own. */
+  /** Tries the store operations that archiving needs, with a temporary object. */
   private void archive(String url) {
     String name = "lockstep-doctor-" + UUID.randomUUID();
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
@@ -93,7 +93,7 @@ final class StartCheck {
     try {
       file = Files.createTempFile(temporary, name, "");
     } catch (IOException e) {
-      // A node does without.
+      // Only a warning, since a node does not need the temporary directory.
       findings.warning(
           "archive",
           "not examined: no file can be made in " + temporary,

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Option;
 
-/** Whether a node keeps what is needed to go back to any moment. */
+/** The options for continuous archiving, which enables point-in-time recovery. */
 final class ArchiveFlags {
   private static final Map<Character, TimeUnit> UNITS =
       Map.of('s', TimeUnit.SECONDS, 'm', TimeUnit.MINUTES, 'h', TimeUnit.HOURS, 'd', TimeUnit.DAYS);

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param limitBytes beyond which the process is killed
  */
 public record HeapCheck(long heapBytes, long limitBytes) {
-  /** What {@code -Xmx256m} gives, with some collectors. */
+  /** The maximum heap that some collectors report for {@code -Xmx256m}. */
   private static final long HEAP_BYTES_MIN = 240L << 20;
 
   private static final String SMALLER =
@@ -26,7 +26,9 @@ public record HeapCheck(long heapBytes, long limitBytes) {
     }
   }
 
-  /** Beside the heap Netty and SQLite take memory, under load as much again. */
+  /**
+   * Reports on the heap size. Under load, Netty and SQLite need as much memory again outside it.
+   */
   public void report(Findings findings) {
     if (exceedsLimit()) {
       findings.bad("memory", shortage(), SMALLER);
@@ -45,7 +47,7 @@ public record HeapCheck(long heapBytes, long limitBytes) {
     }
   }
 
-  /** For the log of a node that may be killed for its memory. */
+  /** Returns a warning to log if the node risks being killed for lack of memory. */
   public Optional<String> warning() {
     return leavesTooLittle() ? Optional.of(shortage() + "; " + SMALLER) : Optional.empty();
   }

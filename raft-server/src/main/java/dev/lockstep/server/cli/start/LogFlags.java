@@ -9,11 +9,11 @@ final class LogFlags {
   /** Read by {@code logback.xml}: the name of the appender. */
   private static final String APPENDER_PROPERTY = "lockstep.log";
 
-  /** What a line looks like. */
+  /** The format of log lines. */
   enum Format {
-    /** For people. */
+    /** Human-readable text. */
     TEXT,
-    /** An object of JSON on each line, with the facts of an event as values of their own. */
+    /** One JSON object per line, with an event's details as separate fields. */
     JSON
   }
 
@@ -26,7 +26,7 @@ final class LogFlags {
               + " ${DEFAULT-VALUE}.")
   private Format format;
 
-  /** To be called before anything is logged. */
+  /** Configures logging. Call before anything is logged. */
   void apply() {
     System.setProperty(APPENDER_PROPERTY, format.name().toUpperCase(Locale.ROOT));
     RecentOutput.keep();

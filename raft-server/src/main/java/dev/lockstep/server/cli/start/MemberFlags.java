@@ -14,8 +14,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /**
- * Which node is started, and how it comes to its cluster. A node that was started before knows all
- * of it from its data directory; then only its own address counts, which may have changed.
+ * The options for a node's identity and how it joins its cluster. After the first start these come
+ * from the data directory, and only the node's own address can change.
  */
 final class MemberFlags {
   @Option(
@@ -114,7 +114,7 @@ final class MemberFlags {
     return joined;
   }
 
-  /** Whoever names what is to be joined may have the address of something else. */
+  /** Checks a given name against the cluster being joined, to catch a wrong address. */
   private static void checkJoined(String option, String given, String found) {
     if (given != null && !given.equals(found)) {
       throw new IllegalArgumentException(
@@ -122,7 +122,7 @@ final class MemberFlags {
     }
   }
 
-  /** A node that was started before: the others are where it knows them to be. */
+  /** Returns the configuration of a restarted node, with its stored member list. */
   private NodeConfig known(
       NodeConfig stored, List<Member> listed, List<InetSocketAddress> nodes, Path data) {
     String name = cluster == null ? stored.cluster() : cluster;
@@ -134,7 +134,7 @@ final class MemberFlags {
                 .filter(member -> member.id().equals(id))
                 .findFirst()
                 .orElseGet(() -> stored.self().named(id));
-    // Whoever is named wrongly is told so when the directory is opened.
+    // A wrong node id is reported when the data directory is opened.
     List<Member> all = id.equals(stored.node()) ? stored.with(self) : List.of(self);
     return withDatabase(
         new NodeConfig(name, id, all, data)

@@ -53,7 +53,7 @@ final class MonitorFlags {
     }
   }
 
-  /** The port while the node starts: closed again if the node does not. */
+  /** Holds the monitoring port during startup, and closes it if the node fails to start. */
   static final class Opening implements AutoCloseable {
     private final MonitorServer server;
     private final Optional<MetricsCollector> metrics;

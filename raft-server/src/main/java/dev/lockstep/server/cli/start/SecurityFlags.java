@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** How the node knows whom it talks to. */
+/** The TLS and authentication options of a node. */
 final class SecurityFlags {
   @Option(
       names = "--tls-cert",
@@ -68,7 +68,7 @@ final class SecurityFlags {
   }
 
   /**
-   * Refuses what would be open to strangers by mistake.
+   * Rejects settings that would expose the node by accident.
    *
    * @throws IllegalArgumentException if so; the message says what to do
    */
@@ -104,13 +104,13 @@ final class SecurityFlags {
     try {
       return InetAddress.getByName(host).isLoopbackAddress();
     } catch (UnknownHostException e) {
-      // The start will say so.
+      // Startup will report the unknown host.
       return true;
     }
   }
 
   /**
-   * Reads the files.
+   * Reads the certificate and secret files.
    *
    * @throws IllegalArgumentException if one is missing or cannot be used; the message names it
    * @throws TlsException if the certificate cannot be used now, which may mend itself
@@ -121,7 +121,7 @@ final class SecurityFlags {
       if (any && (certificate == null || key == null || authority == null)) {
         throw new IllegalArgumentException("TLS needs all of --tls-cert, --tls-key and --tls-ca");
       }
-      // Who asks for new keys again and again keeps a node busy; read when the JDK's TLS is loaded.
+      // Repeated renegotiation would keep the node busy. The JDK reads this when its TLS is loaded.
       System.getProperties().putIfAbsent("jdk.tls.rejectClientInitiatedRenegotiation", "true");
       return new NodeSecurity(
           any ? NodeTls.open(new TlsFiles(certificate, key, authority)) : null,

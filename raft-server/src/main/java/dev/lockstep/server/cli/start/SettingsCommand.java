@@ -98,7 +98,7 @@ public final class SettingsCommand implements Callable<Integer> {
     return value;
   }
 
-  /** Without the default, which stands in its own place. */
+  /** Returns an option's description without its default, which is printed separately. */
   private static String description(OptionSpec option) {
     String text = String.join(" ", option.description());
     String ending = " Default: " + option.defaultValue() + ".";

@@ -54,7 +54,7 @@ public final class StartCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  /** For help and checks: {@code Settings} looks for it before the options are read. */
+  /** Declared only for help and validation: {@code Settings} reads it before options are parsed. */
   @SuppressWarnings("UnusedVariable")
   @Option(
       names = "--config",
@@ -195,8 +195,7 @@ public final class StartCommand implements Callable<Integer> {
       return ExitCodes.CERTIFICATE;
     }
     stopAtExit(openWebPort, running);
-    // The node's threads do the work; this one keeps the process from ending, until nothing else
-    // helps and whoever looks after it starts another one.
+    // Keep the process alive. Exit if a statement hangs, so that a supervisor restarts the node.
     for (long seconds = 1; !running.isHanging(); seconds++) {
       TimeUnit.SECONDS.sleep(1);
       if (seconds % FreedMemory.INTERVAL_SECONDS == 0) {
