@@ -196,7 +196,7 @@ public record Plan(
     return worst;
   }
 
-  /** The most {@linkplain StatementCost#largeValues large values} that one statement may hold. */
+  /** Returns the greatest number of large values that any one statement may hold. */
   public int largeValues() {
     int most = 0;
     for (Statement statement : statements) {

@@ -23,9 +23,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Runs a {@link LockingWrite} as two steps: the subquery locks its rows, and the write changes
- * them. If the write has to wait and both steps run again, the subquery's first run stays a
- * harmless read.
+ * Runs a {@link dev.lockstep.sql.statement.LockingWrite} as two steps: the subquery locks its rows,
+ * and the write changes them. If the write has to wait and both steps run again, the subquery's
+ * first run stays a harmless read.
  */
 final class LockingWriteSteps {
   private LockingWriteSteps() {}

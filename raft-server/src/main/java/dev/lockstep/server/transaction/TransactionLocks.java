@@ -103,9 +103,9 @@ final class TransactionLocks {
   }
 
   /**
-   * Locks what a query reads.
+   * Locks the ranges that a query reads.
    *
-   * @param shape the {@link ContentionPolicy#shapeOf} the query
+   * @param shape a hash of the query's SQL without its literals
    */
   void lockReads(int shape, List<KeyRange> read) throws LockWaitException {
     List<Lock> locks = new ArrayList<>(read.size());
