@@ -27,9 +27,9 @@ class HranaIT {
 
   private static LocalCluster cluster;
   private static WebPort port;
-  private static WebClient client;
+  static WebClient client;
 
-  private final ClientStream stream = client.stream();
+  final ClientStream stream = client.stream();
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
@@ -231,23 +231,26 @@ class HranaIT {
 
   @Test
   void aBatchThatIsOneTransactionIsRepeatedAfterAConflict() {
+    stream.run("CREATE TABLE seat (id INTEGER PRIMARY KEY, n INT)");
     stream.run(
-        "INSERT INTO t VALUES (1, 1), (2, 20)", "BEGIN", "SELECT n FROM t WHERE id = 2 FOR UPDATE");
+        "INSERT INTO seat VALUES (1, 1), (2, 20)",
+        "BEGIN",
+        "SELECT n FROM seat WHERE id = 2 FOR UPDATE");
     Object batch =
         ClientStream.transaction(
-            "SELECT n FROM t WHERE id = 1",
-            "SELECT n FROM t WHERE id = 2 FOR UPDATE",
-            "UPDATE t SET n = n + 1 WHERE id = 2");
+            "SELECT n FROM seat WHERE id = 1",
+            "SELECT n FROM seat WHERE id = 2 FOR UPDATE",
+            "UPDATE seat SET n = n + 1 WHERE id = 2");
     CompletableFuture<JsonNode> result =
         CompletableFuture.supplyAsync(() -> client.stream().send(batch, ClientStream.CLOSE));
     awaitValue("SELECT count(waits_on) FROM lockstep.transactions", "1");
 
-    client.run("UPDATE t SET n = 5 WHERE id = 1");
+    client.run("UPDATE seat SET n = 5 WHERE id = 1");
     stream.run("ROLLBACK");
 
     assertThat(result.join().findValues("sqlstate")).isEmpty();
     assertThat(result.join().findValuesAsText("value")).containsExactly("5", "20");
-    assertThat(client.run("SELECT n FROM t WHERE id = 2")).isEqualTo("21");
+    assertThat(client.run("SELECT n FROM seat WHERE id = 2")).isEqualTo("21");
   }
 
   @Test

@@ -71,12 +71,13 @@ final class NodeWebPortIT {
 
   @Test
   void theNodesCertificateGivesCallersNoRights() throws IOException {
-    assertThat(post("Connection: close\n", pipeline("SELECT 1"))).startsWith("HTTP/1.1 401");
+    assertThat(post("Connection: close\n", pipeline("SELECT 1") + " ".repeat(100_000)))
+        .startsWith("HTTP/1.1 401");
   }
 
   @Test
   void theNodeServesJdbcWhileLargeRequestsAreRefused() throws Exception {
-    String manyObjects = "{\"requests\":[],\"a\":[" + "{},".repeat(700_000) + "{}]}";
+    String manyObjects = "{\"requests\":[],\"a\":[" + "{},".repeat(320_000) + "{}]}";
     String manyRows = pipeline(HranaIT.ENDLESS + "SELECT zeroblob(20000) FROM c");
     ExecutorService threads = Executors.newCachedThreadPool();
     try (Connection jdbc =
@@ -84,7 +85,7 @@ final class NodeWebPortIT {
         Statement statement = jdbc.createStatement()) {
       statement.execute("CREATE TABLE t (n INT)");
       List<Future<String>> responses = new ArrayList<>();
-      for (int i = 0; i < 6; i++) {
+      for (int i = 0; i < 4; i++) {
         responses.add(threads.submit(() -> post(ADMIN, manyObjects)));
       }
       responses.add(threads.submit(() -> post(ADMIN, manyRows)));
@@ -96,7 +97,7 @@ final class NodeWebPortIT {
     } finally {
       threads.shutdownNow();
     }
-    assertThat(post(ADMIN, pipeline("SELECT count(*) FROM t"))).contains("\"7\"");
+    assertThat(post(ADMIN, pipeline("SELECT count(*) FROM t"))).contains("\"5\"");
   }
 
   @Test

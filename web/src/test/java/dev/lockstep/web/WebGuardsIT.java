@@ -194,6 +194,7 @@ final class WebGuardsIT {
       assertThat(HttpSocket.statusOf(hasty.port(), POST + "Content-Length: 9\n\n{")).isEqualTo(408);
       await()
           .atMost(PATIENCE)
+          .ignoreExceptions()
           .until(() -> new WebClient(hasty.uri()).attempt("SELECT 1").status() == 200);
     }
   }

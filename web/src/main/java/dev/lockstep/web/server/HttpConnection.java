@@ -14,7 +14,6 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
 import io.netty.util.ReferenceCountUtil;
 import java.time.Duration;
@@ -54,6 +53,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   /** Whether all further input is dropped. */
   private boolean closing;
 
+  /** Whether the last response is sent, and only the end of its request is awaited. */
+  private boolean lingering;
+
   /** Closes the socket; null while a worker has the request. */
   private Future<?> timeout;
 
@@ -90,6 +92,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
       backlog.add(http);
     } else {
       ReferenceCountUtil.release(message);
+      if (lingering && message instanceof LastHttpContent) {
+        channel.close();
+      }
     }
   }
 
@@ -197,19 +202,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             // Closing with unread input resets the socket, and the client would lose the response.
             dropInput();
             channel.config().setAutoRead(true);
-            closeOutput();
-            closeAfter(limits.headerTimeout());
+            lingering = true;
+            closeAfter(limits.transferTimeout());
           }
         });
-  }
-
-  private void closeOutput() {
-    SslHandler tls = channel.pipeline().get(SslHandler.class);
-    if (tls == null) {
-      channel.shutdownOutput();
-    } else {
-      tls.closeOutbound();
-    }
   }
 
   private void dropInput() {
