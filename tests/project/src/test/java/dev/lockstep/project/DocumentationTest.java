@@ -106,7 +106,7 @@ final class DocumentationTest {
     String bom = Files.readString(ROOT.resolve("bom/pom.xml"));
     String page = Files.readString(ROOT.resolve("docs/INSTALL.md"));
     List<String> named = MODULE.matcher(page).results().map(found -> found.group(1)).toList();
-    assertThat(named).hasSize(8).allMatch(name -> bom.contains("<artifactId>" + name + "<"));
+    assertThat(named).hasSize(9).allMatch(name -> bom.contains("<artifactId>" + name + "<"));
   }
 
   @Test
