@@ -121,6 +121,10 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -132,6 +136,20 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The sample of "lockstep dev". -->
+      <resource>
+        <directory>../examples/shop/src/main/resources</directory>
+        <targetPath>sample</targetPath>
+        <includes>
+          <include>chinook/*</include>
+          <include>db/migration/V1__tables.sql</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

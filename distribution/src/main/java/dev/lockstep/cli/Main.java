@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.cli.dev.DevCommand;
 import dev.lockstep.cli.importer.ImportCommand;
 import dev.lockstep.cli.shell.SqlCommand;
 import picocli.CommandLine;
@@ -7,7 +8,9 @@ import picocli.CommandLine;
 /** The program {@code lockstep} as it is installed. */
 public final class Main {
   /** The commands that need the driver; those of the server are there already. */
-  private static final Object[] COMMANDS = {new SqlCommand(), ImportCommand.class};
+  private static final Object[] COMMANDS = {
+    DevCommand.class, new SqlCommand(), ImportCommand.class
+  };
 
   private Main() {}
 

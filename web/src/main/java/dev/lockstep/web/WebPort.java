@@ -2,6 +2,7 @@ package dev.lockstep.web;
 
 import dev.lockstep.server.web.WebOptions;
 import dev.lockstep.server.web.WebProvider;
+import dev.lockstep.web.console.Console;
 import dev.lockstep.web.hrana.Hrana;
 import dev.lockstep.web.server.ClusterAddress;
 import dev.lockstep.web.server.WebLimits;
@@ -31,7 +32,7 @@ public final class WebPort implements WebProvider.OpenPort {
 
   static WebPort open(WebOptions options, ClusterAddress cluster, WebLimits limits)
       throws IOException {
-    List<WebService> services = List.of(new Hrana(limits));
+    List<WebService> services = List.of(new Hrana(limits), new Console(cluster));
     return new WebPort(WebServer.start(options, limits, cluster, services));
   }
 

@@ -59,6 +59,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     },
     footerHeading = "%nFirst steps:%n",
     footer = {
+      "  lockstep dev --sample          a database to try things with, and its console",
       "  lockstep start --help          what a node needs, with examples",
       "  lockstep settings              the same as a file, with all defaults",
       "  lockstep status db1:7400       how the cluster is, and what to do",

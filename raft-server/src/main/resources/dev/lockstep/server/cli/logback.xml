@@ -29,7 +29,7 @@
   <logger name="io.netty" level="WARN"/>
   <!-- Its parser and validator tell each statement, in many words. -->
   <logger name="org.apache.calcite" level="WARN"/>
-  <root level="INFO">
+  <root level="${lockstep.log.level:-INFO}">
     <appender-ref ref="${lockstep.log:-TEXT}"/>
   </root>
 </configuration>

@@ -76,7 +76,8 @@ final class DocumentationTest {
     }
     Path script = ROOT.resolve(program);
     assertThat(script).isExecutable();
-    if (!program.equals("./mvnw")) {
+    // ManualTest checks the options of lockstep against the program itself.
+    if (!program.equals("./mvnw") && !program.equals("./lockstep")) {
       requireOptions(command, Files.readString(script));
     }
   }

@@ -2,6 +2,9 @@ package dev.lockstep.examples.shop;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.lockstep.server.web.WebOptions;
+import dev.lockstep.web.WebPort;
+import dev.lockstep.web.server.ClusterAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -264,13 +267,18 @@ public final class ShopDemo implements Callable<Integer> {
     return verdict.passed();
   }
 
-  private void keepRunning(ShopCluster cluster) throws InterruptedException {
-    story.step("The cluster stays up. Connect with any JDBC tool:");
-    story.blank();
-    story.detail("URL     %s", cluster.url());
-    story.detail("driver  dev.lockstep.jdbc.Driver in jdbc-driver/target/lockstep-jdbc-*.jar");
-    story.blank();
-    story.detail("Ctrl-C ends the nodes.");
-    new CountDownLatch(1).await();
+  private void keepRunning(ShopCluster cluster) throws IOException, InterruptedException {
+    List<String> addresses =
+        cluster.nodes().stream().map(node -> node.address().forClients()).toList();
+    try (WebPort web = WebPort.open(WebOptions.loopback(0), new ClusterAddress(addresses, null))) {
+      story.step("The cluster stays up. Open its console, or connect with any JDBC tool:");
+      story.blank();
+      story.detail("console  %s", web.uri());
+      story.detail("URL      %s", cluster.url());
+      story.detail("driver   dev.lockstep.jdbc.Driver in jdbc-driver/target/lockstep-jdbc-*.jar");
+      story.blank();
+      story.detail("Kill a node's process, and watch the console. Ctrl-C ends the nodes.");
+      new CountDownLatch(1).await();
+    }
   }
 }

@@ -31,7 +31,7 @@ public record ClusterReport(List<Member> members) {
    * @param failure why there is none, else the empty text
    */
   public record Member(String id, String address, Map<String, String> values, String failure) {
-    boolean answers() {
+    public boolean answers() {
       return failure.isEmpty();
     }
 
@@ -39,7 +39,7 @@ public record ClusterReport(List<Member> members) {
       return values.getOrDefault(name, "");
     }
 
-    long number(String name) {
+    public long number(String name) {
       String value = text(name);
       return value.isEmpty() ? 0 : Long.parseLong(value);
     }

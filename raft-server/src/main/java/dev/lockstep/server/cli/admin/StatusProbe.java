@@ -65,7 +65,8 @@ public final class StatusProbe implements AutoCloseable {
       long tripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
       NodeAnswer answer =
           new NodeAnswer(values, System.currentTimeMillis() - tripMillis / 2, tripMillis);
-      if (tripMillis < TRIP_MILLIS_MAX) {
+      // Only administrators are told the clock.
+      if (tripMillis < TRIP_MILLIS_MAX && values.containsKey("clock.millis")) {
         values.put(ClockReport.OFFSET, String.valueOf(answer.clockAheadMillis()));
       }
       return new ClusterReport.Member(id, address, values, "");

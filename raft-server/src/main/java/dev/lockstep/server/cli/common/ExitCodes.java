@@ -13,13 +13,13 @@ public final class ExitCodes {
   public static final int USAGE = 2;
 
   /** A port is in use, or the address is not this machine's. */
-  static final int ADDRESS_NOT_AVAILABLE = 3;
+  public static final int ADDRESS_NOT_AVAILABLE = 3;
 
   /**
    * The data directory is another node's, a removed one's, or in use; or it or the cluster is of a
    * newer format.
    */
-  static final int DATA_DIRECTORY = 4;
+  public static final int DATA_DIRECTORY = 4;
 
   /**
    * The node's certificate or key cannot be used now: it has expired, is not valid yet because the

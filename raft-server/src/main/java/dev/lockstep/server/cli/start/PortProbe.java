@@ -17,7 +17,7 @@ public final class PortProbe {
   /**
    * @throws NodeStartException if a port cannot be had; the message says which
    */
-  static void check(NodeConfig config) throws NodeStartException {
+  public static void check(NodeConfig config) throws NodeStartException {
     NodeConfig.Member self = config.self();
     check("raft", config.nodeListener());
     check(

@@ -1,0 +1,164 @@
+package dev.lockstep.cli.dev;
+
+import dev.lockstep.server.cli.common.ExitCodes;
+import dev.lockstep.server.node.NodeConfig;
+import dev.lockstep.server.node.NodeStartException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.SQLInvalidAuthorizationSpecException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code lockstep dev}. */
+@Command(
+    name = "dev",
+    description =
+        "Runs a database for development at 127.0.0.1, with its console, in the standard SQL mode."
+            + " Ctrl-C stops it.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    footerHeading = "%nExamples:%n",
+    footer = {"  lockstep dev", "  lockstep dev --nodes 3 --sample --data dev-data"})
+public final class DevCommand implements Callable<Integer> {
+  private static final int PORT_MAX = 65_535;
+
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--nodes",
+      defaultValue = "1",
+      paramLabel = "N",
+      description = "Number of nodes, all in this process. Default: ${DEFAULT-VALUE}.")
+  private int nodes;
+
+  @Option(names = "--sample", description = "Loads a music shop, unless the database has tables.")
+  private boolean sample;
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      description =
+          "Keeps the data, the number of nodes and their ports in this directory. Default: the data"
+              + " is deleted at the end.")
+  private Path data;
+
+  @Option(
+      names = "--port",
+      defaultValue = "" + DevCluster.DEFAULT_PORT,
+      paramLabel = "PORT",
+      description =
+          "Port of the first node for clients. Further nodes take the next ports. Among themselves"
+              + " the nodes use those 10 higher. Default: ${DEFAULT-VALUE}.")
+  private int port;
+
+  @Option(
+      names = "--web-port",
+      defaultValue = "7490",
+      paramLabel = "PORT",
+      description = "Port of the console; 0 for any free one. Default: ${DEFAULT-VALUE}.")
+  private int webPort;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    requireRange("--nodes", nodes, 1, DevCluster.NODES_MAX);
+    requireRange("--port", port, 1, PORT_MAX - DevCluster.RAFT_PORT_OFFSET - nodes + 1);
+    requireRange("--web-port", webPort, 0, PORT_MAX);
+    // Read by logback.xml. The nodes' routine lines would bury the greeting.
+    System.getProperties().putIfAbsent("lockstep.log.level", "WARN");
+    try (DevCluster cluster = new DevCluster()) {
+      Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "lockstep-stop"));
+      start(cluster);
+      new CountDownLatch(1).await();
+      return ExitCodes.OK;
+    } catch (NodeStartException e) {
+      boolean portTaken = e.reason() == NodeStartException.Reason.ADDRESS_NOT_AVAILABLE;
+      return failed(
+          e.getMessage() + (portTaken ? "; see --port and --web-port" : ""), ExitCodes.of(e));
+    } catch (IOException | SQLException e) {
+      return failed(e.getMessage(), ExitCodes.FAILED);
+    }
+  }
+
+  private void start(DevCluster cluster) throws NodeStartException, IOException, SQLException {
+    List<NodeConfig.Member> stored = data == null ? List.of() : DevCluster.storedMembers(data);
+    if (!stored.isEmpty()) {
+      requireUnchanged("--nodes", nodes, stored.size());
+      requireUnchanged("--port", port, stored.get(0).clientPort());
+    }
+    List<NodeConfig.Member> members =
+        stored.isEmpty() ? DevCluster.newMembers(nodes, port) : stored;
+    cluster.start(members, data, webPort);
+    greet(cluster, members, prepareDatabase(cluster.jdbcUrl()));
+  }
+
+  /**
+   * Waits for a leader, and loads the sample. The URL switches a new database to the standard mode.
+   *
+   * @return whether the sample was loaded
+   */
+  private boolean prepareDatabase(String url) throws SQLException, IOException {
+    try (Connection connection =
+        DriverManager.getConnection(url + "&loginTimeout=300s&failoverTimeout=300s")) {
+      return sample && SampleShop.loadIfEmpty(connection);
+    } catch (SQLInvalidAuthorizationSpecException e) {
+      // The database is from an earlier run, in which users were created.
+      return false;
+    }
+  }
+
+  private void greet(DevCluster cluster, List<NodeConfig.Member> members, boolean sampleLoaded) {
+    NodeConfig.Member first = members.get(0);
+    String address =
+        first.clientPort() == DevCluster.DEFAULT_PORT ? "" : " " + DevCluster.address(first);
+    PrintWriter out = spec.commandLine().getOut();
+    out.printf(
+        "Lockstep runs with %s.%n%n", members.size() == 1 ? "one node" : members.size() + " nodes");
+    out.println("  Console   " + cluster.console());
+    out.println("  JDBC URL  " + cluster.jdbcUrl());
+    out.println(
+        "  Data      "
+            + (data == null ? "deleted at the end; --data DIR keeps it" : data.toAbsolutePath()));
+    if (sample) {
+      out.println(
+          "  Sample    "
+              + (sampleLoaded ? "a music shop" : "not loaded, because the database is not empty"));
+    }
+    out.printf("%nOpen the console, or try this in another terminal:%n%n");
+    out.println("  lockstep status" + address);
+    out.println(
+        "  lockstep sql" + address + (sampleLoaded ? " -c '" + SampleShop.FIRST_QUERY + "'" : ""));
+    out.printf("%nCtrl-C stops it.%n");
+    out.flush();
+  }
+
+  private void requireRange(String option, int value, int min, int max) {
+    if (value < min || value > max) {
+      throw new ParameterException(
+          spec.commandLine(),
+          option + " " + value + ": from " + min + " to " + max + " are allowed");
+    }
+  }
+
+  private void requireUnchanged(String option, int given, int stored) {
+    if (given != stored && spec.commandLine().getParseResult().hasMatchedOption(option)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          data + " was created with " + option + " " + stored + ", which cannot be changed");
+    }
+  }
+
+  private int failed(String message, int exitCode) {
+    spec.commandLine().getErr().println("lockstep: " + message);
+    return exitCode;
+  }
+}

@@ -1,0 +1,129 @@
+package dev.lockstep.web.console;
+
+import dev.lockstep.protocol.ClientMessage.ChangeMember;
+import dev.lockstep.protocol.ClusterMember;
+import dev.lockstep.protocol.ServerMessage;
+import dev.lockstep.server.cli.admin.ClusterReportText;
+import dev.lockstep.server.node.admin.ClusterComparison;
+import dev.lockstep.server.node.admin.LeaderCall;
+import dev.lockstep.server.thread.DaemonThreads;
+import dev.lockstep.web.server.Account;
+import dev.lockstep.web.server.ClusterAddress;
+import dev.lockstep.web.server.HttpException;
+import dev.lockstep.web.server.Routes;
+import dev.lockstep.web.server.WebExchange;
+import dev.lockstep.web.server.WebService;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * The routes of the browser console. Each asks the nodes with the caller's login, so the nodes
+ * check the rights. Safe for use by several threads.
+ */
+public final class Console implements WebService {
+  private static final int ANSWER_MILLIS = 40_000;
+
+  private final ClusterAddress cluster;
+  private final Map<Account, StatusPoller> pollers = new ConcurrentHashMap<>();
+  private final BackupDownloads backups = new BackupDownloads();
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(DaemonThreads.factory("lockstep-console"));
+
+  public Console(ClusterAddress cluster) {
+    this.cluster = cluster;
+  }
+
+  @Override
+  public void addRoutes(Routes routes) {
+    routes.getPublic("/", ConsoleFiles::serve);
+    routes.getPublic("/console/*", ConsoleFiles::serve);
+    routes.get("/api/cluster", this::report);
+    routes.post("/api/leader", this::transferLeadership);
+    routes.post("/api/verify", this::compareContent);
+    routes.post(
+        "/api/backups", exchange -> backups.prepare(exchange, poller(exchange).reachableNode()));
+    routes.download("/api/backup", backups::send);
+  }
+
+  private StatusPoller poller(WebExchange exchange) {
+    return pollers.compute(
+        exchange.account(),
+        (account, known) -> {
+          StatusPoller poller =
+              known != null ? known : new StatusPoller(cluster, account.peerLogin(), threads);
+          poller.markUsed(System.nanoTime());
+          return poller;
+        });
+  }
+
+  private void report(WebExchange exchange) throws IOException {
+    String json = ClusterReportText.json(poller(exchange).report());
+    exchange.respond(200, "application/json", json.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private void transferLeadership(WebExchange exchange) throws IOException, HttpException {
+    String node = exchange.json().string("node");
+    if (poller(exchange).report().members().stream()
+        .noneMatch(member -> member.id().equals(node))) {
+      throw new HttpException(400, "UNKNOWN_NODE", "the cluster has no such node");
+    }
+    ClusterMember successor = new ClusterMember(node, "", 0, 0, ClusterMember.Role.VOTER, "");
+    LeaderCall.ask(
+        exchange.account().peerLogin(),
+        cluster.nodes(),
+        ServerMessage.Done.class,
+        new ChangeMember("", ChangeMember.Change.LEAD, successor, false),
+        ANSWER_MILLIS);
+    exchange.respondJson(
+        json -> {
+          json.writeStartObject();
+          json.writeEndObject();
+        });
+  }
+
+  private void compareContent(WebExchange exchange) throws IOException {
+    Account account = exchange.account();
+    ClusterComparison.Result result =
+        new ClusterComparison(account.peerLogin(), account.database(), ANSWER_MILLIS)
+            .run(poller(exchange).reachableNode());
+    exchange.respondJson(
+        json -> {
+          json.writeStartObject();
+          json.writeBooleanField("same", result.same());
+          json.writeStringField("text", result.text());
+          json.writeObjectFieldStart("missing");
+          for (Map.Entry<String, String> node : result.missing().entrySet()) {
+            json.writeStringField(node.getKey(), node.getValue());
+          }
+          json.writeEndObject();
+          json.writeEndObject();
+        });
+  }
+
+  @Override
+  public void expire(long nanoTime) {
+    for (Account each : pollers.keySet()) {
+      pollers.computeIfPresent(
+          each,
+          (account, poller) -> {
+            if (account.isValid() && !poller.isIdle(nanoTime)) {
+              return poller;
+            }
+            poller.close();
+            return null;
+          });
+    }
+    backups.expire(nanoTime);
+  }
+
+  @Override
+  public void close() {
+    pollers.values().forEach(StatusPoller::close);
+    threads.shutdown();
+    backups.close();
+  }
+}

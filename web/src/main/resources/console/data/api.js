@@ -1,0 +1,67 @@
+/** @file Requests to the web port, and the login whose token they carry. */
+
+/** @typedef {{ token: string, user: string, database: string }} Session */
+
+/** @returns {Session | null} */
+export function currentSession() {
+  return JSON.parse(sessionStorage.getItem("session") ?? "null");
+}
+
+/** Returns this tab's session, a new one if the cluster has no users, or else null. */
+export async function resumeSession() {
+  return currentSession() ?? (await logIn("", "").catch(() => null));
+}
+
+/**
+ * @param {string} user
+ * @param {string} password
+ * @returns {Promise<Session>}
+ */
+export async function logIn(user, password) {
+  const session = await request("api/login", { user, password });
+  // The editor's draft and history outlive an expired login, but must not pass to another user.
+  if (sessionStorage.getItem("user") !== session.user) sessionStorage.clear();
+  sessionStorage.setItem("user", session.user);
+  sessionStorage.setItem("session", JSON.stringify(session));
+  return session;
+}
+
+export async function logOut() {
+  try {
+    await request("api/logout", {});
+  } finally {
+    sessionStorage.clear();
+    location.reload();
+  }
+}
+
+/** The web port has not answered, so the request may or may not have had an effect. */
+export class NoAnswerError extends Error {}
+
+/**
+ * Sends a GET, or with a body a POST. If the login has expired, the console starts anew.
+ * @param {string} path
+ * @param {object} [body]
+ * @param {Record<string, string>} [headers]
+ * @returns {Promise<any>} the JSON of the response
+ */
+export async function request(path, body, headers) {
+  const session = currentSession();
+  let response, answer;
+  try {
+    response = await fetch(path, {
+      method: body ? "POST" : "GET",
+      body: JSON.stringify(body),
+      headers: { ...headers, ...(session && { Authorization: `Bearer ${session.token}` }) },
+    });
+    answer = await response.json();
+  } catch (cause) {
+    throw new NoAnswerError(`${location.host} does not answer.`, { cause });
+  }
+  if (response.status === 401 && session) {
+    sessionStorage.removeItem("session");
+    location.reload();
+  }
+  if (!response.ok) throw new Error(answer.message);
+  return answer;
+}

@@ -1,0 +1,85 @@
+/** @file Polls the cluster's status for all pages, and keeps the last minutes for the plots. */
+import { request } from "./api.js";
+import { poll } from "./poll.js";
+import { sampleBetween } from "./samples.js";
+
+/**
+ * @typedef {object} Member
+ * @property {string} node
+ * @property {string} address
+ * @property {boolean} answers
+ * @property {number} [behind] log entries that another node has applied and this one has not
+ * @property {Record<string, string>} [status] the values of `lockstep status --raw`
+ */
+
+/**
+ * What `lockstep status --json` prints.
+ * @typedef {object} Report
+ * @property {boolean} takesWrites
+ * @property {string | null} leader
+ * @property {number} nodesThatMayFail
+ * @property {string[]} problems
+ * @property {Member[]} nodes
+ */
+
+/**
+ * @typedef {object} ClusterState
+ * @property {Report} [report] the last one that arrived
+ * @property {unknown} [error] why the latest request failed
+ * @property {import("./samples.js").Sample[]} samples
+ */
+
+const POLL_MILLIS = 1000;
+const HISTORY_SECONDS = 600;
+
+/** @type {ClusterState} */
+const state = { samples: [] };
+const changes = new EventTarget();
+
+export function watchCluster() {
+  poll(refresh, POLL_MILLIS);
+}
+
+async function refresh() {
+  try {
+    const report = await request("api/cluster");
+    const now = Date.now() / 1000;
+    state.samples = state.samples.filter(({ time }) => time > now - HISTORY_SECONDS);
+    if (state.report) state.samples.push(sampleBetween(state.report, report, now));
+    state.report = report;
+    state.error = undefined;
+  } catch (error) {
+    state.error = error;
+  }
+  changes.dispatchEvent(new Event("change"));
+}
+
+/**
+ * Calls a listener with the known state, and again after each poll.
+ * @param {(state: ClusterState) => void} listener
+ * @param {AbortSignal} [signal] removes the listener
+ */
+export function onCluster(listener, signal) {
+  changes.addEventListener("change", () => listener(state), { signal });
+  if (state.report || state.error) listener(state);
+}
+
+/**
+ * Returns the leader's status, or without a leader that of any node.
+ * @param {Report} report
+ */
+export function leadingStatus({ nodes, leader }) {
+  return (
+    (nodes.find(({ node }) => node === leader) ?? nodes.find(({ answers }) => answers))?.status ??
+    {}
+  );
+}
+
+/**
+ * Whether the user is no administrator. The nodes then tell only their roles, so the absence of a
+ * fault in the report proves nothing.
+ * @param {Report} report
+ */
+export function isLimited({ nodes }) {
+  return nodes.some(({ status }) => status && !("fault" in status));
+}

@@ -1,0 +1,120 @@
+/** @file Runs SQL through the protocol Hrana. Each call opens a stream and closes it again. */
+import { request } from "./api.js";
+import { textOf } from "./values.js";
+
+/** @import { Result } from "./values.js" */
+/** @typedef {Record<string, string>} Row values by column; NULL is the empty text */
+
+export const ROWS_MAX = 10_000;
+
+/**
+ * @param {object[]} requests
+ * @param {string} [id] by which {@link cancel} finds the pipeline
+ * @returns {Promise<any[]>} the response to each request
+ */
+async function pipeline(requests, id) {
+  /** @type {{ results: { response?: object, error?: { message: string } }[] }} */
+  const { results } = await request(
+    "v3/pipeline",
+    { requests: [...requests, { type: "close" }] },
+    id ? { "Lockstep-Request-Id": id } : {},
+  );
+  if (results[0].error) throw new Error(results[0].error.message);
+  return results.map(({ response }) => response);
+}
+
+/**
+ * @param {string} sql one statement
+ * @param {...(string | null)} parameters
+ * @returns {Promise<Result>}
+ */
+export async function execute(sql, ...parameters) {
+  const args = parameters.map((value) =>
+    value === null ? { type: "null" } : { type: "text", value },
+  );
+  const [{ result }] = await pipeline([{ type: "execute", stmt: { sql, args } }]);
+  return result;
+}
+
+/**
+ * @param {string} sql one query
+ * @param {...(string | null)} parameters
+ * @returns {Promise<Row[]>}
+ */
+export async function query(sql, ...parameters) {
+  const { cols, rows } = await execute(sql, ...parameters);
+  return rows.map((row) => Object.fromEntries(cols.map(({ name }, i) => [name, textOf(row[i])])));
+}
+
+/**
+ * Runs an EXPLAIN with NULL for each parameter.
+ * @param {string} sql
+ */
+export async function explain(sql) {
+  const [{ result }] = await pipeline([{ type: "describe", sql }]);
+  const nulls = Array(result.params.length).fill(null);
+  return { rows: await query(sql, ...nulls), hasParameters: nulls.length > 0 };
+}
+
+/**
+ * @param {string} sql
+ * @returns {Promise<string[]>} the statements of a script
+ */
+export async function split(sql) {
+  return (await request("api/split", { sql })).statements;
+}
+
+/**
+ * @typedef {object} ScriptOutcome
+ * @property {Result[]} results of the statements before the first error. A result that was cut
+ *   off has one row more than {@link ROWS_MAX}.
+ * @property {string} [error] of the statement after these
+ * @property {boolean} rolledBack whether the script left a transaction open
+ */
+
+/**
+ * Runs statements until one fails.
+ * @param {string[]} statements
+ * @param {string} id by which {@link cancel} finds the script
+ * @returns {Promise<ScriptOutcome>}
+ */
+export async function runScript(statements, id) {
+  const steps = statements.map((sql, i) => ({
+    stmt: { sql, max_rows: ROWS_MAX + 1 },
+    condition: i > 0 ? { type: "ok", step: i - 1 } : undefined,
+  }));
+  const [{ result }, state] = await pipeline(
+    [{ type: "batch", batch: { steps } }, { type: "get_autocommit" }],
+    id,
+  );
+  return {
+    results: result.step_results.filter(Boolean),
+    error: result.step_errors.find(Boolean)?.message,
+    rolledBack: state?.is_autocommit === false,
+  };
+}
+
+/**
+ * Asks a script to stop. Its own response says whether a write was still applied.
+ * @param {string} id
+ * @returns {Promise<boolean>} false if the script has not arrived yet, or has ended
+ */
+export async function cancel(id) {
+  return (await request("api/cancel", { id })).cancelled;
+}
+
+/** @param {string} name of a table or column */
+export function quoteName(name) {
+  return `"${name.replaceAll('"', '""')}"`;
+}
+
+/** Returns name and type of the user's tables and views. */
+export function listTables() {
+  return query(`SELECT name, type FROM sqlite_schema
+    WHERE type IN ('table', 'view') AND name NOT GLOB 'sqlite_*' ORDER BY name COLLATE NOCASE`);
+}
+
+/** @param {string} table */
+export function listColumns(table) {
+  return query(`PRAGMA table_xinfo(${quoteName(table)})`);
+}

@@ -1,0 +1,59 @@
+/** @file Results of statements as text and as CSV. Integers stay text, which keeps all 64 bits. */
+
+/**
+ * A value in the protocol Hrana.
+ * @typedef {{ type: "null" } | { type: "integer" | "text", value: string }
+ *   | { type: "float", value: number } | { type: "blob", base64: string }} Value
+ */
+
+/**
+ * @typedef {object} Result
+ * @property {{ name: string, decltype?: string | null }[]} cols
+ * @property {Value[][]} rows
+ * @property {number} affected_row_count
+ */
+
+/** Spreadsheets take a text for a formula if it begins like this and is not a number. */
+const FORMULA = /^(?![-+]?[0-9.,]+$)[=+\-@\t\r＝＋－＠]/;
+
+/**
+ * @param {Value} value
+ * @returns {string} empty for NULL
+ */
+export function textOf(value) {
+  if (value.type === "null") return "";
+  if (value.type !== "blob") return String(value.value);
+  const digits = Array.from(atob(value.base64), (byte) =>
+    byte.charCodeAt(0).toString(16).padStart(2, "0"),
+  );
+  return `x'${digits.join("")}'`;
+}
+
+/**
+ * Like {@link textOf}, but pads a DECIMAL with zeros to its declared scale. Never rounds.
+ * @param {Value} value
+ * @param {string | null | undefined} declaredType
+ */
+export function displayText(value, declaredType) {
+  const text = textOf(value);
+  const scale = /^(?:DECIMAL|NUMERIC)\s*\(\d+,\s*([1-9]\d?)\)/i.exec(declaredType ?? "");
+  const parts = value.type !== "text" && /^(-?\d+)\.?(\d*)$/.exec(text);
+  return scale && parts ? `${parts[1]}.${parts[2].padEnd(Number(scale[1]), "0")}` : text;
+}
+
+/**
+ * Writes CSV for spreadsheets: with a byte order mark, and an apostrophe before formulas.
+ * @param {Result} result
+ */
+export function toCsv({ cols, rows }) {
+  const header = cols.map(({ name }) => csvField({ type: "text", value: name }));
+  const lines = [header, ...rows.map((row) => row.map(csvField))];
+  return `\uFEFF${lines.map((fields) => `${fields.join(",")}\r\n`).join("")}`;
+}
+
+/** @param {Value} value */
+function csvField(value) {
+  if (value.type !== "text") return textOf(value);
+  const text = FORMULA.test(value.value) ? `'${value.value}` : value.value;
+  return /^$|^\s|\s$|[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+}

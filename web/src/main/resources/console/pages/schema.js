@@ -1,0 +1,157 @@
+/** @file Tables and views, with their columns, keys, indexes, definitions and first rows. */
+import { execute, listColumns, listTables, query, quoteName } from "../data/database.js";
+import { withoutTypeChecks } from "../data/definitions.js";
+import { h, input, render } from "../ui/dom.js";
+import { plural } from "../ui/format.js";
+import { icon } from "../ui/icons.js";
+import { resultGrid } from "../ui/result.js";
+import { badge, card, editorLink, errorNotice, placeholder, table } from "../ui/widgets.js";
+
+/** @import { Row } from "../data/database.js" */
+
+const FIRST_ROWS = 20;
+
+/** @type {import("../main.js").Page} */
+export async function schemaPage(root, _signal, parameters) {
+  root.append(placeholder("Loading…"));
+  const tables = await listTables();
+  if (tables.length === 0) {
+    const href = editorLink("CREATE TABLE product (id INTEGER PRIMARY KEY, name TEXT NOT NULL);");
+    root.replaceChildren(
+      card(
+        { title: "Tables", actions: h("a.button.primary", { href }, "Create a table") },
+        placeholder("The database has no tables yet."),
+      ),
+    );
+    return;
+  }
+  const wanted = parameters.get("table") ?? tables[0].name;
+  const chosen =
+    tables.find(({ name }) => name === wanted) ??
+    tables.find(({ name }) => name.toLowerCase() === wanted.toLowerCase());
+  const details = h("div.stack");
+  root.replaceChildren(h("div.schema", tableList(tables, chosen), details));
+  if (!chosen) {
+    details.append(errorNotice(`There is no table ${wanted}.`));
+    return;
+  }
+  // Each card fails on its own: a user may see the columns of a table, but not its rows.
+  for (const makeCard of [columnsCard, indexesCard, rowsCard, definitionCard]) {
+    details.append(await makeCard(chosen).catch(errorNotice));
+  }
+}
+
+/** @param {string} name */
+function tableLink(name) {
+  return `#/schema?${new URLSearchParams({ table: name })}`;
+}
+
+/**
+ * @param {Row[]} tables
+ * @param {Row | undefined} chosen
+ */
+function tableList(tables, chosen) {
+  const links = h("nav", { "aria-label": "Tables" });
+  const filter = input({
+    type: "search",
+    placeholder: "Filter",
+    "aria-label": "Filter tables",
+    oninput: showLinks,
+  });
+  function showLinks() {
+    const matches = tables.filter(({ name }) =>
+      name.toLowerCase().includes(filter.value.toLowerCase()),
+    );
+    render(
+      links,
+      matches.map(({ name, type }) =>
+        h(
+          "a",
+          { href: tableLink(name), "aria-current": name === chosen?.name },
+          icon("schema"),
+          h("span", name),
+          type === "view" && badge("view"),
+        ),
+      ),
+    );
+  }
+  showLinks();
+  return h("div.card.table-list", filter, links);
+}
+
+/** @param {Row} chosen */
+async function columnsCard({ name, type }) {
+  const columns = await listColumns(name);
+  const foreignKeys = await query(`PRAGMA foreign_key_list(${quoteName(name)})`);
+  /** @param {Row} column */
+  const keys = (column) =>
+    h(
+      "div.actions",
+      column.pk !== "0" && badge("primary key", "accent"),
+      foreignKeys
+        .filter(({ from }) => from === column.name)
+        .map((key) =>
+          h("a", { href: tableLink(key.table) }, `→ ${key.table}`, key.to && `.${key.to}`),
+        ),
+    );
+  const href = editorLink(`SELECT * FROM ${quoteName(name)} LIMIT 100;`);
+  return card(
+    {
+      title: name,
+      hint: `A ${type} with ${plural(columns.length, "column")}`,
+      actions: h("a.button", { href }, icon("sql"), "Query"),
+    },
+    table(columns, [
+      ["Column", (column) => h("b", column.name)],
+      ["Type", (column) => h("code", column.type)],
+      ["Constraint", (column) => column.notnull === "1" && badge("not null")],
+      ["Default", (column) => h("code", column.dflt_value)],
+      ["Key", keys],
+    ]),
+  );
+}
+
+/** @param {Row} chosen */
+async function indexesCard({ name }) {
+  const indexes = await query(`PRAGMA index_list(${quoteName(name)})`);
+  for (const index of indexes) {
+    const parts = await query(`PRAGMA index_info(${quoteName(index.name)})`);
+    index.columns = parts.map((part) => part.name || "(expression)").join(", ");
+  }
+  return card(
+    { title: "Indexes" },
+    table(indexes, [
+      ["Name", (index) => index.name],
+      ["Columns", (index) => h("code", index.columns)],
+      [
+        "",
+        (index) =>
+          h(
+            "div.actions",
+            index.unique === "1" && badge("unique", "accent"),
+            index.partial === "1" && badge("partial"),
+          ),
+      ],
+    ]),
+  );
+}
+
+/** @param {Row} chosen */
+async function rowsCard({ name }) {
+  return card(
+    { title: "First rows" },
+    resultGrid(await execute(`SELECT * FROM ${quoteName(name)} LIMIT ${FIRST_ROWS}`)),
+  );
+}
+
+/** @param {Row} chosen */
+async function definitionCard({ name }) {
+  const objects = await query(
+    "SELECT sql FROM sqlite_schema WHERE tbl_name = ? COLLATE NOCASE AND sql IS NOT NULL",
+    name,
+  );
+  return card(
+    { title: "Definition" },
+    h("div.padded", h("pre", objects.map(({ sql }) => `${withoutTypeChecks(sql)};`).join("\n\n"))),
+  );
+}

@@ -1,0 +1,2 @@
+// Ace is a classic script, which defines a global variable.
+declare const ace: typeof import("ace-builds");

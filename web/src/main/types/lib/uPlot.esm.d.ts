@@ -1,0 +1,2 @@
+// The build unpacks this module from a WebJar.
+export { default } from "uplot";

@@ -1,0 +1,17 @@
+/** @file The console after ConsoleIT has stopped two of three nodes. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { launchBrowser, logIn, openConsole, see } from "./browser.js";
+
+test("login and the cluster page work without a leader", async (context) => {
+  const browser = await launchBrowser();
+  context.after(() => browser.close());
+  const { page, faults } = await openConsole(browser, process.env.CONSOLE_URL);
+
+  await logIn(page, "admin", process.env.PASSWORD);
+
+  await see(page, "Takes no writes");
+  await see(page.getByRole("alert"), "Only 1 of 3 nodes serve");
+  await page.getByRole("img", { name: "n1: no answer, n2: no answer" }).waitFor();
+  assert.deepEqual(faults, []);
+});
