@@ -318,7 +318,8 @@ final class EscapeFunctions {
     String sqlName = type.startsWith("SQL_") ? type.substring(4) : type;
     List<String> value = arguments.subList(0, 1);
     return switch (sqlName) {
-      case "BIGINT", "INTEGER", "SMALLINT", "TINYINT" -> filled("CAST($1 AS INTEGER)", value);
+      case "BIGINT" -> filled("CAST($1 AS BIGINT)", value);
+      case "INTEGER", "SMALLINT", "TINYINT" -> filled("CAST($1 AS INTEGER)", value);
       case "BIT", "BOOLEAN" -> filled("(CAST($1 AS NUMERIC) <> 0)", value);
       case "DECIMAL", "NUMERIC" -> filled("CAST($1 AS NUMERIC)", value);
       case "DOUBLE", "FLOAT", "REAL" -> filled("CAST($1 AS REAL)", value);
@@ -391,8 +392,8 @@ final class EscapeFunctions {
 
   /** Returns a template for the number of whole intervals of this length between two timestamps. */
   private static String inMillis(int millis) {
-    return "((CAST(round(unixepoch($2, 'subsec') * 1000) AS INTEGER)"
-        + " - CAST(round(unixepoch($1, 'subsec') * 1000) AS INTEGER)) / "
+    return "((CAST(round(unixepoch($2, 'subsec') * 1000) AS BIGINT)"
+        + " - CAST(round(unixepoch($1, 'subsec') * 1000) AS BIGINT)) / "
         + millis
         + ")";
   }

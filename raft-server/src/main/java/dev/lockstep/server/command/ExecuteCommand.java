@@ -171,7 +171,7 @@ public record ExecuteCommand(
     if (triggerDigest != 0) {
       return 3;
     }
-    return operationsMax > 0 || !foreignKeys ? 2 : StatementCommand.format(statements);
+    return Math.max(operationsMax > 0 || !foreignKeys ? 2 : 1, StatementCommand.format(statements));
   }
 
   @Override

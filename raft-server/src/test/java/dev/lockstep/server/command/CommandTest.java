@@ -160,6 +160,15 @@ final class CommandTest {
             + " 01 14 00 01 01 73 14 01 ac02 01 49 00 01");
   }
 
+  @Test
+  void aStatementWithASchemaDigestHasFixedBytes() {
+    check(
+        executing(new StatementCommand(new StatementCall("I"), Kind.CHANGE).withSchemaDigest(-2)),
+        "03 03 04 73686f70 "
+            + SESSION_HEX
+            + "05 e807 fffffffffffffffe 01 01 90 00 01 49 00 01 fffffffe");
+  }
+
   private static ExecuteCommand executing(StatementCommand statement) {
     return new ExecuteCommand("shop", SESSION, 5, 1_000, -2, true, List.of(statement));
   }

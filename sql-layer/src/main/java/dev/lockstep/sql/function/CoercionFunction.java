@@ -8,9 +8,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import org.sqlite.Function;
-import org.sqlite.core.Codes;
 
 /**
  * The SQL functions of {@link Coercion}, such as {@code lockstep_as(x, 'DECIMAL(10,2)')}. A third
@@ -54,7 +52,8 @@ final class CoercionFunction extends JavaFunction {
   @Override
   void call() throws SQLException {
     try {
-      answer(operation.apply(value(), type(value_text(1)), args() > 2 ? value_text(2) : null));
+      returnValue(
+          operation.apply(valueAt(0), type(value_text(1)), args() > 2 ? value_text(2) : null));
     } catch (InvalidValueException e) {
       error(e.encoded());
     }
@@ -68,30 +67,5 @@ final class CoercionFunction extends JavaFunction {
       types.clear();
     }
     return types.computeIfAbsent(declaration, ColumnType::of);
-  }
-
-  private Object value() throws SQLException {
-    return switch (value_type(0)) {
-      case Codes.SQLITE_INTEGER -> value_long(0);
-      case Codes.SQLITE_FLOAT -> value_double(0);
-      case Codes.SQLITE_TEXT -> value_text(0);
-      // sqlite-jdbc returns null for an empty blob.
-      case Codes.SQLITE_BLOB -> Objects.requireNonNullElse(value_blob(0), new byte[0]);
-      default -> null;
-    };
-  }
-
-  private void answer(Object value) throws SQLException {
-    if (value instanceof Long integer) {
-      result(integer.longValue());
-    } else if (value instanceof Double real) {
-      result(real.doubleValue());
-    } else if (value instanceof String text) {
-      result(text);
-    } else if (value instanceof byte[] bytes) {
-      result(bytes);
-    } else {
-      result();
-    }
   }
 }

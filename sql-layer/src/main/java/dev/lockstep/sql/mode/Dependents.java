@@ -87,7 +87,16 @@ final class Dependents {
 
   private static boolean names(Words words, String name) {
     return IntStream.range(0, words.size())
+        .filter(i -> !isTablePosition(words, i))
         .anyMatch(i -> words.tokens().get(i).isName() && SqlNames.same(words.unquoted(i), name));
+  }
+
+  private static boolean isTablePosition(Words words, int index) {
+    return words.isSymbol(index + 1, '.')
+        || (index > 0 && words.isOneOf(index - 1, "JOIN", "INTO", "UPDATE"))
+        || (index > 0
+            && words.are(index - 1, "ON")
+            && words.isOneOf(index + 1, "BEGIN", "FOR", "WHEN"));
   }
 
   /** The rewriter computes with casts and with functions of its own. */

@@ -48,9 +48,16 @@ public final class TypeCheck {
           case DATE, TIME, TIMESTAMP -> InvalidValueException.DATETIME_FORMAT;
           case BOOLEAN, UUID, ANY -> InvalidValueException.INVALID_TEXT;
         };
+    String cause =
+        switch (sqlState) {
+          case InvalidValueException.OUT_OF_RANGE -> "the number has too many digits";
+          case InvalidValueException.TOO_LONG -> "the text is too long";
+          default -> "the value does not have the type's form";
+        };
     String column = failure.group(2).replace("\"\"", "\"");
     return new InvalidValueException(
-        sqlState, "the value does not fit column " + column + " of type " + failure.group(1));
+        sqlState,
+        "the value does not fit column " + column + " of type " + failure.group(1) + ": " + cause);
   }
 
   /** The condition, with {@code $} for the column. */

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 final class PlainJdbcIT {
-  @RegisterExtension static final LockstepExtension LOCKSTEP = LockstepExtension.threeNodes();
+  @RegisterExtension
+  static final LockstepExtension LOCKSTEP = LockstepExtension.threeNodes().inStandardMode();
 
   @Test
   void programPrintsWhatTheReadmeSays() throws Exception {

@@ -43,13 +43,13 @@ final class ModeSwitchIT {
   @TempDir Path directory;
   private LocalCluster cluster;
   private String url;
-  private SqlSession sql;
+  private TypedSession sql;
 
   private void start(int nodes) throws Exception {
     cluster = LocalCluster.start(directory, nodes);
     cluster.awaitLeader(PATIENCE);
     url = cluster.jdbcUrl() + "?failoverTimeout=5m&loginTimeout=5m";
-    sql = SqlSession.open(url);
+    sql = TypedSession.open(url);
   }
 
   @AfterEach
@@ -65,7 +65,7 @@ final class ModeSwitchIT {
     String repair =
         "UPDATE \"account\" SET \"balance\" = lockstep_as(\"balance\", 'DECIMAL(10,2)')";
 
-    SqlSession.assertFails("55000", () -> SqlSession.open(url + "&sqlMode=standard"))
+    TypedSession.assertFails("55000", () -> TypedSession.open(url + "&sqlMode=standard"))
         .hasMessageContaining(SWITCH);
     sql.assertRefused("22000", SWITCH)
         .hasMessageContainingAll(
@@ -110,16 +110,16 @@ final class ModeSwitchIT {
   void clientsThatPredateTheSwitchCannotGetAroundIt() throws Exception {
     start(1);
     String berlin = url + "&timeZone=Europe/Berlin";
-    try (SqlSession zoned = SqlSession.open(berlin)) {
+    try (TypedSession zoned = TypedSession.open(berlin)) {
       zoned.assertRefused("55000", SWITCH);
       sql.connection().setAutoCommit(false);
       sql.run("CREATE TABLE unchecked (price DECIMAL(6,2))");
 
-      SqlSession.open(url + "&sqlMode=standard").close();
+      TypedSession.open(url + "&sqlMode=standard").close();
 
-      SqlSession.assertFails("40001", sql.connection()::commit);
+      TypedSession.assertFails("40001", sql.connection()::commit);
       zoned.assertRefused("55000", "SELECT 1").hasMessageContaining("timeZone");
-      SqlSession.assertFails("55000", () -> SqlSession.open(berlin));
+      TypedSession.assertFails("55000", () -> TypedSession.open(berlin));
     }
   }
 
@@ -133,7 +133,7 @@ final class ModeSwitchIT {
     ForeignFile.copy(cluster.stateFile("n1"), file);
 
     PlainFile.make(file);
-    try (SqlSession plain = SqlSession.open("jdbc:sqlite:" + file)) {
+    try (TypedSession plain = TypedSession.open("jdbc:sqlite:" + file)) {
       assertThat(plain.run("PRAGMA integrity_check")).containsExactly("ok");
       assertThat(plain.run("SELECT total FROM tripled")).containsExactly("30.6");
       assertThatThrownBy(() -> plain.run("UPDATE account SET due = due + 7"))
@@ -144,7 +144,7 @@ final class ModeSwitchIT {
     NewState.found(restored, new StateOptions(restored, "another", "shop"));
     assertThat(FileIntegrity.problems(file, FileIntegrity.Functions.OF_A_NODE, 1)).isEmpty();
     BackupFile.checkIntegrity(file);
-    try (SqlSession state = SqlSession.open("jdbc:sqlite:" + file)) {
+    try (TypedSession state = TypedSession.open("jdbc:sqlite:" + file)) {
       assertThat(DatabaseSettings.read(state.connection()).standardMode()).isTrue();
       String definitions =
           "SELECT sql FROM sqlite_schema WHERE tbl_name IN ('account', 'tripled',"
@@ -179,7 +179,7 @@ final class ModeSwitchIT {
 
   private int payUntil(AtomicBoolean done) throws SQLException {
     int count = 0;
-    try (SqlSession cashier = SqlSession.open(url)) {
+    try (TypedSession cashier = TypedSession.open(url)) {
       for (; !done.get(); count++) {
         cashier.run("UPDATE till SET cash = cash + ? WHERE rowid = 1", new BigDecimal("0.25"));
       }

@@ -22,11 +22,11 @@ final class StandardModeIT {
   @RegisterExtension
   static final LockstepExtension LOCKSTEP = LockstepExtension.oneNode().inStandardMode();
 
-  private SqlSession sql;
+  private TypedSession sql;
 
   @BeforeEach
   void createAccounts(Connection connection) throws SQLException {
-    sql = new SqlSession(connection);
+    sql = new TypedSession(connection);
     sql.run(
         """
         CREATE TABLE account (id SERIAL PRIMARY KEY, code VARCHAR(3), active BOOLEAN DEFAULT 'true',
@@ -76,7 +76,7 @@ final class StandardModeIT {
         insert.setString(1, amount);
         insert.addBatch();
       }
-      SqlSession.assertFails("22003", insert::executeBatch).hasMessageContaining("entry 2");
+      TypedSession.assertFails("22003", insert::executeBatch).hasMessageContaining("entry 2");
     }
     assertThat(sql.run("SELECT balance FROM account WHERE id > 2"))
         .containsExactly("11.89", "3.33", "0.00");
@@ -166,9 +166,9 @@ final class StandardModeIT {
     sql.connection().setAutoCommit(false);
     sql.run("INSERT INTO rate VALUES (1.2345)");
 
-    new SqlSession(other).run("DROP TABLE rate; CREATE TABLE rate (value DECIMAL(10,4))");
+    new TypedSession(other).run("DROP TABLE rate; CREATE TABLE rate (value DECIMAL(10,4))");
 
-    SqlSession.assertFails("40001", sql.connection()::commit);
+    TypedSession.assertFails("40001", sql.connection()::commit);
   }
 
   @Test
@@ -204,7 +204,7 @@ final class StandardModeIT {
     other.setAutoCommit(false);
 
     sql.run(payment, new BigDecimal("0.1"), 1);
-    new SqlSession(other).run(payment, new BigDecimal("0.2"), new BigDecimal("2"));
+    new TypedSession(other).run(payment, new BigDecimal("0.2"), new BigDecimal("2"));
     other.commit();
     sql.connection().commit();
 

@@ -22,7 +22,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 
 /** HQL's date functions give what Java computes of the same values. */
-final class HibernateDatesIT extends HibernateOnNodes {
+class HibernateDatesIT extends HibernateOnNodes {
   /** An end of a month, a leap day just before midnight, a time before 1970, and a whole day. */
   private static final List<LocalDateTime> MOMENTS =
       List.of(

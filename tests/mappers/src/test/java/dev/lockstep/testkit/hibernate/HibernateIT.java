@@ -108,6 +108,19 @@ final class HibernateIT extends HibernateOnNodes {
   }
 
   @Test
+  void uuidIsReadFromItsTextToo() {
+    Sample sample = new Sample();
+    sample.id = UUID.randomUUID();
+    inTransaction(session -> session.persist(sample));
+    update("UPDATE Sample SET id = '" + sample.id + "'");
+
+    inTransaction(
+        session ->
+            assertThat(session.createSelectionQuery("select id from Sample", UUID.class).list())
+                .containsExactly(sample.id));
+  }
+
+  @Test
   void batchesAreInsertedWithIdsOfTheTable() {
     int invoices = 120;
     Account account = new Account("ann", 0);

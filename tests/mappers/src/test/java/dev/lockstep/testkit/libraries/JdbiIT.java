@@ -1,5 +1,6 @@
 package dev.lockstep.testkit.libraries;
 
+import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.mapper.reflect.ConstructorMapper;
 import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
+import org.junit.jupiter.api.Test;
 
 class JdbiIT extends SqlLibraryContract {
   private static final String INSERT =
@@ -24,6 +26,11 @@ class JdbiIT extends SqlLibraryContract {
     Jdbi jdbi = Jdbi.create(pool);
     jdbi.registerRowMapper(ConstructorMapper.factory(Person.class));
     return new WithJdbi(jdbi, null);
+  }
+
+  @Test
+  void worksInStandardMode() throws SQLException {
+    assertWorksInStandardMode();
   }
 
   /**

@@ -84,6 +84,20 @@ abstract class SqlLibraryContract {
     assertThat(library.find(other)).contains(sparse.withId(other));
   }
 
+  /** Repeats the scenarios that need no failover after a switch to the standard mode. */
+  final void assertWorksInStandardMode() throws SQLException {
+    execute("ALTER DATABASE SET sql_mode = standard");
+    for (Runnable scenario :
+        List.<Runnable>of(
+            this::rowsAreStoredReadChangedAndDeleted,
+            this::theDatabaseGivesTheKeysOfAllRowsThatAreStoredAtOnce,
+            this::transactionsAreCommittedOrRolledBack,
+            this::violationsKeepTheirSqlState)) {
+      scenario.run();
+      execute("DELETE FROM person");
+    }
+  }
+
   @Test
   void batchesAreStored() {
     library.insertAll(

@@ -13,10 +13,10 @@ import java.util.List;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** A connection with short ways to run statements and to expect their refusal. */
-record SqlSession(Connection connection) implements AutoCloseable {
-  static SqlSession open(String url) throws SQLException {
-    return new SqlSession(DriverManager.getConnection(url));
+/** A connection that shows results as the objects of their types, such as 0.20 or true. */
+record TypedSession(Connection connection) implements AutoCloseable {
+  static TypedSession open(String url) throws SQLException {
+    return new TypedSession(DriverManager.getConnection(url));
   }
 
   /** Runs a statement; returns its rows, with the objects of each joined by blanks. */

@@ -1,0 +1,67 @@
+package dev.lockstep.testkit.hibernate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import java.math.BigDecimal;
+import java.util.UUID;
+import org.hibernate.SessionFactory;
+import org.hibernate.cfg.Configuration;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Hibernate in the standard mode: the date functions once more, and money and UUIDs. */
+final class HibernateStandardModeIT extends HibernateDatesIT {
+  private static final UUID ID = UUID.fromString("7c9e6679-7425-40de-944b-e07fc1f90ae7");
+
+  @Entity(name = "Wallet")
+  static class Wallet {
+    @Id UUID id;
+    BigDecimal balance;
+  }
+
+  @BeforeAll
+  static void switchMode() {
+    pool("&sqlMode=standard").close();
+  }
+
+  private SessionFactory wallets(String definitions) {
+    Configuration configuration = new Configuration().addAnnotatedClass(Wallet.class);
+    configuration.getProperties().put("hibernate.connection.datasource", pool);
+    return configuration.setProperty("hibernate.hbm2ddl.auto", definitions).buildSessionFactory();
+  }
+
+  @Test
+  void entitiesAndSqlAgreeOnUuidsAndMoney() {
+    wallets("create").close();
+    update("INSERT INTO Wallet (id, balance) VALUES ('" + ID + "', 0.30)");
+
+    try (SessionFactory wallets = wallets("validate")) {
+      wallets.inTransaction(
+          session -> {
+            session
+                .createMutationQuery("update Wallet set balance = balance - :fee where id = :id")
+                .setParameter("fee", new BigDecimal("0.10"))
+                .setParameter("id", ID)
+                .executeUpdate();
+            assertThat(session.find(Wallet.class, ID).balance).isEqualTo("0.20");
+            assertThat(session.createSelectionQuery("select id from Wallet", UUID.class).list())
+                .containsExactly(ID);
+          });
+    }
+  }
+
+  @Test
+  void blobColumnsFromBeforeTheSwitchKeepWorking() {
+    update(
+        "DROP TABLE IF EXISTS Wallet; CREATE TABLE Wallet (id blob PRIMARY KEY, balance"
+            + " numeric(38,2))");
+    update("INSERT INTO Wallet VALUES (x'7c9e6679742540de944be07fc1f90ae7', 1)");
+
+    try (SessionFactory wallets = wallets("validate")) {
+      wallets.inSession(
+          session -> assertThat(session.find(Wallet.class, ID).balance).isEqualTo("1.00"));
+    }
+  }
+}
