@@ -35,7 +35,6 @@
     <dependency>
       <groupId>dev.lockstep</groupId>
       <artifactId>lockstep-server</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.lockstep</groupId>
