@@ -58,7 +58,7 @@ start_cluster() {
       --cluster example --node "n$node" --members "$members" --data "$1/n$node" --database shop
   done
   await_ports
-  url=jdbc:lockstep://$clients/shop
+  url="jdbc:lockstep://$clients/shop?sqlMode=standard"
   echo "Started three nodes: $url"
 }
 

@@ -218,7 +218,9 @@ public final class Coercion {
 
   private static String timestamp(Object value, int scale) throws InvalidValueException {
     String text = dateText(value);
-return Timestamps.isStored(text, scale) ? text : Timestamps.text(Timestamps.round(Timestamps.parse(text), scale));
+    return Timestamps.isStored(text, scale)
+        ? text
+        : Timestamps.text(Timestamps.round(Timestamps.parse(text), scale));
   }
 
   /** Numbers are refused: they could be seconds, milliseconds or Julian days. */

@@ -1,6 +1,5 @@
 package dev.lockstep.sql.value;
 
-import java.time.YearMonth;
 import static dev.lockstep.sql.value.InvalidValueException.DATETIME_FORMAT;
 import static dev.lockstep.sql.value.InvalidValueException.DATETIME_OVERFLOW;
 
@@ -8,6 +7,7 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,9 +26,9 @@ public final class Timestamps {
   private static final Pattern WITH_TIME = Pattern.compile("(?:" + DATE + "[ Tt])?" + TIME + ZONE);
 
   /** The stored spelling, with the greatest digit that each place can have. */
-private static final String STORED_SHAPE = "9999-19-39 29:59:59.999999999";
+  private static final String STORED_SHAPE = "9999-19-39 29:59:59.999999999";
 
-private static final int YEAR_MAX = 9999;
+  private static final int YEAR_MAX = 9999;
 
   /** PostgreSQL counts from here, and rounds halves away from it. */
   private static final int EPOCH_YEAR = 2000;
@@ -48,25 +48,37 @@ private static final int YEAR_MAX = 9999;
   }
 
   /**
- * Whether a text is a valid timestamp in the stored spelling, with at most this many digits after
- * the point. Most bound values are, and this test is much cheaper than parsing them.
- */
-static boolean isStored(String text, int scale) {
-  int fraction = text.length() - STORED_SHAPE.indexOf('.') - 1;
-  if (fraction != -1 && (fraction <= 0 || fraction > Math.min(scale, ColumnType.SECOND_SCALE_MAX) || fraction % 3 != 0 || text.endsWith("000"))) { return false; }
-  for (int i = 0; i < text.length(); i++) {
-    char c = text.charAt(i);
-    char greatest = STORED_SHAPE.charAt(i);
-    if (Character.isDigit(greatest) ? c < '0' || c > greatest : c != greatest) { return false; }
+   * Whether a text is a valid timestamp in the stored spelling, with at most this many digits after
+   * the point. Most bound values are, and this test is much cheaper than parsing them.
+   */
+  static boolean isStored(String text, int scale) {
+    int fraction = text.length() - STORED_SHAPE.indexOf('.') - 1;
+    if (fraction != -1
+        && (fraction <= 0
+            || fraction > Math.min(scale, ColumnType.SECOND_SCALE_MAX)
+            || fraction % 3 != 0
+            || text.endsWith("000"))) {
+      return false;
+    }
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      char greatest = STORED_SHAPE.charAt(i);
+      if (Character.isDigit(greatest) ? c < '0' || c > greatest : c != greatest) {
+        return false;
+      }
+    }
+    int year = Integer.parseInt(text, 0, 4, 10);
+    int month = Integer.parseInt(text, 5, 7, 10);
+    int day = Integer.parseInt(text, 8, 10, 10);
+    int hour = Integer.parseInt(text, 11, 13, 10);
+    return year >= 1
+        && month >= 1
+        && month <= 12
+        && YearMonth.of(year, month).isValidDay(day)
+        && hour < 24;
   }
-  int year = Integer.parseInt(text, 0, 4, 10);
-  int month = Integer.parseInt(text, 5, 7, 10);
-  int day = Integer.parseInt(text, 8, 10, 10);
-  int hour = Integer.parseInt(text, 11, 13, 10);
-  return year >= 1 && month >= 1 && month <= 12 && YearMonth.of(year, month).isValidDay(day) && hour < 24;
-}
 
-/** The date as it is written, whatever time and zone follow. */
+  /** The date as it is written, whatever time and zone follow. */
   static LocalDate parseDate(String text) throws InvalidValueException {
     Matcher fields = match(WITH_DATE, text, "2026-01-31");
     return date(fields).atTime(time(fields)).toLocalDate();

@@ -53,7 +53,7 @@ public final class Failover {
 
   private static HikariDataSource pool(String url) {
     HikariConfig config = new HikariConfig();
-    config.setJdbcUrl(url);
+    config.setJdbcUrl(url + "?sqlMode=standard");
     config.setMaximumPoolSize(CASHIERS);
     return new HikariDataSource(config);
   }

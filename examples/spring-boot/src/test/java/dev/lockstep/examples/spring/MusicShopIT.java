@@ -43,7 +43,8 @@ final class MusicShopIT {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @RegisterExtension
-  static final LockstepExtension LOCKSTEP = LockstepExtension.threeNodes().keepingData();
+  static final LockstepExtension LOCKSTEP =
+      LockstepExtension.threeNodes().inStandardMode().keepingData();
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   static Path directory;
