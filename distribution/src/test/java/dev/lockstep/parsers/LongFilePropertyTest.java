@@ -113,7 +113,7 @@ final class LongFilePropertyTest {
 
   @Property(tries = TRIES)
   void settingsAndCertificates(@ForAll("settings") RepeatedText text) throws Exception {
-    check(text, lines -> CLASSES.call("server.cli.SettingsFile", "read", holding(lines)));
+    check(text, lines -> CLASSES.call("server.cli.common.SettingsFile", "read", holding(lines)));
     check(
         text, pem -> CLASSES.callOn(CLASSES.make("server.tls.PemFile", file, pem), "certificates"));
   }

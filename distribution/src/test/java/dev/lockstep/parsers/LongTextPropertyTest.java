@@ -75,7 +75,7 @@ final class LongTextPropertyTest {
 
   @Property(tries = TRIES)
   void tokensAndStatements(@ForAll("statements") RepeatedText text) throws Exception {
-    check(text, sql -> CLASSES.call("sql.StatementSplitter", "split", sql));
+    check(text, sql -> CLASSES.call("sql.text.StatementSplitter", "split", sql));
   }
 
   /** What a node looks at before SQLite sees the text. */
@@ -87,9 +87,9 @@ final class LongTextPropertyTest {
       check(
           each,
           sql -> {
-            Object shape = CLASSES.call("sql.StatementShape", "of", sql);
-            CLASSES.call("sql.TextRules", "check", shape);
-            CLASSES.call("sql.DateRules", "check", shape);
+            Object shape = CLASSES.call("sql.text.StatementShape", "of", sql);
+            CLASSES.call("sql.rules.TextRules", "check", shape);
+            CLASSES.call("sql.rules.DateRules", "check", shape);
           });
     }
   }
@@ -130,7 +130,7 @@ final class LongTextPropertyTest {
   @Property(tries = TRIES)
   void datesAndTimes(@ForAll("moments") RepeatedText text) throws Exception {
     check(text, moment -> CLASSES.call("jdbc.Moment", "of", moment));
-    check(text, moment -> CLASSES.make("sql.PlaceModifiers", moment, false, null));
+    check(text, moment -> CLASSES.make("sql.function.ZoneModifiers", moment, false, null));
   }
 
   @Property(tries = TRIES)
