@@ -77,7 +77,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
           + " replaced",
     })
 public final class Main {
-  /** Answered whatever the settings are. */
+  /** The options that work even if the settings are invalid. */
   private static final List<String> HELP = List.of("-h", "--help", "-V", "--version");
 
   private static final String LOGBACK_PROPERTY = "logback.configurationFile";
@@ -90,7 +90,7 @@ public final class Main {
 
   /** Runs one command and ends the process with its exit code. */
   public static void run(CommandLine commandLine, String... args) {
-    // Before the first logger is made; who has chosen a configuration keeps it.
+    // Set before the first logger is created, unless the user has chosen a configuration.
     if (System.getProperty(LOGBACK_PROPERTY) == null) {
       System.setProperty(LOGBACK_PROPERTY, "dev/lockstep/server/cli/logback.xml");
     }
@@ -106,7 +106,7 @@ public final class Main {
     System.exit(execute(commandLine, System.getenv(), args));
   }
 
-  /** Runs one command; {@code start} takes from the environment what no flag says. */
+  /** Runs one command. {@code start} falls back to the environment for options without a flag. */
   static int execute(CommandLine commandLine, Map<String, String> environment, String... args) {
     List<String> given = List.of(args);
     CommandLine start = commandLine.getSubcommands().get(StartCommand.NAME);
@@ -137,7 +137,10 @@ public final class Main {
         .setParameterExceptionHandler((wrong, args) -> refuse(unknownFirst(wrong, args)));
   }
 
-  /** An option that is mistyped is missing, too; the mistake is what helps. */
+  /**
+   * Reports a mistyped option as unknown, which helps more than reporting the intended one as
+   * missing.
+   */
   private static ParameterException unknownFirst(ParameterException wrong, String[] args) {
     CommandLine command = wrong.getCommandLine();
     if (!(wrong instanceof MissingParameterException)) {
@@ -156,7 +159,7 @@ public final class Main {
     return arg.replaceFirst("(?s)=.*", "");
   }
 
-  /** One line: picocli's own answer is the whole usage, in which the reason is lost. */
+  /** Prints a usage error in one line. Picocli's default would bury it in the full help text. */
   private static int refuse(ParameterException wrong) {
     CommandLine command = wrong.getCommandLine();
     String name = command.getCommandSpec().qualifiedName();
@@ -177,7 +180,7 @@ public final class Main {
     return ExitCodes.USAGE;
   }
 
-  /** Picocli repeats all that it does not know, and with it what follows {@code --password}. */
+  /** Describes a usage error without echoing unknown arguments, which may contain a password. */
   private static String reason(ParameterException wrong) {
     if (!(wrong instanceof UnmatchedArgumentException unmatched)) {
       return wrong.getMessage();
@@ -193,7 +196,7 @@ public final class Main {
     if (!wrong.getCommandLine().getSubcommands().isEmpty() && first.matches("(?U)[\\w-]*")) {
       return "Unknown command: '" + first + "'";
     }
-    // Its place, as picocli tells it, without the arguments behind the colon.
+    // Keep the position from picocli's message, and drop the arguments after the colon.
     return wrong.getMessage().replaceFirst("(?s):.*", "");
   }
 

@@ -104,17 +104,12 @@ public record ExecuteCommand(
     this(database, session, sequence, clockMillis, seed, primesSession, false, statements);
   }
 
-  /** The same, allowed to take so many operations. */
+  /** Returns a copy with the given operation budget. */
   public ExecuteCommand withOperationsMax(long newOperationsMax) {
     return tried(clockMillis, newOperationsMax);
   }
 
-  /**
-   * The same after it was tried.
-   *
-   * @param newClockMillis the leader's clock now
-   * @param newOperationsMax what it may take, by what it was seen to need
-   */
+  /** Returns a copy with a new timestamp and the operation budget found by a trial run. */
   public ExecuteCommand tried(long newClockMillis, long newOperationsMax) {
     return new ExecuteCommand(
         database,
@@ -145,7 +140,7 @@ public record ExecuteCommand(
         triggerDigest);
   }
 
-  /** The same, judged by the leader under these triggers and views. */
+  /** Returns a copy with the given {@link Command#triggerDigest}. */
   public ExecuteCommand withTriggerDigest(int digest) {
     return new ExecuteCommand(
         database,

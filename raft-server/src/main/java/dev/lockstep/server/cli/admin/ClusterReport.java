@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * How a cluster is, and what its operator should do, from what each member says of itself.
+ * A cluster's health, with advice for the operator, derived from each member's status.
  *
  * @param members all members, in the order of the cluster
  */
 public record ClusterReport(List<Member> members) {
-  /** A value of members that refuse to say how they are. */
+  /** The status key that marks a member that is running but refused to report its status. */
   static final String RUNS = "runs";
 
-  /** Fewer entries are what a busy cluster applies between two answers. */
+  /** The tolerated lag. A busy cluster may apply this many entries between two members' answers. */
   private static final long BEHIND_MAX = 10_000;
 
   private static final long MB = 1_000_000;
@@ -60,10 +60,7 @@ public record ClusterReport(List<Member> members) {
         .max(Comparator.comparingLong(member -> member.number("term")));
   }
 
-  /**
-   * Those that vote, as the leader knows them; without one, as the member knows them that has
-   * applied most. Learners only follow, and those that join have no vote yet.
-   */
+  /** Returns the voters according to the leader, or else to the most up-to-date member. */
   private List<Member> voters() {
     Optional<List<String>> counted =
         leader()
@@ -81,7 +78,9 @@ public record ClusterReport(List<Member> members) {
     return members.stream().filter(member -> !learners.contains(member.id())).toList();
   }
 
-  /** Those that the cluster takes in, each with what it has: {@code received/expected} bytes. */
+  /**
+   * Returns the joining members with their download progress, as {@code received/expected} bytes.
+   */
   private Map<String, String> joining() {
     Map<String, String> joining = new LinkedHashMap<>();
     String told = leader().map(member -> member.text("members.joining")).orElse("");
@@ -104,7 +103,7 @@ public record ClusterReport(List<Member> members) {
     return joining().containsKey(member.id());
   }
 
-  /** {@code n2 joins: 12 of 226 MB}. */
+  /** Formats a joining member's progress, such as {@code n2 joins: 12 of 226 MB}. */
   private static String joins(String id, String bytes) {
     long received = Long.parseLong(bytes.substring(0, bytes.indexOf('/')));
     long expected = Long.parseLong(bytes.substring(bytes.indexOf('/') + 1));
@@ -117,7 +116,7 @@ public record ClusterReport(List<Member> members) {
     return voters().size() / 2 + 1;
   }
 
-  /** How many more may be lost before writes stop; negative if they have stopped. */
+  /** Returns how many more voters may fail before writes stop; negative if they have stopped. */
   long spare() {
     return voters().stream().filter(Member::serves).count() - majority();
   }
@@ -130,7 +129,7 @@ public record ClusterReport(List<Member> members) {
   }
 
   long behind(Member member) {
-    // One that is out of service may have the entries of another cluster.
+    // Ignore members that are out of service: they may have another cluster's entries.
     long most =
         members.stream()
             .filter(Member::serves)
@@ -150,7 +149,7 @@ public record ClusterReport(List<Member> members) {
         .orElse("Cluster");
   }
 
-  /** The state of all in a sentence. */
+  /** Summarizes the cluster's state in one sentence. */
   String summary() {
     if (!takesWrites()) {
       return name() + ": takes no writes";
@@ -169,7 +168,7 @@ public record ClusterReport(List<Member> members) {
     return summary.toString();
   }
 
-  /** What is wrong, each with what to do; empty if all is well. */
+  /** Lists the problems, each with its remedy. */
   List<String> problems() {
     List<String> problems = new ArrayList<>();
     if (spare() < 0) {
@@ -201,7 +200,7 @@ public record ClusterReport(List<Member> members) {
     return problems;
   }
 
-  /** Who keeps the cluster from the newest format that a member reads; see FormatPlan. */
+  /** Describes the members that block a format upgrade; see {@code FormatPlan}. */
   private Optional<String> formatProblem() {
     long agreed = members.stream().mapToLong(m -> m.number("format.agreed")).max().orElse(0);
     long newest = members.stream().mapToLong(m -> m.number("format")).max().orElse(0);
@@ -223,7 +222,7 @@ public record ClusterReport(List<Member> members) {
   private void problemsOf(Member member, List<String> problems) {
     String id = member.id();
     if (!member.answers() && joins(member)) {
-      // It knows no users yet, and so not who asks.
+      // The member has no users yet, so it cannot authenticate this request.
       return;
     }
     if (!member.text(RUNS).isEmpty()) {

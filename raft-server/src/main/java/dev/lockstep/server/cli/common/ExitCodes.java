@@ -2,11 +2,11 @@ package dev.lockstep.server.cli.common;
 
 import dev.lockstep.server.node.NodeStartException;
 
-/** What the process ends with. */
+/** The exit codes of the commands. */
 public final class ExitCodes {
   public static final int OK = 0;
 
-  /** It did not work; the message says why. */
+  /** A general failure, which the error message explains. */
   public static final int FAILED = 1;
 
   /** Wrong options or values; picocli's own code. */

@@ -8,8 +8,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
 /**
- * Tries a new node's ports before anything is written. A data directory belongs to one node for
- * good; one that is started with the flags of another, which runs, must not take its name.
+ * Checks that a new node's ports are free before its data directory is created. A node started by
+ * mistake with a running node's flags would otherwise claim that identity permanently.
  */
 public final class PortProbe {
   private PortProbe() {}
@@ -27,9 +27,9 @@ public final class PortProbe {
   }
 
   /**
-   * As above, of one port.
+   * Checks that one port is free.
    *
-   * @param whose for the message
+   * @param whose the port's purpose, for the error message
    */
   public static void check(String whose, InetSocketAddress address) throws NodeStartException {
     String host = address.getHostString();
