@@ -1,5 +1,6 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.standard.InvalidStatementException;
 import dev.lockstep.sql.standard.UntranslatableException;
 import dev.lockstep.sql.value.Coercion;
@@ -69,7 +70,8 @@ final class Casts {
                       .encoded()));
       default ->
           throw new InvalidStatementException(
-              "42704", "there is no type " + declaration + "; cast to text, or leave the cast out");
+              SqlState.UNDEFINED_OBJECT.code(),
+              "there is no type " + declaration + "; cast to text, or leave the cast out");
     };
   }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.standard.InvalidStatementException;
 import dev.lockstep.sql.standard.UntranslatableException;
 import dev.lockstep.sql.text.SqlNames;
@@ -24,7 +25,7 @@ import org.apache.calcite.sql.SqlUnknownLiteral;
  * 2024-01-31 10:11:12}, with fractions of seconds if there are any.
  */
 final class DateTimes {
-  static final String INVALID_FORMAT = "22007";
+  static final String INVALID_FORMAT = SqlState.INVALID_DATETIME_FORMAT.code();
 
   private static final Pattern ZONE = Pattern.compile(":[\\d.]++ ?([+-]\\d|[Zz]|UTC)");
 
@@ -105,7 +106,7 @@ final class DateTimes {
         && Intervals.in(call.operand(0)) == null
         && Intervals.in(call.operand(1)) == null) {
       throw new InvalidStatementException(
-          "0AL01",
+          SqlState.NOT_SUPPORTED.code(),
           "this date arithmetic needs the standard mode; or add an INTERVAL, or use TIMESTAMPDIFF");
     }
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.standard.InvalidStatementException;
 import dev.lockstep.sql.standard.SchemaReader;
 import dev.lockstep.sql.standard.UntranslatableException;
@@ -42,7 +43,7 @@ final class Defaults {
     for (SqlCall row : rows) {
       if (!columns.isEmpty() && row.operandCount() != columns.size()) {
         throw new InvalidStatementException(
-            "42601",
+            SqlState.SYNTAX_ERROR.code(),
             row.operandCount() + " values were supplied for " + columns.size() + " columns");
       }
     }
@@ -95,7 +96,8 @@ final class Defaults {
               .orElseThrow(
                   () ->
                       new InvalidStatementException(
-                          "42703", "table " + tableName + " has no column named " + simple)));
+                          SqlState.UNDEFINED_COLUMN.code(),
+                          "table " + tableName + " has no column named " + simple)));
     }
     return chosen;
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.calcite.standard;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.standard.InvalidStatementException;
 import dev.lockstep.sql.standard.SchemaReader;
 import dev.lockstep.sql.standard.UntranslatableException;
@@ -47,11 +48,12 @@ final class MergeStatement {
     SchemaReader schema = rewriter.schema();
     List<SchemaReader.TableColumn> all = schema.columns(table);
     if (all.isEmpty()) {
-      throw new InvalidStatementException("42P01", "no such table: " + table);
+      throw new InvalidStatementException(
+          SqlState.UNDEFINED_TABLE.code(), "no such table: " + table);
     }
     if (!schema.isTable(table)) {
       throw new InvalidStatementException(
-          "42809", "MERGE needs a table, which " + table + " is not");
+          SqlState.WRONG_OBJECT_TYPE.code(), "MERGE needs a table, which " + table + " is not");
     }
     List<String> primaryKey = new ArrayList<>();
     for (SchemaReader.TableColumn column : all) {
@@ -127,7 +129,7 @@ final class MergeStatement {
     List<SqlNode> row = row(insert.getSource());
     if (row.size() != targets.size()) {
       throw new InvalidStatementException(
-          "42601", row.size() + " values for " + targets.size() + " columns");
+          SqlState.SYNTAX_ERROR.code(), row.size() + " values for " + targets.size() + " columns");
     }
     Map<String, String> values = new LinkedHashMap<>();
     for (int i = 0; i < row.size(); i++) {
@@ -155,7 +157,7 @@ final class MergeStatement {
       }
     }
     throw new InvalidStatementException(
-        "42703", "table " + table + " has no column named " + simple);
+        SqlState.UNDEFINED_COLUMN.code(), "table " + table + " has no column named " + simple);
   }
 
   private String value(SqlNode value, SchemaReader.TableColumn column) {

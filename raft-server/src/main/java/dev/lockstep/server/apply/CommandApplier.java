@@ -35,6 +35,7 @@ import dev.lockstep.server.state.SessionTable;
 import dev.lockstep.server.state.SessionValues;
 import dev.lockstep.server.state.StateConnection;
 import dev.lockstep.sql.connection.SqliteWriter;
+import dev.lockstep.sql.error.SqlState;
 import java.sql.SQLException;
 
 /**
@@ -156,7 +157,8 @@ final class CommandApplier {
     if (session != null) {
       sessions.update(session.used(clock));
     } else if (command.session().isNone()) {
-      return new Failed(Cause.STATEMENT, "08P01", "a session's id cannot be 0");
+      return new Failed(
+          Cause.STATEMENT, SqlState.PROTOCOL_VIOLATION.code(), "a session's id cannot be 0");
     } else {
       sessions.add(Session.opened(command.session(), index, clock));
     }
@@ -173,7 +175,10 @@ final class CommandApplier {
   }
 
   private static Failed unknown(SessionId id) {
-    return new Failed(Cause.SESSION_UNKNOWN, "08003", "session " + id + " is not open (any more)");
+    return new Failed(
+        Cause.SESSION_UNKNOWN,
+        SqlState.CONNECTION_DOES_NOT_EXIST.code(),
+        "session " + id + " is not open (any more)");
   }
 
   private CommandResult close(CloseSession command) {
@@ -218,7 +223,7 @@ final class CommandApplier {
     if (sequence <= session.lastSequence()) {
       return new Failed(
           Cause.SEQUENCE_TOO_OLD,
-          "08P01",
+          SqlState.PROTOCOL_VIOLATION.code(),
           "write "
               + sequence
               + " of session "
@@ -278,7 +283,7 @@ final class CommandApplier {
     WireWriter out = newBuffer();
     new Failed(
             Cause.RESULT_NOT_KEPT,
-            "54L01",
+            SqlState.APPLIED_RESULT_LOST.code(),
             "the statement was executed, but its answer was lost on the way, and its result of "
                 + encoded.size()
                 + " bytes was too large to be kept; do not execute it again")

@@ -14,6 +14,7 @@ import dev.lockstep.server.log.CommittedEntry;
 import dev.lockstep.server.state.NewerFormatException;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.state.StateOptions;
+import dev.lockstep.sql.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -84,7 +85,7 @@ final class PendingCommand {
     outcome =
         new CommandResult.Failed(
             CommandResult.Cause.STATEMENT,
-            "58000",
+            SqlState.SYSTEM_ERROR.code(),
             "an operator has skipped the write: it was not applied");
   }
 

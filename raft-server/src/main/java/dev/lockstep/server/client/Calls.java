@@ -47,6 +47,7 @@ import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.server.write.ClockReset;
 import dev.lockstep.server.write.Outcomes;
 import dev.lockstep.server.write.Writes;
+import dev.lockstep.sql.error.SqlState;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -185,7 +186,7 @@ final class Calls {
     }
     return hasDatabase
         ? database.unavailable()
-        : Failures.statement("3D000", "the connection has named no database");
+        : Failures.statement(SqlState.INVALID_CATALOG_NAME, "the connection has named no database");
   }
 
   /**
@@ -319,7 +320,7 @@ final class Calls {
     if (!configure.foreignKeys() && database.replica().format() < FOREIGN_KEYS_FORMAT) {
       return new Failure(
           FailureKind.BUSY,
-          "0AL01",
+          SqlState.NOT_SUPPORTED.code(),
           "foreign keys can be switched off when all nodes run a version that can do it");
     }
     foreignKeys = configure.foreignKeys();
@@ -329,7 +330,7 @@ final class Calls {
   private ServerMessage end(EndConnection end) {
     return shared.conversations().end(end.connection(), end.whole())
         ? database.done()
-        : Failures.statement("02000", "there is no connection " + end.connection());
+        : Failures.statement(SqlState.NO_DATA, "there is no connection " + end.connection());
   }
 
   private ServerMessage changeMember(ChangeMember change) {
@@ -341,7 +342,7 @@ final class Calls {
       return database.done();
     } catch (MemberChangeException e) {
       return e.failure() == null
-          ? Failures.statement("55000", e.getMessage())
+          ? Failures.statement(SqlState.NOT_IN_PREREQUISITE_STATE, e.getMessage())
           : Failures.of(e.failure(), database.topology());
     }
   }
@@ -350,7 +351,8 @@ final class Calls {
     shared.freshness().awaitApplied(request, index);
     // Asked again: this node may have been behind when the request came.
     if (!permissions.isAdministrator()) {
-      throw new RefusedException(Failures.statement("42501", "only an administrator may do this"));
+      throw new RefusedException(
+          Failures.statement(SqlState.INSUFFICIENT_PRIVILEGE, "only an administrator may do this"));
     }
   }
 
@@ -370,10 +372,10 @@ final class Calls {
       transactions.rollback();
       return new Failure(
           FailureKind.TRANSACTION_LOST,
-          "54000",
+          SqlState.PROGRAM_LIMIT_EXCEEDED.code(),
           "the transaction was rolled back: the answer to its statement is too large: " + why);
     }
-    return Failures.statement("54000", "answer too large: " + why);
+    return Failures.statement(SqlState.PROGRAM_LIMIT_EXCEEDED, "answer too large: " + why);
   }
 
   // ---- from any thread

@@ -9,6 +9,7 @@ import dev.lockstep.server.apply.Replica;
 import dev.lockstep.server.compare.ContentPart;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlState;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import org.slf4j.Logger;
@@ -29,7 +30,7 @@ final class ContentReads {
               .read(request.fixedIndex(), request.place(), request.rowsMax(), request.text());
       if (part == null) {
         return Failures.statement(
-            "55000",
+            SqlState.NOT_IN_PREREQUISITE_STATE,
             "the content at index " + request.fixedIndex() + " is not kept, or not any more");
       }
       byte[] digest =

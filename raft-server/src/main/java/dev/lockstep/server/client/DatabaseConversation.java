@@ -16,6 +16,7 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.RequestOutcome;
+import dev.lockstep.sql.error.SqlState;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
@@ -30,9 +31,10 @@ import org.slf4j.LoggerFactory;
 final class DatabaseConversation implements Conversation {
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseConversation.class);
   private static final Failure ENDED =
-      Failures.statement("57P01", "terminating connection due to an operator's request");
+      Failures.statement(
+          SqlState.ADMIN_SHUTDOWN, "terminating connection due to an operator's request");
   private static final Failure TIMED_OUT =
-      Failures.statement("57014", "canceling statement due to statement timeout");
+      Failures.statement(SqlState.QUERY_CANCELED, "canceling statement due to statement timeout");
 
   private final SharedParts shared;
   private final Calls calls;
@@ -178,7 +180,7 @@ final class DatabaseConversation implements Conversation {
     } catch (RefusedException e) {
       request.answer(e.failure());
     } catch (RuntimeException e) {
-      failed(request, Failures.statement("XX000", "internal error: " + e), e);
+      failed(request, Failures.statement(SqlState.INTERNAL_ERROR, "internal error: " + e), e);
     } catch (OutOfMemoryError e) {
       failed(request, Failures.MEMORY_LOST, e);
     } catch (Error e) {
@@ -285,7 +287,8 @@ final class DatabaseConversation implements Conversation {
   /** Cancels the current request if the cancel key matches. */
   void cancel(long key) {
     if (key == cancelKey) {
-      endPresent(Failures.statement("57014", "canceling statement due to user request"));
+      endPresent(
+          Failures.statement(SqlState.QUERY_CANCELED, "canceling statement due to user request"));
     }
   }
 
@@ -327,7 +330,9 @@ final class DatabaseConversation implements Conversation {
    */
   void end(boolean whole) {
     if (!whole) {
-      endPresent(Failures.statement("57014", "canceling statement due to an operator's request"));
+      endPresent(
+          Failures.statement(
+              SqlState.QUERY_CANCELED, "canceling statement due to an operator's request"));
       return;
     }
     ended = true;

@@ -31,6 +31,7 @@ import dev.lockstep.server.request.Workers;
 import dev.lockstep.server.write.AutoAnalyze;
 import dev.lockstep.server.write.SizeLimit;
 import dev.lockstep.server.write.Writes;
+import dev.lockstep.sql.error.SqlState;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -140,7 +141,8 @@ public final class DatabaseService implements ClientService, AutoCloseable {
   @Override
   public Greeting greet(ClientConnection connection, ClientMessage.Hello hello) {
     if (hello.versionMin() > Frame.VERSION || hello.versionMax() < Frame.OLDEST_VERSION) {
-      return refusal(FailureKind.PROTOCOL, "08P01", versionsDiffer(hello));
+      return refusal(
+          FailureKind.PROTOCOL, SqlState.PROTOCOL_VIOLATION.code(), versionsDiffer(hello));
     }
     return logins.begin(
         connection, hello, (caller, proof) -> letIn(connection, hello, caller, proof));
@@ -170,7 +172,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     if (!hello.database().isEmpty() && !hello.database().equals(options.database())) {
       return refusal(
           FailureKind.UNAVAILABLE,
-          "3D000",
+          SqlState.INVALID_CATALOG_NAME.code(),
           "database \""
               + hello.database()
               + "\" does not exist; this cluster keeps \""
@@ -183,7 +185,7 @@ public final class DatabaseService implements ClientService, AutoCloseable {
     } catch (ProtocolException e) {
       return refusal(
           FailureKind.STATEMENT,
-          "22009",
+          SqlState.INVALID_TIME_ZONE.code(),
           "the property " + ZoneOffsets.PROPERTY + " is no time zone: " + e.getMessage());
     }
     long id = lastConnection.incrementAndGet();

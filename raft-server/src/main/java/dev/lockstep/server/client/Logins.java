@@ -16,6 +16,7 @@ import dev.lockstep.server.query.Caller;
 import dev.lockstep.server.query.Caller.Kind;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.error.SqlState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -28,7 +29,6 @@ import javax.net.ssl.SSLSession;
  * effective on all nodes. Without a leader it uses its local state.
  */
 final class Logins {
-  private static final String WRONG = "28P01";
   private static final Caller ANYBODY = new Caller(Kind.ANYBODY, "");
 
   /** How long a login waits for a leader that does not answer. */
@@ -62,7 +62,7 @@ final class Logins {
       return refused(
           connection,
           hello,
-          "28000",
+          SqlState.INVALID_AUTHORIZATION.code(),
           database.replica().users().isEmpty()
               ? "the cluster has no users yet: start a node with --admin-password-file"
               : "a user and a password are needed");
@@ -70,7 +70,8 @@ final class Logins {
     // The node's own secret cannot be guessed, and failed attempts must not delay its process.
     long wait = anybody ? 0 : delays.begin(connection.address(), hello.user(), System.nanoTime());
     if (wait > LoginDelays.WAIT_MILLIS_MAX) {
-      return refused(connection, hello, "28000", LoginDelays.TOO_MANY_FAILURES);
+      return refused(
+          connection, hello, SqlState.INVALID_AUTHORIZATION.code(), LoginDelays.TOO_MANY_FAILURES);
     }
     return new Greeting(
         new ServerMessage.Challenge(
@@ -145,13 +146,17 @@ final class Logins {
         return new Greeting(
             new ServerMessage.Challenge(scram.challenge(login.text())), null, this::last, null);
       } catch (ProtocolException e) {
-        return refused(connection, hello, "28000", e.getMessage());
+        return refused(connection, hello, SqlState.INVALID_AUTHORIZATION.code(), e.getMessage());
       }
     }
 
     private Greeting last(ClientMessage.Login login) {
       if (delays.hasFailedTooOften(connection.address(), hello.user(), failuresBefore)) {
-        return refused(connection, hello, "28000", LoginDelays.TOO_MANY_FAILURES);
+        return refused(
+            connection,
+            hello,
+            SqlState.INVALID_AUTHORIZATION.code(),
+            LoginDelays.TOO_MANY_FAILURES);
       }
       String proof = scram.check(login.text());
       if (proof == null && isUser() && database.replica().users().isEmpty()) {
@@ -166,7 +171,7 @@ final class Logins {
         return refused(
             connection,
             hello,
-            WRONG,
+            SqlState.INVALID_PASSWORD.code(),
             caller.kind() == Kind.ANYBODY
                 ? "this node belongs to one process: the password is the secret in its directory"
                 : "password authentication failed for user \"" + hello.user() + "\"");

@@ -10,6 +10,7 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.server.state.AppliedState;
 import dev.lockstep.server.state.snapshot.StateCopy;
+import dev.lockstep.sql.error.SqlState;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -62,7 +63,8 @@ final class StateSource {
         make();
       }
       if (copy == null) {
-        return Failures.statement("55000", "a state is read from its beginning on");
+        return Failures.statement(
+            SqlState.NOT_IN_PREREQUISITE_STATE, "a state is read from its beginning on");
       }
       return part(request.offset(), request.bytesMax());
     } catch (DiskFullException e) {

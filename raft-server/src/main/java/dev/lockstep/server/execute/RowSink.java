@@ -1,6 +1,7 @@
 package dev.lockstep.server.execute;
 
 import dev.lockstep.protocol.Column;
+import dev.lockstep.sql.error.SqlState;
 import java.util.List;
 
 /** Takes the rows of a result of any size, which are not kept in memory. */
@@ -13,7 +14,8 @@ public interface RowSink {
       new RowSink() {
         @Override
         public void begin(List<Column> columns) throws StatementRefused {
-          throw new StatementRefused("54000", "too many open results on this connection");
+          throw new StatementRefused(
+              SqlState.PROGRAM_LIMIT_EXCEEDED.code(), "too many open results on this connection");
         }
 
         @Override

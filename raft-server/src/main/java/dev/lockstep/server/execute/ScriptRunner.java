@@ -18,6 +18,7 @@ import dev.lockstep.sql.analysis.DatabaseSettings;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.function.ReservedNumbers;
 import dev.lockstep.sql.function.ValueFunctions;
@@ -107,7 +108,9 @@ public final class ScriptRunner {
       }
     } else if (list.get(0).call().sql().toLowerCase(Locale.ROOT).contains("sqlite_lockstep_")) {
       return new Failed(
-          Cause.STATEMENT, "42939", "savepoint names with sqlite_lockstep_ are reserved");
+          Cause.STATEMENT,
+          SqlState.RESERVED_NAME.code(),
+          "savepoint names with sqlite_lockstep_ are reserved");
     }
     boolean savepoint = !alone || (kind != Kind.SAVEPOINT && kind != Kind.QUERY);
     long before = connection.writer().operations();
@@ -170,7 +173,7 @@ public final class ScriptRunner {
   public static Failed changed(int step) {
     return new Failed(
         Cause.TRANSACTION_LOST,
-        "40001",
+        SqlState.SERIALIZATION_FAILURE.code(),
         0,
         "could not serialize access: what the transaction read has changed",
         step,
@@ -181,7 +184,7 @@ public final class ScriptRunner {
   public static Failed takesTooLong() {
     return new Failed(
         Cause.TRANSACTION_LOST,
-        "40001",
+        SqlState.SERIALIZATION_FAILURE.code(),
         "could not serialize access: the transaction takes too long on what others have written");
   }
 
@@ -192,7 +195,7 @@ public final class ScriptRunner {
       if (kind == refused || kind == Kind.VACUUM) {
         return new Failed(
             Cause.STATEMENT,
-            "25001",
+            SqlState.ACTIVE_TRANSACTION.code(),
             0,
             kind == Kind.VACUUM
                 ? "VACUUM cannot run together with other statements or in a transaction"
@@ -289,7 +292,9 @@ public final class ScriptRunner {
   private void checkNumbers(Predicate<String> mayTake) throws StatementRefused {
     for (String sequence : numbers.lacking().keySet()) {
       if (!mayTake.test(sequence)) {
-        throw new StatementRefused("55000", "no numbers of " + sequence + " are set aside");
+        throw new StatementRefused(
+            SqlState.NOT_IN_PREREQUISITE_STATE.code(),
+            "no numbers of " + sequence + " are set aside");
       }
     }
   }
@@ -372,7 +377,9 @@ public final class ScriptRunner {
           throw e;
         }
         int vendorCode = failure.error().vendorCode();
-        yield failed(new SqlError("2200H", vendorCode, failure.error().message()), run);
+        yield failed(
+            new SqlError(SqlState.SEQUENCE_LIMIT_EXCEEDED, vendorCode, failure.error().message()),
+            run);
       }
       case FAULT -> throw e;
     };
@@ -384,7 +391,7 @@ public final class ScriptRunner {
   private SqlError withStateOfSequences(SqlError error) {
     return error.message().equals(SequenceUpdate.AT_ITS_END)
             && connection.hasAgreedOn(NextValueFunction.FORMAT)
-        ? new SqlError("2200H", error.vendorCode(), error.message())
+        ? new SqlError(SqlState.SEQUENCE_LIMIT_EXCEEDED, error.vendorCode(), error.message())
         : error;
   }
 
@@ -395,7 +402,7 @@ public final class ScriptRunner {
     }
     String encoded = new InvalidValueException(error.sqlState(), error.message()).encoded();
     return cause.getMessage().contains(encoded)
-        ? new SqlError("42000", error.vendorCode(), encoded)
+        ? new SqlError(SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION, error.vendorCode(), encoded)
         : error;
   }
 

@@ -4,6 +4,7 @@ import dev.lockstep.protocol.Limits;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.disk.DiskFullException;
 import dev.lockstep.sql.connection.GreatestRowid;
+import dev.lockstep.sql.error.SqlState;
 import java.io.IOException;
 import org.sqlite.SQLiteErrorCode;
 
@@ -12,7 +13,7 @@ public final class StatementRefused extends Exception {
   private static final long serialVersionUID = 1L;
 
   /** SQLSTATE of rows that take too many bytes, and of nothing else that a statement does. */
-  public static final String TOO_LARGE = "54000";
+  public static final String TOO_LARGE = SqlState.PROGRAM_LIMIT_EXCEEDED.code();
 
   private static final String ROWS_TAKE = "the returned rows take more than ";
 
@@ -33,7 +34,7 @@ public final class StatementRefused extends Exception {
   /** The statement has put a row with the greatest rowid into a table. */
   static StatementRefused greatestRowid(String table) {
     return new StatementRefused(
-        "2200H",
+        SqlState.SEQUENCE_LIMIT_EXCEEDED.code(),
         SQLiteErrorCode.SQLITE_FULL.code,
         "table "
             + table
@@ -45,7 +46,7 @@ public final class StatementRefused extends Exception {
 
   static StatementRefused refersToShadowTable(String table) {
     return new StatementRefused(
-        "42501",
+        SqlState.INSUFFICIENT_PRIVILEGE.code(),
         "table "
             + table
             + " refers to a table behind a virtual table, which only its module changes: a foreign"
@@ -54,7 +55,7 @@ public final class StatementRefused extends Exception {
 
   static StatementRefused rebuildLosesRows(String table) {
     return new StatementRefused(
-        "23503",
+        SqlState.FOREIGN_KEY_VIOLATION.code(),
         "DROP TABLE "
             + table
             + " has deleted or changed rows that refer to it, which defer_foreign_keys does not"
@@ -64,13 +65,13 @@ public final class StatementRefused extends Exception {
   /** Returns the error for a change that would leave no administrator with a password. */
   static StatementRefused noAdministrator() {
     return new StatementRefused(
-        "55000",
+        SqlState.NOT_IN_PREREQUISITE_STATE.code(),
         "there would be no administrator with a password, but everybody has to log in as soon as"
             + " there are users: first CREATE USER name SUPERUSER PASSWORD '…'");
   }
 
   static StatementRefused noSuchUser() {
-    return new StatementRefused("42704", "there is no such user or role");
+    return new StatementRefused(SqlState.UNDEFINED_OBJECT.code(), "there is no such user or role");
   }
 
   /** Whether a statement has failed because of the size of its rows. */
@@ -101,7 +102,8 @@ public final class StatementRefused extends Exception {
 
   static StatementRefused rowsNotKept(IOException cause) {
     return new StatementRefused(
-        "58030", "the leader cannot keep the result in a temporary file: " + cause);
+        SqlState.IO_ERROR.code(),
+        "the leader cannot keep the result in a temporary file: " + cause);
   }
 
   String sqlState() {

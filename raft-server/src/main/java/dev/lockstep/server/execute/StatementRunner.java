@@ -20,6 +20,7 @@ import dev.lockstep.sql.connection.ScriptConnection;
 import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.connection.Stepping;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.statement.ColumnInfo;
 import dev.lockstep.sql.statement.ResultColumns;
 import java.sql.PreparedStatement;
@@ -311,7 +312,8 @@ public final class StatementRunner {
     int expected = statement.getParameterMetaData().getParameterCount();
     if (expected != parameters.length) {
       throw new StatementRefused(
-          "07001", parameters.length + " parameters for a statement that takes " + expected);
+          SqlState.WRONG_PARAMETER_COUNT.code(),
+          parameters.length + " parameters for a statement that takes " + expected);
     }
   }
 

@@ -7,6 +7,7 @@ import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.sql.connection.QueryMemory;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlErrors;
+import dev.lockstep.sql.error.SqlState;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -24,7 +25,7 @@ public record ValueLimit(int bytesMax) {
   public static final Failed EXCEEDED =
       new Failed(
           Cause.STATEMENT,
-          "53200",
+          SqlState.OUT_OF_MEMORY.code(),
           "the statement may need more memory than this node has: compute fewer large values at"
               + " once, or give the nodes more memory");
 

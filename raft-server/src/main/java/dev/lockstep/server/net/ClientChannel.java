@@ -12,6 +12,7 @@ import dev.lockstep.server.client.ClientConnection;
 import dev.lockstep.server.client.ClientService;
 import dev.lockstep.server.client.Conversation;
 import dev.lockstep.server.request.MemoryBudget;
+import dev.lockstep.sql.error.SqlState;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -404,8 +405,9 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
   /** Rejects a request before it starts, so that the client can safely retry. */
   private void refuse(int requestId, long heldBytes, String why) {
     memory.release(heldBytes);
-    service.refused("53200");
-    output.send(requestId, new ServerMessage.Failure(FailureKind.BUSY, "53200", why));
+    service.refused(SqlState.OUT_OF_MEMORY.code());
+    output.send(
+        requestId, new ServerMessage.Failure(FailureKind.BUSY, SqlState.OUT_OF_MEMORY.code(), why));
   }
 
   private void greet(Frame frame) {
@@ -500,7 +502,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
     // Close first, because logging may also run out of memory.
     context.close();
     LOG.warn("{}: connection closed, because an answer cannot be written: {}", peer(), cause + "");
-    service.refused("53200");
+    service.refused(SqlState.OUT_OF_MEMORY.code());
   }
 
   /** Sends a last message, and closes when the client has had a chance to read it. */
@@ -515,7 +517,9 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Client
 
   private void breach(int requestId, String how) {
     LOG.info("{}: {}", peer(), how);
-    closeWith(requestId, new ServerMessage.Failure(FailureKind.PROTOCOL, "08P01", how));
+    closeWith(
+        requestId,
+        new ServerMessage.Failure(FailureKind.PROTOCOL, SqlState.PROTOCOL_VIOLATION.code(), how));
   }
 
   /** Gives back everything but the socket; idempotent. */

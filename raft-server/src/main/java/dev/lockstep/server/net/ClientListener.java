@@ -3,6 +3,7 @@ package dev.lockstep.server.net;
 import dev.lockstep.protocol.Topology;
 import dev.lockstep.server.client.ClientService;
 import dev.lockstep.server.request.MemoryBudget;
+import dev.lockstep.sql.error.SqlState;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -158,7 +159,7 @@ public final class ClientListener implements AutoCloseable {
   private void admit(Channel channel) {
     int connections = clients.size();
     if (connections >= options.connectionsMax() + REFUSED_CONNECTIONS_MAX) {
-      service.refused("53300");
+      service.refused(SqlState.TOO_MANY_CONNECTIONS.code());
       channel.close();
       return;
     }

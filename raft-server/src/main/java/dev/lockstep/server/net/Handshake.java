@@ -9,6 +9,7 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.client.ClientConnection;
 import dev.lockstep.server.client.ClientService;
 import dev.lockstep.server.client.ClientService.Greeting;
+import dev.lockstep.sql.error.SqlState;
 
 /** Handles a client's messages until it has logged in. Confined to the connection's event loop. */
 final class Handshake {
@@ -56,11 +57,11 @@ final class Handshake {
               "this node speaks TLS only: use sslmode=verify-full, or at least require"));
     }
     if (overLimit) {
-      service.refused("53300");
+      service.refused(SqlState.TOO_MANY_CONNECTIONS.code());
       return Greeting.refusal(
           new Failure(
               FailureKind.UNAVAILABLE,
-              "53300",
+              SqlState.TOO_MANY_CONNECTIONS.code(),
               "too many connections: the limit of this node is " + options.connectionsMax()));
     }
     return service.greet(connection, hello);

@@ -7,6 +7,7 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.analysis.DatabaseSettings;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.sql.statement.AnalyzedStatement;
 
@@ -60,7 +61,7 @@ public final class ClientMode {
   void check(AnalyzedStatement statement) throws RefusedException {
     boolean switches = DatabaseSettings.isSwitch(statement.sql());
     if (obstacle != null && (switches || isStandard())) {
-      throw new RefusedException(Failures.statement("55000", obstacle));
+      throw new RefusedException(Failures.statement(SqlState.NOT_IN_PREREQUISITE_STATE, obstacle));
     }
     if (switches && database.replica().format() < SqlMode.FORMAT) {
       throw new RefusedException(

@@ -7,6 +7,7 @@ import dev.lockstep.protocol.ZoneOffsets;
 import dev.lockstep.server.command.StatementCommand;
 import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.error.SqlState;
 import java.sql.SQLException;
 
 /** The time zone that {@code localtime} means in the statements of one connection. */
@@ -34,7 +35,7 @@ public final class ClientZone {
         ? null
         : new Failure(
             FailureKind.BUSY,
-            "0AL01",
+            SqlState.NOT_SUPPORTED.code(),
             "localtime is always UTC until all nodes run a version that can do more; with the"
                 + " property localtime=UTC the driver wants no more");
   }

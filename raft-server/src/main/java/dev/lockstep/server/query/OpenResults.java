@@ -14,6 +14,7 @@ import dev.lockstep.server.request.MemoryBudget;
 import dev.lockstep.server.request.QueryMemoryGuard;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.sql.connection.QueryMemory;
+import dev.lockstep.sql.error.SqlState;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -170,7 +171,8 @@ public final class OpenResults implements AutoCloseable {
       if (id == 0) {
         kept.stream().map(open::remove).filter(Objects::nonNull).forEach(OpenRows::close);
         throw new RefusedException(
-            Failures.statement("54000", "too many open results on this connection"));
+            Failures.statement(
+                SqlState.PROGRAM_LIMIT_EXCEEDED, "too many open results on this connection"));
       }
       each.remove();
       kept.add(id);

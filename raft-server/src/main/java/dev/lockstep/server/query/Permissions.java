@@ -11,6 +11,7 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.analysis.DatabaseSettings;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -21,7 +22,6 @@ import java.util.List;
 
 /** Checks one client's permissions against this node's applied users and rights. Thread-safe. */
 public final class Permissions {
-  private static final String DENIED = "42501";
 
   private final ServedDatabase database;
   private final Caller caller;
@@ -72,7 +72,7 @@ public final class Permissions {
       // The driver reconnects, and logs in if it has credentials.
       return new Failure(
           FailureKind.UNAVAILABLE,
-          "28000",
+          SqlState.INVALID_AUTHORIZATION.code(),
           caller.kind() == Caller.Kind.USER
               ? "the user is gone: log in again"
               : "the cluster has users now: log in");
@@ -101,7 +101,7 @@ public final class Permissions {
       default -> {
         String why = message.type() + " is for nodes and administrators";
         Audit.denied(caller, peer, why);
-        yield Failures.statement(DENIED, why);
+        yield Failures.statement(SqlState.INSUFFICIENT_PRIVILEGE, why);
       }
     };
   }
@@ -125,7 +125,14 @@ public final class Permissions {
       Audit.denied(caller, peer, missing);
     }
     return new RefusedException(
-        new Failure(FailureKind.STATEMENT, DENIED, 0, missing, number, 0, Topology.UNKNOWN));
+        new Failure(
+            FailureKind.STATEMENT,
+            SqlState.INSUFFICIENT_PRIVILEGE.code(),
+            0,
+            missing,
+            number,
+            0,
+            Topology.UNKNOWN));
   }
 
   /** Whether the statements are allowed, as far as that is known without asking SQLite. */
@@ -205,7 +212,8 @@ public final class Permissions {
       throws RefusedException, SQLException {
     Rights rights = rights();
     if (rights == null) {
-      throw new RefusedException(Failures.statement("28000", "log in first"));
+      throw new RefusedException(
+          Failures.statement(SqlState.INVALID_AUTHORIZATION, "log in first"));
     }
     if (rights.isSuperuser() || isOwnPassword(statement)) {
       return;
@@ -231,7 +239,7 @@ public final class Permissions {
   private void checkFormatHasSettings() throws RefusedException {
     if (database.replica().format() < DatabaseSettings.FORMAT) {
       throw refused(
-          "55000",
+          SqlState.NOT_IN_PREREQUISITE_STATE.code(),
           "ALTER DATABASE is available when all members run a version that reads format "
               + DatabaseSettings.FORMAT
               + "; 'lockstep status' says which do not");
@@ -245,7 +253,7 @@ public final class Permissions {
         && database.options().login().tls() == null
         && database.options().login().clusterSecret() == null) {
       throw refused(
-          "55000",
+          SqlState.NOT_IN_PREREQUISITE_STATE.code(),
           "the nodes could not ask each other any more when all must log in: start them with"
               + " certificates or a --cluster-secret-file first");
     }

@@ -12,6 +12,7 @@ import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.QueryMemoryGuard;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.transaction.StepCost;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.program.DateUse;
 import dev.lockstep.sql.program.PairwiseCalls;
@@ -83,7 +84,8 @@ public record Plan(
         analyzed = withoutFrame(analyzed);
       }
       if (analyzed.size() > 1 && call.parameterCount() > 0) {
-        throw refused("42601", "parameters for a text of several statements", i);
+        throw refused(
+            SqlState.SYNTAX_ERROR.code(), "parameters for a text of several statements", i);
       }
       for (AnalyzedStatement each : analyzed) {
         AnalyzedStatement statement =
@@ -101,7 +103,8 @@ public record Plan(
       for (Statement statement : statements) {
         checkNotAlone(statement.analyzed());
         if (statement.analyzed().lock() != null && purpose == Purpose.TRANSACTION) {
-          throw refused("0AL01", "FOR UPDATE must be a statement of its own", 0);
+          throw refused(
+              SqlState.NOT_SUPPORTED.code(), "FOR UPDATE must be a statement of its own", 0);
         }
       }
     }
@@ -127,7 +130,10 @@ public record Plan(
           && i + 1 < analyses.size()
           && analysis.statements().stream().anyMatch(each -> each.kind() == StatementKind.DDL)) {
         // The later texts were rewritten without the definition. The driver splits such batches.
-        throw refused("0AL01", "in the standard SQL mode a definition must end its batch", i);
+        throw refused(
+            SqlState.NOT_SUPPORTED.code(),
+            "in the standard SQL mode a definition must end its batch",
+            i);
       }
     }
     return digest;
@@ -161,7 +167,7 @@ public record Plan(
     for (int i = 0; statements.size() > 1 && i < statements.size(); i++) {
       if (statements.get(i).analyzed().ofTheNode()) {
         throw refused(
-            "0AL01",
+            SqlState.NOT_SUPPORTED.code(),
             "the statement reads values that differ between nodes; execute it alone: "
                 + verb(statements.get(i).analyzed()),
             i);
@@ -344,37 +350,46 @@ public record Plan(
       throws RefusedException {
     if (statement.kind() == StatementKind.TRANSACTION_CONTROL) {
       throw refused(
-          "2D000",
+          SqlState.INVALID_TRANSACTION_TERMINATION.code(),
           "BEGIN, COMMIT and ROLLBACK must each be sent alone; or use Connection.setAutoCommit,"
               + " commit and rollback",
           index);
     }
     if (statement.kind() == StatementKind.SAVEPOINT_CONTROL && purpose == Purpose.AUTOCOMMIT) {
       throw refused(
-          "25P01", "a savepoint needs a transaction: call setAutoCommit(false) first", index);
+          SqlState.NO_ACTIVE_TRANSACTION.code(),
+          "a savepoint needs a transaction: call setAutoCommit(false) first",
+          index);
     }
     if (isVacuum(statement) && purpose == Purpose.TRANSACTION) {
-      throw refused("25001", "cannot VACUUM from within a transaction", index);
+      throw refused(
+          SqlState.ACTIVE_TRANSACTION.code(), "cannot VACUUM from within a transaction", index);
     }
     if (statement.usesNamedLocks() && purpose == Purpose.TRANSACTION) {
       throw refused(
-          "25001",
+          SqlState.ACTIVE_TRANSACTION.code(),
           "named locks are not part of a transaction: take them before it and release them after"
               + " it, in autocommit mode",
           index);
     }
     if (statement.usesNamedLocks() && call.parameterRows().size() > 1) {
-      throw refused("0100E", "a query cannot be a batch", index);
+      throw refused(SqlState.TOO_MANY_RESULTS.code(), "a query cannot be a batch", index);
     }
     if (statement.lock() != null && purpose == Purpose.TRANSACTION && execute.readOnly()) {
-      throw refused("25006", "rows cannot be locked in a read-only transaction", index);
+      throw refused(
+          SqlState.READ_ONLY_TRANSACTION.code(),
+          "rows cannot be locked in a read-only transaction",
+          index);
     }
     if (execute.readOnly() && statement.writes()) {
-      throw refused("25006", "the connection is read-only: " + verb(statement), index);
+      throw refused(
+          SqlState.READ_ONLY_TRANSACTION.code(),
+          "the connection is read-only: " + verb(statement),
+          index);
     }
     if (call.parameterCount() != statement.parameterCount() && statement.explanation() == null) {
       throw refused(
-          "07001",
+          SqlState.WRONG_PARAMETER_COUNT.code(),
           "the statement has "
               + statement.parameterCount()
               + " parameters, but "
@@ -383,20 +398,25 @@ public record Plan(
           index);
     }
     if (!statement.writes() && call.parameterRows().size() > 1) {
-      throw refused("0100E", "a query cannot be a batch", index);
+      throw refused(SqlState.TOO_MANY_RESULTS.code(), "a query cannot be a batch", index);
     }
   }
 
   private static void checkNotAlone(AnalyzedStatement statement) throws RefusedException {
     if (isVacuum(statement)) {
-      throw refused("25001", "VACUUM must be the only statement", 0);
+      throw refused(SqlState.ACTIVE_TRANSACTION.code(), "VACUUM must be the only statement", 0);
     }
     if (statement.usesNamedLocks()) {
       throw refused(
-          "0AL01", "lockstep_lock and lockstep_unlock must be called by a SELECT of their own", 0);
+          SqlState.NOT_SUPPORTED.code(),
+          "lockstep_lock and lockstep_unlock must be called by a SELECT of their own",
+          0);
     }
     if (statement.kind() == StatementKind.SAVEPOINT_CONTROL) {
-      throw refused("3B000", "a savepoint must be the only statement of its text", 0);
+      throw refused(
+          SqlState.SAVEPOINT_EXCEPTION.code(),
+          "a savepoint must be the only statement of its text",
+          0);
     }
   }
 
@@ -413,13 +433,15 @@ public record Plan(
       }
     }
     if (expectation == Expectation.COUNT && results > 0) {
-      throw refused("0100E", "A result was returned when none was expected.", 0);
+      throw refused(
+          SqlState.TOO_MANY_RESULTS.code(), "A result was returned when none was expected.", 0);
     }
     if (expectation == Expectation.ROWS && results == 0) {
-      throw refused("02000", "No results were returned by the query.", 0);
+      throw refused(SqlState.NO_DATA.code(), "No results were returned by the query.", 0);
     }
     if (expectation == Expectation.ROWS && results > 1) {
-      throw refused("0100E", "Multiple ResultSets were returned by the query.", 0);
+      throw refused(
+          SqlState.TOO_MANY_RESULTS.code(), "Multiple ResultSets were returned by the query.", 0);
     }
   }
 

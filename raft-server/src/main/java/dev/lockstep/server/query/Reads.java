@@ -15,6 +15,7 @@ import dev.lockstep.server.request.ServedDatabase;
 import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.error.SqlState;
 import java.sql.SQLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -171,7 +172,7 @@ public final class Reads {
 
   private Failure closed(long cursor) {
     return Failures.statement(
-        "24000",
+        SqlState.INVALID_CURSOR_STATE,
         cursors.expired(cursor)
             ? "the result was closed because nothing was fetched from it for "
                 + database.limits().cursorIdleMillis() / 1_000
@@ -180,7 +181,8 @@ public final class Reads {
   }
 
   private static Failure rowTooLarge(ProtocolException e) {
-    return Failures.statement("54000", "a row is too large: " + e.getMessage());
+    return Failures.statement(
+        SqlState.PROGRAM_LIMIT_EXCEEDED, "a row is too large: " + e.getMessage());
   }
 
   /** Converts a read error to the client's failure. After a fault the reader is not reused. */
@@ -193,7 +195,7 @@ public final class Reads {
         if (e.getErrorCode() == SQLiteErrorCode.SQLITE_FULL.code) {
           // A reader writes only temporary files. Another try would fill the disk again.
           yield Failures.statement(
-              "53100",
+              SqlState.DISK_FULL,
               "the query needs more room for temporary files than the node has: see SQLITE_TMPDIR");
         }
         if (SqlErrors.isNoMemory(e)) {

@@ -10,6 +10,7 @@ import dev.lockstep.server.request.MemoryBudget;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.Workers;
+import dev.lockstep.sql.error.SqlState;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -114,7 +115,8 @@ public final class SpooledResults {
   private <T> T use(long id, Use<T> use) throws RefusedException {
     SpooledRows rows = cursors.takeSpooled(id);
     if (rows == null) {
-      throw new RefusedException(Failures.statement("24000", "the result is closed"));
+      throw new RefusedException(
+          Failures.statement(SqlState.INVALID_CURSOR_STATE, "the result is closed"));
     }
     boolean keep = false;
     try {
@@ -124,7 +126,8 @@ public final class SpooledResults {
     } catch (IOException e) {
       LOG.warn("the temporary file of a result was not read", e);
       throw new RefusedException(
-          Failures.statement("58030", "the temporary file of the result cannot be read: " + e));
+          Failures.statement(
+              SqlState.IO_ERROR, "the temporary file of the result cannot be read: " + e));
     } finally {
       cursors.giveBack(id, keep);
     }

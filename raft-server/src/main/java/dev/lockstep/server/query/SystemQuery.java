@@ -16,6 +16,7 @@ import dev.lockstep.sql.connection.SqliteReader;
 import dev.lockstep.sql.connection.Stepping;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.statement.ResultColumns;
 import dev.lockstep.sql.system.SystemContent;
 import dev.lockstep.sql.system.SystemRead;
@@ -101,7 +102,8 @@ public final class SystemQuery {
       return StatementResult.ofRows(new StatementResult.RowSet(false, columns, batch, 0));
     } catch (ProtocolException e) {
       throw new RefusedException(
-          Failures.statement("54000", "the result is too large for a transaction"));
+          Failures.statement(
+              SqlState.PROGRAM_LIMIT_EXCEEDED, "the result is too large for a transaction"));
     } finally {
       Stepping.reset(query);
     }

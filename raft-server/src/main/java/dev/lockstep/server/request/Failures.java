@@ -12,6 +12,7 @@ import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.transaction.ActiveTransaction;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 
 /** Creates the failures sent to clients, and converts command results to answers. */
@@ -19,19 +20,26 @@ public final class Failures {
   private static final int MESSAGE_CHARS_MAX = Limits.ERROR_MESSAGE_BYTES_MAX / 4;
 
   public static final Failure TOO_MANY_RESULTS =
-      new Failure(FailureKind.BUSY, "53200", "too many large results are waiting for slow clients");
+      new Failure(
+          FailureKind.BUSY,
+          SqlState.OUT_OF_MEMORY.code(),
+          "too many large results are waiting for slow clients");
 
   /** A step of a transaction was not run; the client tries it again. */
   public static final Failure TOO_MANY_STEPS =
-      new Failure(FailureKind.BUSY, "53200", ActiveTransaction.NO_ROOM.message());
+      new Failure(
+          FailureKind.BUSY, SqlState.OUT_OF_MEMORY.code(), ActiveTransaction.NO_ROOM.message());
 
   /** The request was not started for lack of memory. Preallocated. */
   public static final Failure NO_MEMORY =
-      new Failure(FailureKind.BUSY, "53200", "this node is short of memory at the moment");
+      new Failure(
+          FailureKind.BUSY,
+          SqlState.OUT_OF_MEMORY.code(),
+          "this node is short of memory at the moment");
 
   /** Memory ran out after the request had started, for example during a transaction step. */
   public static final Failure MEMORY_LOST =
-      new Failure(FailureKind.UNAVAILABLE, "53200", NO_MEMORY.message());
+      new Failure(FailureKind.UNAVAILABLE, SqlState.OUT_OF_MEMORY.code(), NO_MEMORY.message());
 
   /** A write was applied, and there was no memory to say so. */
   public static final Failure UNANSWERED =
@@ -41,6 +49,10 @@ public final class Failures {
 
   public static Failure statement(String sqlState, String message) {
     return new Failure(FailureKind.STATEMENT, sqlState, message);
+  }
+
+  public static Failure statement(SqlState state, String message) {
+    return statement(state.code(), message);
   }
 
   public static Failure statement(SqlError error, int statement) {
@@ -64,19 +76,19 @@ public final class Failures {
    * @param statement its number in the request, from 0
    */
   public static Failure ofAnalysis(StatementException refused, int statement) {
-    return refused.error().sqlState().equals("53000")
+    return refused.error().sqlState().equals(SqlState.INSUFFICIENT_RESOURCES.code())
         ? busy(refused.error().message())
         : statement(refused.error(), statement);
   }
 
   public static Failure busy(String message) {
-    return new Failure(FailureKind.BUSY, "53000", message);
+    return new Failure(FailureKind.BUSY, SqlState.INSUFFICIENT_RESOURCES.code(), message);
   }
 
   /** A write was applied, and its answer cannot be sent. */
   public static Failure answerLost(String why) {
     return statement(
-        "54L01",
+        SqlState.APPLIED_RESULT_LOST.code(),
         cut(
             "the write was applied, but its result is too large to be sent. Do not run it again: "
                 + why));
@@ -88,7 +100,7 @@ public final class Failures {
   public static Failure entryTooLarge(String why) {
     return new Failure(
         FailureKind.STATEMENT,
-        "54000",
+        SqlState.PROGRAM_LIMIT_EXCEEDED.code(),
         Limits.ENTRY_TOO_LARGE,
         cut("the write is too large: " + why),
         0,
@@ -98,22 +110,22 @@ public final class Failures {
 
   /** A write that was not begun because there is no room for it. */
   public static Failure diskFull(String message) {
-    return new Failure(FailureKind.BUSY, "53100", cut(message));
+    return new Failure(FailureKind.BUSY, SqlState.DISK_FULL.code(), cut(message));
   }
 
   public static Failure unavailable(String reason) {
-    return new Failure(FailureKind.UNAVAILABLE, "57P03", cut(reason));
+    return new Failure(FailureKind.UNAVAILABLE, SqlState.CANNOT_CONNECT_NOW.code(), cut(reason));
   }
 
   public static Failure protocol(String message) {
-    return new Failure(FailureKind.PROTOCOL, "08P01", message);
+    return new Failure(FailureKind.PROTOCOL, SqlState.PROTOCOL_VIOLATION.code(), message);
   }
 
   public static Failure notLeader(Topology topology) {
     String leader = topology.leader();
     return new Failure(
         FailureKind.NOT_LEADER,
-        "57P03",
+        SqlState.CANNOT_CONNECT_NOW.code(),
         0,
         leader.isEmpty() ? "no leader is known at the moment" : leader + " leads",
         0,
@@ -122,11 +134,15 @@ public final class Failures {
   }
 
   public static Failure sessionRequired() {
-    return new Failure(FailureKind.SESSION_REQUIRED, "55000", "a write needs a session");
+    return new Failure(
+        FailureKind.SESSION_REQUIRED,
+        SqlState.NOT_IN_PREREQUISITE_STATE.code(),
+        "a write needs a session");
   }
 
   public static Failure transactionLost(String message) {
-    return new Failure(FailureKind.TRANSACTION_LOST, "40001", message);
+    return new Failure(
+        FailureKind.TRANSACTION_LOST, SqlState.SERIALIZATION_FAILURE.code(), message);
   }
 
   /**
@@ -134,11 +150,11 @@ public final class Failures {
    */
   public static Failure of(TransactionLostException lost, Topology topology) {
     FailureKind kind =
-        switch (lost.sqlState()) {
-          case "57P03" -> FailureKind.NOT_LEADER;
-          case "57P01", "58030" -> FailureKind.UNAVAILABLE;
+        switch (SqlState.of(lost.sqlState())) {
+          case CANNOT_CONNECT_NOW -> FailureKind.NOT_LEADER;
+          case ADMIN_SHUTDOWN, IO_ERROR -> FailureKind.UNAVAILABLE;
           // A full disk may last for hours, on the next leader too, so tell the client at once.
-          case "53100" -> FailureKind.BUSY;
+          case DISK_FULL -> FailureKind.BUSY;
           default -> FailureKind.TRANSACTION_LOST;
         };
     return new Failure(kind, lost.sqlState(), 0, cut(lost.getMessage()), 0, 0, topology);
@@ -146,12 +162,16 @@ public final class Failures {
 
   public static Failure sessionUnknown(SessionId session) {
     return new Failure(
-        FailureKind.SESSION_UNKNOWN, "08003", "session " + session + " is not open (any more)");
+        FailureKind.SESSION_UNKNOWN,
+        SqlState.CONNECTION_DOES_NOT_EXIST.code(),
+        "session " + session + " is not open (any more)");
   }
 
   public static Failure notApplied(long sequence) {
     return new Failure(
-        FailureKind.NOT_APPLIED, "40003", "the write " + sequence + " was not applied so far");
+        FailureKind.NOT_APPLIED,
+        SqlState.STATEMENT_COMPLETION_UNKNOWN.code(),
+        "the write " + sequence + " was not applied so far");
   }
 
   public static Failure of(LogFailure failure, Topology topology) {
@@ -166,13 +186,13 @@ public final class Failures {
 
   /** The driver tries again: a new cluster agrees on its format within its first seconds. */
   public static Failure formatNotAgreed(String why) {
-    return new Failure(FailureKind.BUSY, "55000", why);
+    return new Failure(FailureKind.BUSY, SqlState.NOT_IN_PREREQUISITE_STATE.code(), why);
   }
 
   public static Failure outcomeUnknown(String why, Topology topology) {
     return new Failure(
         FailureKind.OUTCOME_UNKNOWN,
-        "40003",
+        SqlState.STATEMENT_COMPLETION_UNKNOWN.code(),
         0,
         "it is not known whether the write will be applied: " + cut(why),
         0,
@@ -189,7 +209,8 @@ public final class Failures {
       return failure(failed);
     }
     if (result instanceof CommandResult.LockBusy busy) {
-      return statement("55P03", "another session has the lock " + busy.name());
+      return statement(
+          SqlState.LOCK_NOT_AVAILABLE.code(), "another session has the lock " + busy.name());
     }
     if (result instanceof CommandResult.OverBudget) {
       return busy("the write takes long, and could not be tried first");

@@ -4,6 +4,7 @@ import dev.lockstep.protocol.ClientMessage;
 import dev.lockstep.protocol.FailureKind;
 import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.sql.connection.QueryMemory;
+import dev.lockstep.sql.error.SqlState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -25,10 +26,14 @@ import java.util.function.LongSupplier;
  */
 public final class QueryMemoryGuard {
   static final Failure TOO_LARGE =
-      Failures.statement("53200", "the query needs more memory than this node has left");
+      Failures.statement(
+          SqlState.OUT_OF_MEMORY, "the query needs more memory than this node has left");
 
   static final Failure GIVES_WAY =
-      new Failure(FailureKind.BUSY, "53200", "other queries are using the memory of this node");
+      new Failure(
+          FailureKind.BUSY,
+          SqlState.OUT_OF_MEMORY.code(),
+          "other queries are using the memory of this node");
 
   private static final long LOOK_MILLIS = 20;
 

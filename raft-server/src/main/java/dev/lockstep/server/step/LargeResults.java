@@ -15,6 +15,7 @@ import dev.lockstep.server.query.SpooledResults;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.request.Request;
+import dev.lockstep.sql.error.SqlState;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -91,7 +92,8 @@ final class LargeResults {
         return new Stepped(
             step.receipt(),
             null,
-            Failures.statement("58030", "the statement has run, but its rows cannot be read"));
+            Failures.statement(
+                SqlState.IO_ERROR, "the statement has run, but its rows cannot be read"));
       }
       Executed executed = step.executed();
       StatementResult result = new StatementResult(executed.results().get(0).updateCounts(), rows);

@@ -15,6 +15,7 @@ import dev.lockstep.server.transaction.LockWaitException;
 import dev.lockstep.server.transaction.RowChoice;
 import dev.lockstep.server.transaction.RowLockedException;
 import dev.lockstep.server.transaction.TransactionLostException;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.statement.RowLock;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,7 +37,8 @@ final class LockingWriteSteps {
       throws TransactionLostException, LockWaitException, RowLockedException, RefusedException {
     if (write.call().parameterRows().size() > 1) {
       throw new RefusedException(
-          Failures.statement("0AL01", "a statement with FOR UPDATE cannot be a batch"));
+          Failures.statement(
+              SqlState.NOT_SUPPORTED, "a statement with FOR UPDATE cannot be a batch"));
     }
     Object[] given = write.call().parameterRows().get(0);
     StatementCall subquery =
@@ -66,7 +68,8 @@ final class LockingWriteSteps {
     if (parameters.size() > Limits.PARAMETERS_MAX) {
       throw new RefusedException(
           Failures.statement(
-              "54000", "the subquery with FOR UPDATE returns too many values; give it a LIMIT"));
+              SqlState.PROGRAM_LIMIT_EXCEEDED,
+              "the subquery with FOR UPDATE returns too many values; give it a LIMIT"));
     }
     return transaction.step(List.of(write.withCall(call(sql, parameters.toArray()))));
   }

@@ -6,6 +6,7 @@ import dev.lockstep.server.query.Plan;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.RefusedException;
 import dev.lockstep.server.transaction.ActiveTransaction;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.rules.NodeValues;
 import java.util.List;
 
@@ -44,7 +45,7 @@ final class NodeValueRule {
     if (plan.rowLock() != null || !transaction.mayGoToSnapshot(step)) {
       throw new RefusedException(
           Failures.statement(
-              "0AL01",
+              SqlState.NOT_SUPPORTED,
               confines
                   ? "the query reads "
                       + rowsOf(plan)

@@ -15,6 +15,7 @@ import dev.lockstep.server.transaction.RowidAllocator;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.TransactionRegistry;
 import dev.lockstep.server.transaction.TransactionStart;
+import dev.lockstep.sql.error.SqlState;
 import java.sql.SQLException;
 
 /**
@@ -115,7 +116,9 @@ final class OpenTransaction {
   static RefusedException refusal(RowLockedException taken) {
     return new RefusedException(
         new Failure(
-            taken.waits() ? FailureKind.BUSY : FailureKind.STATEMENT, "55P03", taken.getMessage()));
+            taken.waits() ? FailureKind.BUSY : FailureKind.STATEMENT,
+            SqlState.LOCK_NOT_AVAILABLE.code(),
+            taken.getMessage()));
   }
 
   /** Returns the group commit delay, which is zero if others wait for this transaction's locks. */

@@ -8,6 +8,7 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.query.ReaderPool;
 import dev.lockstep.server.transaction.TransactionView;
 import dev.lockstep.sql.connection.SqliteReader;
+import dev.lockstep.sql.error.SqlState;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -156,9 +157,9 @@ final class SnapshotTransaction {
       return false;
     }
     if (nanoTime - idleSinceNanos > idleNanosMax) {
-      expired = expired("25P03", "was idle for", idleNanosMax);
+      expired = expired(SqlState.IDLE_IN_TRANSACTION_TIMEOUT.code(), "was idle for", idleNanosMax);
     } else if (nanoTime - beganNanos > totalNanosMax) {
-      expired = expired("25P04", "took", totalNanosMax);
+      expired = expired(SqlState.TRANSACTION_TIMEOUT.code(), "took", totalNanosMax);
     }
     over = expired != null;
     return over;

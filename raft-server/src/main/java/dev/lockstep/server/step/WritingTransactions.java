@@ -28,6 +28,7 @@ import dev.lockstep.server.transaction.TransactionMode;
 import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.server.write.PendingWrite;
 import dev.lockstep.server.write.Proposals;
+import dev.lockstep.sql.error.SqlState;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.OptionalLong;
@@ -231,7 +232,8 @@ public final class WritingTransactions {
 
           @Override
           public ServerMessage ended(ServerMessage answer) {
-            if (answer instanceof Failure failure && failure.sqlState().equals("40001")) {
+            if (answer instanceof Failure failure
+                && failure.sqlState().equals(SqlState.SERIALIZATION_FAILURE.code())) {
               provisional.refused();
             }
             provisional.committed();

@@ -17,6 +17,7 @@ import dev.lockstep.server.lock.LockRequest;
 import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.server.transaction.TransactionState.Phase;
 import dev.lockstep.sql.connection.QueryMemory;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.rows.StatementRanges;
 import dev.lockstep.sql.statement.RowLock;
@@ -44,7 +45,10 @@ public final class ActiveTransaction {
   public static final Failed NO_ROOM = ExecutedSteps.NO_ROOM;
 
   private static final StepResult CANCELLED =
-      new StepResult(new Failed(Cause.STATEMENT, "57014", "the statement was cancelled"), null);
+      new StepResult(
+          new Failed(
+              Cause.STATEMENT, SqlState.QUERY_CANCELED.code(), "the statement was cancelled"),
+          null);
 
   /** A snapshot that is not used for so long is given back, if snapshots are scarce. */
   private static final long SNAPSHOT_IDLE_MILLIS = 1_000;
@@ -166,7 +170,8 @@ public final class ActiveTransaction {
     if (outcome == LockRequest.Outcome.DEADLOCK) {
       throw state.lose(
           new TransactionLostException(
-              "40P01", "deadlock: two transactions wait for rows that the other one has locked"));
+              SqlState.DEADLOCK_DETECTED.code(),
+              "deadlock: two transactions wait for rows that the other one has locked"));
     }
   }
 
@@ -371,7 +376,7 @@ public final class ActiveTransaction {
     try {
       return session.run(step.statements(), work);
     } catch (TransactionLostException e) {
-      if (step.ranges().writes() && e.sqlState().equals("40001")) {
+      if (step.ranges().writes() && e.sqlState().equals(SqlState.SERIALIZATION_FAILURE.code())) {
         // A retry should take an update lock on the rows that caused this conflict.
         locks.learnFromLoss(step.ranges().coarseChanges());
       }
@@ -512,14 +517,16 @@ public final class ActiveTransaction {
       if (!start.session().isNone() && !committing.equals(start.session())) {
         throw state.lose(
             new TransactionLostException(
-                "25000", "the transaction began with another session than it is committed with"));
+                SqlState.INVALID_TRANSACTION_STATE.code(),
+                "the transaction began with another session than it is committed with"));
       }
       view.dropSnapshot();
       committer.commit(committing, sequence, proposer);
       return true;
     } catch (Interrupted e) {
       state.check();
-      throw state.lose(new TransactionLostException("57014", "the commit was cancelled"));
+      throw state.lose(
+          new TransactionLostException(SqlState.QUERY_CANCELED.code(), "the commit was cancelled"));
     } catch (SQLException e) {
       throw state.lose(TransactionLostException.of(ReplicaFault.of(e)));
     }
@@ -597,18 +604,20 @@ public final class ActiveTransaction {
     if (wait != null && isOver(now, wait.sinceNanos(), limits.turnMillisMax())) {
       state.end(
           new TransactionLostException(
-              "55P03",
+              SqlState.LOCK_NOT_AVAILABLE.code(),
               "the transaction waited for its turn for more than "
                   + limits.turnMillisMax()
                   + " ms: other transactions take too long"));
     } else if (phase == Phase.IDLE && isOver(now, state.activeNanos(), limits.idleMillisMax())) {
       state.end(
           new TransactionLostException(
-              "25P03", "the transaction was idle for more than " + limits.idleMillisMax() + " ms"));
+              SqlState.IDLE_IN_TRANSACTION_TIMEOUT.code(),
+              "the transaction was idle for more than " + limits.idleMillisMax() + " ms"));
     } else if (isOver(now, state.beganNanos(), limits.totalMillisMax())) {
       state.end(
           new TransactionLostException(
-              "25P04", "the transaction took more than " + limits.totalMillisMax() + " ms"));
+              SqlState.TRANSACTION_TIMEOUT.code(),
+              "the transaction took more than " + limits.totalMillisMax() + " ms"));
     } else if (!confinedToSnapshot
         && context.readers.areScarce()
         && isOver(now, state.activeNanos(), SNAPSHOT_IDLE_MILLIS)) {

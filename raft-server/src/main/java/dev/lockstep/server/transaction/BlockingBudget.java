@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.sql.error.SqlState;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -76,7 +77,7 @@ public final class BlockingBudget {
 
   TransactionLostException exceeded() {
     return new TransactionLostException(
-        "25L01",
+        SqlState.BLOCKING_LIMIT_EXCEEDED.code(),
         "the transaction is rolled back: its statements kept other writes waiting for more than "
             + budgetMillis
             + " ms; run it again in smaller transactions, or when others write less, or allow it"

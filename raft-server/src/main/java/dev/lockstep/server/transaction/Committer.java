@@ -11,6 +11,7 @@ import dev.lockstep.server.execute.Interrupted;
 import dev.lockstep.server.execute.OperationBudget;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.log.Blocking;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.program.StatementCost.Loops;
 import dev.lockstep.sql.rows.KeyRange;
 import java.sql.SQLException;
@@ -200,7 +201,8 @@ final class Committer {
       // End the transaction, which would otherwise wait for a commit that never happens.
       throw state.lose(
           new TransactionLostException(
-              "53200", "this node is short of memory: the transaction is rolled back"));
+              SqlState.OUT_OF_MEMORY.code(),
+              "this node is short of memory: the transaction is rolled back"));
     }
   }
 
@@ -236,7 +238,7 @@ final class Committer {
         .orElseThrow(
             () ->
                 new TransactionLostException(
-                    "40001",
+                    SqlState.SERIALIZATION_FAILURE.code(),
                     "could not serialize access: other writes may have come between the check of"
                         + " the steps and the commit"));
   }

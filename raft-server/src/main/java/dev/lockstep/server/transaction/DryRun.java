@@ -12,6 +12,7 @@ import dev.lockstep.server.state.ReplicaFault;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.function.NamedLocks;
 import java.sql.SQLException;
 import java.util.function.BooleanSupplier;
@@ -65,7 +66,7 @@ public final class DryRun {
     }
     try {
       if (access.connection() == null) {
-        throw new TransactionLostException("57P01", "this node stops");
+        throw new TransactionLostException(SqlState.ADMIN_SHUTDOWN.code(), "this node stops");
       }
       context.counters.count(TransactionCounters.Event.DRY_RUN);
       return run(context, write, limit);

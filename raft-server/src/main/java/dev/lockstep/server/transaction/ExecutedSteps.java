@@ -7,6 +7,7 @@ import dev.lockstep.server.command.CommandResult.Failed;
 import dev.lockstep.server.command.TransactionCommand.Step;
 import dev.lockstep.server.execute.ScriptContext;
 import dev.lockstep.server.execute.TransactionLimits;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.rows.KeyRange;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -24,7 +25,7 @@ final class ExecutedSteps {
   static final Failed NO_ROOM =
       new Failed(
           Cause.STATEMENT,
-          "53200",
+          SqlState.OUT_OF_MEMORY.code(),
           "open transactions keep too many large statements in memory at the moment");
 
   /** Scripts up to this size are not charged to the node's memory budget. */
@@ -70,7 +71,7 @@ final class ExecutedSteps {
   }
 
   static Failed tooLarge(String message) {
-    return new Failed(Cause.STATEMENT, "54000", message);
+    return new Failed(Cause.STATEMENT, SqlState.PROGRAM_LIMIT_EXCEEDED.code(), message);
   }
 
   /** Checks the limits and reserves memory for a step. Returns the failure, or null on success. */

@@ -8,6 +8,7 @@ import dev.lockstep.server.lock.LockMode;
 import dev.lockstep.server.lock.LockOwner;
 import dev.lockstep.server.lock.LockRequest;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.rows.KeyRange;
 import dev.lockstep.sql.statement.RowLock;
 import java.util.ArrayList;
@@ -333,7 +334,8 @@ final class TransactionLocks {
     context.counters.count(Event.LOST);
     learnIfDeadlockVictim();
     return new TransactionLostException(
-        "40001", "could not serialize access: what the transaction read has changed");
+        SqlState.SERIALIZATION_FAILURE.code(),
+        "could not serialize access: what the transaction read has changed");
   }
 
   /** Reports a lost transaction to admission control if a deadlock caused it. For any thread. */

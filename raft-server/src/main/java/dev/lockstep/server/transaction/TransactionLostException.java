@@ -1,6 +1,7 @@
 package dev.lockstep.server.transaction;
 
 import dev.lockstep.server.state.ReplicaFault;
+import dev.lockstep.sql.error.SqlState;
 
 /**
  * Signals that the transaction was rolled back. The connection remains usable, and the application
@@ -19,7 +20,10 @@ public final class TransactionLostException extends Exception {
 
   /** What a fault of the node means for a transaction. */
   static TransactionLostException of(ReplicaFault fault) {
-    String sqlState = fault.isDiskFull() ? "53100" : fault.isNoMemory() ? "53200" : "58030";
+    String sqlState =
+        fault.isDiskFull()
+            ? SqlState.DISK_FULL.code()
+            : fault.isNoMemory() ? SqlState.OUT_OF_MEMORY.code() : SqlState.IO_ERROR.code();
     return new TransactionLostException(sqlState, fault.getMessage());
   }
 

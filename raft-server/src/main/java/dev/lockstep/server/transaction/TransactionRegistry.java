@@ -11,6 +11,7 @@ import dev.lockstep.server.log.LogStatus;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.server.transaction.TransactionState.Phase;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
+import dev.lockstep.sql.error.SqlState;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -122,7 +123,11 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
         return transaction;
       }
     }
-    transaction.state().end(new TransactionLostException("57P03", "this node does not lead"));
+    transaction
+        .state()
+        .end(
+            new TransactionLostException(
+                SqlState.CANNOT_CONNECT_NOW.code(), "this node does not lead"));
     return transaction;
   }
 
@@ -253,7 +258,11 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     synchronized (this) {
       leads = false;
     }
-    open.values().forEach(each -> each.state().end(new TransactionLostException("57P03", reason)));
+    open.values()
+        .forEach(
+            each ->
+                each.state()
+                    .end(new TransactionLostException(SqlState.CANNOT_CONNECT_NOW.code(), reason)));
     context.readers.closeUnused(reader -> true);
   }
 

@@ -6,6 +6,7 @@ import dev.lockstep.sql.analysis.SchemaDescriber;
 import dev.lockstep.sql.analysis.StatementAnalyzer;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlError;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.statement.Analysis;
 import dev.lockstep.sql.statement.DescribedStatement;
@@ -69,7 +70,8 @@ public final class TransactionSchema {
                 }
               });
     } catch (Interrupted e) {
-      throw new StatementException(new SqlError("57014", 0, "the statement was cancelled"));
+      throw new StatementException(
+          new SqlError(SqlState.QUERY_CANCELED, 0, "the statement was cancelled"));
     }
     if (refused[0] != null) {
       throw refused[0];

@@ -1,5 +1,6 @@
 package dev.lockstep.server.transaction;
 
+import dev.lockstep.sql.error.SqlState;
 import java.util.function.LongSupplier;
 
 /**
@@ -87,7 +88,8 @@ final class TransactionState {
       endReason =
           reason != null
               ? reason
-              : new TransactionLostException("25P01", "the transaction is over");
+              : new TransactionLostException(
+                  SqlState.NO_ACTIVE_TRANSACTION.code(), "the transaction is over");
       phase = Phase.ENDED;
     }
     onEnd.run();

@@ -6,6 +6,7 @@ import dev.lockstep.server.command.ExecuteCommand;
 import dev.lockstep.server.execute.OperationBudget;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.transaction.TransactionCounters.Event;
+import dev.lockstep.sql.error.SqlState;
 import java.util.function.BiPredicate;
 
 /**
@@ -65,19 +66,21 @@ public final class WriteTrial implements AutoCloseable {
       result = runWhenFree();
     } catch (TransactionLostException e) {
       result =
-          switch (e.sqlState()) {
-            case "25L01" ->
+          switch (SqlState.of(e.sqlState())) {
+            case BLOCKING_LIMIT_EXCEEDED ->
                 failed(
-                    "57014",
+                    SqlState.QUERY_CANCELED.code(),
                     "canceling statement: it has kept other writes waiting for "
                         + transaction.longWork().budget().millis()
                         + " ms; write less at once, or allow it more time with"
                         + " Statement.setQueryTimeout");
-            case "25P01" -> failed("57014", "the statement was cancelled");
+            case NO_ACTIVE_TRANSACTION ->
+                failed(SqlState.QUERY_CANCELED.code(), "the statement was cancelled");
             default -> throw e;
           };
     }
-    if (result instanceof CommandResult.Failed failed && !failed.sqlState().equals("57014")) {
+    if (result instanceof CommandResult.Failed failed
+        && !failed.sqlState().equals(SqlState.QUERY_CANCELED.code())) {
       context.counters.count(Event.FAILED_TRIAL);
     }
     return result;

@@ -14,6 +14,7 @@ import dev.lockstep.server.transaction.TransactionCounters.Event;
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.rows.KeyRange;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -205,7 +206,8 @@ final class WriterSession {
     try {
       state.check();
       if (access.connection() == null) {
-        throw state.lose(new TransactionLostException("57P01", "this node stops"));
+        throw state.lose(
+            new TransactionLostException(SqlState.ADMIN_SHUTDOWN.code(), "this node stops"));
       }
       return undoneOnFailure(work);
     } catch (SQLException e) {
@@ -237,7 +239,8 @@ final class WriterSession {
       access.rollback();
       throw state.lose(
           new TransactionLostException(
-              "40002", e.result().message() + "; this statement has rolled back the transaction"));
+              SqlState.ROLLED_BACK_BY_CONSTRAINT.code(),
+              e.result().message() + "; this statement has rolled back the transaction"));
     }
   }
 

@@ -9,6 +9,7 @@ import dev.lockstep.server.request.DatabaseClock;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.error.SqlState;
 import java.util.concurrent.TimeUnit;
 
 /** Sets the time of the database back when an operator says so. */
@@ -39,13 +40,14 @@ public final class ClockReset {
     }
     if (database.replica().format() < SetClock.FORMAT) {
       return Failures.statement(
-          "55000", "the clock can be reset when all nodes run a version that can do it");
+          SqlState.NOT_IN_PREREQUISITE_STATE,
+          "the clock can be reset when all nodes run a version that can do it");
     }
     long ahead = database.replica().lastClockMillis() - database.clock().now();
     return ahead > DatabaseClock.WAIT_MILLIS_MAX
         ? null
         : Failures.statement(
-            "55000",
+            SqlState.NOT_IN_PREREQUISITE_STATE,
             ahead > 0
                 ? "the time of the database is only %d s ahead: that passes by itself"
                     .formatted(TimeUnit.MILLISECONDS.toSeconds(ahead) + 1)

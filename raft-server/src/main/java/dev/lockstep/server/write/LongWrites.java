@@ -18,6 +18,7 @@ import dev.lockstep.server.thread.DaemonThreads;
 import dev.lockstep.server.transaction.BlockingBudget;
 import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.server.transaction.WriteTrial;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.program.StatementCost.Loops;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -238,13 +239,14 @@ final class LongWrites {
         failure = tryOut(request, trial);
       } catch (TransactionLostException e) {
         failure =
-            e.sqlState().equals("40002")
+            e.sqlState().equals(SqlState.ROLLED_BACK_BY_CONSTRAINT.code())
                 ? Failures.statement(e.sqlState(), e.getMessage())
                 : Failures.of(e, database.topology());
       } catch (ProtocolException e) {
         failure = Failures.entryTooLarge(e.getMessage());
       } catch (RuntimeException e) {
-        failure = failed(request, Failures.statement("XX000", "internal error: " + e), e);
+        failure =
+            failed(request, Failures.statement(SqlState.INTERNAL_ERROR, "internal error: " + e), e);
       } catch (Error e) {
         failure = failed(request, Failures.unavailable("this node failed: " + e), e);
       }

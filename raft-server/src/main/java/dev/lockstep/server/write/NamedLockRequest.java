@@ -8,6 +8,7 @@ import dev.lockstep.server.command.CommandResult.LockBusy;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.Request;
 import dev.lockstep.server.request.ServedDatabase;
+import dev.lockstep.sql.error.SqlState;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +22,8 @@ import java.util.function.Function;
 final class NamedLockRequest implements PendingWrite.Proposer {
   static final Failure TAKES_LONG =
       Failures.statement(
-          "54001", "a statement that uses a named lock must not take long: ask for the lock alone");
+          SqlState.STATEMENT_TOO_COMPLEX,
+          "a statement that uses a named lock must not take long: ask for the lock alone");
 
   private final ServedDatabase database;
   private final Proposals proposals;

@@ -4,6 +4,7 @@ import dev.lockstep.protocol.ServerMessage.Failure;
 import dev.lockstep.server.query.ReaderPool;
 import dev.lockstep.server.request.Failures;
 import dev.lockstep.server.request.Workers;
+import dev.lockstep.sql.error.SqlState;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -46,7 +47,7 @@ public final class SizeLimit {
       return null;
     }
     return Failures.statement(
-        "53100",
+        SqlState.DISK_FULL,
         "the database is full: it holds "
             + used / MIB
             + " MiB, and "

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.statement.AccessChange;
 import dev.lockstep.sql.statement.AnalyzedStatement;
@@ -150,7 +151,7 @@ public final class AccessStatements {
   }
 
   private static StatementException everybody() {
-    return Refusal.of("42939", "the name " + EVERYBODY + " stands for all users");
+    return Refusal.of(SqlState.RESERVED_NAME, "the name " + EVERYBODY + " stands for all users");
   }
 
   private AnalyzedStatement define(boolean creates) throws StatementException {
@@ -420,7 +421,8 @@ public final class AccessStatements {
     String text = shape.text(next++);
     if (text.isBlank() || text.length() > NAME_CHARACTERS_MAX) {
       throw Refusal.of(
-          "42602", "a name has 1 to " + NAME_CHARACTERS_MAX + " characters, not " + text.length());
+          SqlState.INVALID_NAME,
+          "a name has 1 to " + NAME_CHARACTERS_MAX + " characters, not " + text.length());
     }
     return quoted ? text : text.toLowerCase(Locale.ROOT);
   }
@@ -441,7 +443,7 @@ public final class AccessStatements {
       statement.setString(1, name);
       try (ResultSet row = statement.executeQuery()) {
         if (!row.next()) {
-          throw Refusal.of("42P01", "no such table: " + name);
+          throw Refusal.of(SqlState.UNDEFINED_TABLE, "no such table: " + name);
         }
       }
     }
@@ -456,7 +458,9 @@ public final class AccessStatements {
     }
     String password = shape.text(next++);
     if (password.isEmpty()) {
-      throw Refusal.of("22023", "a password cannot be empty; use PASSWORD NULL to remove it");
+      throw Refusal.of(
+          SqlState.INVALID_PARAMETER_VALUE,
+          "a password cannot be empty; use PASSWORD NULL to remove it");
     }
     return password;
   }
@@ -483,7 +487,8 @@ public final class AccessStatements {
       return false;
     }
     if (next > NAMES_MAX) {
-      throw Refusal.of("54000", "more than " + NAMES_MAX + " names and signs");
+      throw Refusal.of(
+          SqlState.PROGRAM_LIMIT_EXCEEDED, "more than " + NAMES_MAX + " names and signs");
     }
     next++;
     return true;

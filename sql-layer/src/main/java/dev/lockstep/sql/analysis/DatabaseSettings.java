@@ -2,6 +2,7 @@ package dev.lockstep.sql.analysis;
 
 import dev.lockstep.sql.connection.SqliteWriter;
 import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.mode.SqlMode;
 import dev.lockstep.sql.rules.TextRules;
@@ -107,15 +108,18 @@ public record DatabaseSettings(Map<String, String> values) {
     List<String> choices = CHOICES.get(name);
     if (choices == null) {
       throw Refusal.of(
-          "42704", "no such setting: " + name + "; there are " + new TreeSet<>(CHOICES.keySet()));
+          SqlState.UNDEFINED_OBJECT,
+          "no such setting: " + name + "; there are " + new TreeSet<>(CHOICES.keySet()));
     }
     if (name.equals(SQL_MODE) && !value.equals(STANDARD)) {
       throw Refusal.of(
-          "22023", "sql_mode can only be set to standard, and cannot be switched back");
+          SqlState.INVALID_PARAMETER_VALUE,
+          "sql_mode can only be set to standard, and cannot be switched back");
     }
     if (!choices.contains(value)) {
       throw Refusal.of(
-          "22023", name + " can be " + String.join(" or ", choices) + ", not " + value);
+          SqlState.INVALID_PARAMETER_VALUE,
+          name + " can be " + String.join(" or ", choices) + ", not " + value);
     }
     return AnalyzedStatement.changingAccess(
         STORE + "('" + name + "', '" + value + "')",

@@ -5,6 +5,7 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlError;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.function.LockFunction;
 import dev.lockstep.sql.function.NextValueFunction;
@@ -43,7 +44,13 @@ import java.util.Set;
 public final class StatementCompiler {
   /** Errors with which SQLite answers words that it does not know. */
   private static final Set<String> MAYBE_STANDARD =
-      Set.of(Refusal.SYNTAX, Refusal.NO_SUCH_COLUMN, "42883", "42803", "42P20", "42000");
+      Set.of(
+          Refusal.SYNTAX,
+          Refusal.NO_SUCH_COLUMN,
+          SqlState.UNDEFINED_FUNCTION.code(),
+          SqlState.GROUPING_ERROR.code(),
+          SqlState.WINDOWING_ERROR.code(),
+          SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION.code());
 
   private final Connection connection;
   private final Set<Integer> internalRoots = new HashSet<>();

@@ -4,6 +4,7 @@ import dev.lockstep.sql.connection.Cancellation;
 import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rules.TextRules;
 import dev.lockstep.sql.statement.Analysis;
@@ -39,7 +40,8 @@ public final class TextAnalysis {
     List<String> pieces = StatementSplitter.split(text);
     if (pieces.size() > STATEMENTS_MAX) {
       throw Refusal.of(
-          "54000", pieces.size() + " statements in one text, at most " + STATEMENTS_MAX);
+          SqlState.PROGRAM_LIMIT_EXCEEDED,
+          pieces.size() + " statements in one text, at most " + STATEMENTS_MAX);
     }
     List<List<AnalyzedStatement>> byPiece = new ArrayList<>(pieces.size());
     try {

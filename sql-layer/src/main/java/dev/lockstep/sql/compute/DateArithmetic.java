@@ -1,5 +1,6 @@
 package dev.lockstep.sql.compute;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.value.Decimals;
 import dev.lockstep.sql.value.InvalidValueException;
 import dev.lockstep.sql.value.Timestamps;
@@ -135,7 +136,7 @@ final class DateArithmetic {
 
   private static InvalidValueException noOperator() {
     return new InvalidValueException(
-        "42883",
+        SqlState.UNDEFINED_FUNCTION.code(),
         "these values do not fit the operation on dates; cast each parameter to its type, and add"
             + " whole days to a date or an INTERVAL to a timestamp");
   }

@@ -1,13 +1,12 @@
 package dev.lockstep.sql.compute;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.value.InvalidValueException;
 
 /** Turns patterns of LIKE into patterns of SQLite's GLOB, which tells upper from lower case. */
 public final class LikePattern {
   /** PostgreSQL's escape character where a statement names none. */
   public static final String DEFAULT_ESCAPE = "\\";
-
-  private static final String INVALID_ESCAPE = "22025";
 
   private LikePattern() {}
 
@@ -18,7 +17,8 @@ public final class LikePattern {
    */
   public static String toGlob(String pattern, String escape) throws InvalidValueException {
     if (escape.codePointCount(0, escape.length()) > 1) {
-      throw new InvalidValueException(INVALID_ESCAPE, "ESCAPE takes one character at most");
+      throw new InvalidValueException(
+          SqlState.INVALID_ESCAPE_SEQUENCE.code(), "ESCAPE takes one character at most");
     }
     StringBuilder glob = new StringBuilder();
     for (int i = 0; i < pattern.length(); i++) {
@@ -26,7 +26,8 @@ public final class LikePattern {
       i += escaped ? escape.length() : 0;
       if (i == pattern.length()) {
         throw new InvalidValueException(
-            INVALID_ESCAPE, "a LIKE pattern must not end with its escape character");
+            SqlState.INVALID_ESCAPE_SEQUENCE.code(),
+            "a LIKE pattern must not end with its escape character");
       }
       char c = pattern.charAt(i);
       switch (c) {

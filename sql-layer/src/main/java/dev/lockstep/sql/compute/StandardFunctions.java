@@ -1,6 +1,7 @@
 package dev.lockstep.sql.compute;
 
 import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.value.Coercion;
 import dev.lockstep.sql.value.ColumnType;
@@ -118,6 +119,6 @@ public final class StandardFunctions {
   }
 
   static InvalidValueException invalidArgument(String message) {
-    return new InvalidValueException("22023", message);
+    return new InvalidValueException(SqlState.INVALID_PARAMETER_VALUE.code(), message);
   }
 }

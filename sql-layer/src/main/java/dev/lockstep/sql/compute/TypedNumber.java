@@ -1,5 +1,6 @@
 package dev.lockstep.sql.compute;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.value.Decimals;
 import dev.lockstep.sql.value.InvalidValueException;
 import java.math.BigDecimal;
@@ -22,7 +23,6 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
     FLOAT
   }
 
-  private static final String DIVISION_BY_ZERO = "22012";
   private static final MathContext RESULT_DIGITS =
       new MathContext(Decimals.DIGITS_MAX, RoundingMode.HALF_UP);
 
@@ -83,7 +83,7 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
   /** Applies one of {@code + - * / %}. */
   TypedNumber apply(char operator, TypedNumber right) throws InvalidValueException {
     if ((operator == '/' || operator == '%') && right.value.signum() == 0) {
-      throw new InvalidValueException(DIVISION_BY_ZERO, "division by zero");
+      throw new InvalidValueException(SqlState.DIVISION_BY_ZERO.code(), "division by zero");
     }
     Kind wider = kind.compareTo(right.kind) > 0 ? kind : right.kind;
     if (wider == Kind.FLOAT) {

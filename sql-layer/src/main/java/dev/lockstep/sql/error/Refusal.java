@@ -3,17 +3,17 @@ package dev.lockstep.sql.error;
 /** Makes the errors of statements that SQLite would accept and Lockstep does not. */
 public final class Refusal {
   /** Not supported: {@code 0A000} would make connection pools drop the connection. */
-  public static final String UNSUPPORTED = "0AL01";
+  public static final String UNSUPPORTED = SqlState.NOT_SUPPORTED.code();
 
-  public static final String NOT_ALLOWED = "42501";
-  public static final String SYNTAX = "42601";
-  public static final String NO_SUCH_COLUMN = "42703";
-  public static final String INVALID_DEFINITION = "42P17";
+  public static final String NOT_ALLOWED = SqlState.INSUFFICIENT_PRIVILEGE.code();
+  public static final String SYNTAX = SqlState.SYNTAX_ERROR.code();
+  public static final String NO_SUCH_COLUMN = SqlState.UNDEFINED_COLUMN.code();
+  public static final String INVALID_DEFINITION = SqlState.INVALID_OBJECT_DEFINITION.code();
 
-  static final String CANCELLED = "57014";
+  static final String CANCELLED = SqlState.QUERY_CANCELED.code();
 
   /** Nothing was done, and it may work a moment later. */
-  public static final String BUSY = "53000";
+  public static final String BUSY = SqlState.INSUFFICIENT_RESOURCES.code();
 
   private static final int SQLITE_ERROR = 1;
   private static final int SQLITE_INTERRUPT = 9;
@@ -38,5 +38,9 @@ public final class Refusal {
 
   public static StatementException of(String sqlState, String message) {
     return new StatementException(sqlState, SQLITE_ERROR, message);
+  }
+
+  public static StatementException of(SqlState state, String message) {
+    return of(state.code(), message);
   }
 }

@@ -16,4 +16,8 @@ public record SqlError(String sqlState, int vendorCode, String message) {
     }
     Objects.requireNonNull(message, "message");
   }
+
+  public SqlError(SqlState state, int vendorCode, String message) {
+    this(state.code(), vendorCode, message);
+  }
 }

@@ -39,55 +39,77 @@ public final class SqlErrors {
   /** SQLite says SQLITE_ERROR to all of these; only its words tell them apart. First fit wins. */
   private static final List<Wording> WORDINGS =
       List.of(
-          new Wording("near \"", "syntax error", "42601"),
-          new Wording("incomplete input", "", "42601"),
-          new Wording("unrecognized token", "", "42601"),
-          new Wording("no such table", "", "42P01"),
-          new Wording("no such view", "", "42P01"),
-          new Wording("no such column", "", "42703"),
-          new Wording("table ", " has no column named ", "42703"),
-          new Wording("unknown column ", "", "42703"),
-          new Wording("ambiguous column name", "", "42702"),
-          new Wording("duplicate column name", "", "42701"),
-          new Wording("no such function", "", "42883"),
-          new Wording("wrong number of arguments to function", "", "42883"),
-          new Wording("no such index", "", "42704"),
-          new Wording("no such trigger", "", "42704"),
-          new Wording("no such collation sequence", "", "42704"),
-          new Wording("no such module", "", "42704"),
-          new Wording("no such window", "", "42704"),
-          new Wording("unable to identify the object to be reindexed", "", "42704"),
-          new Wording("unknown database ", "", "3F000"),
-          new Wording("cannot join using column ", "", "42703"),
-          new Wording("misuse of aggregate", "", "42803"),
-          new Wording("HAVING clause on a non-aggregate query", "", "42803"),
-          new Wording("misuse of window function", "", "42P20"),
-          new Wording("table ", " values were supplied", "42601"),
-          new Wording("SELECTs to the left and right of ", "", "42601"),
-          new Wording("sub-select returns ", "", "42601"),
-          new Wording("all VALUES must have the same number of terms", "", "42601"),
-          new Wording("row value misused", "", "42601"),
-          new Wording("cannot modify ", " because it is a view", "42809"),
-          new Wording("use DROP ", " to delete ", "42809"),
-          new Wording("duplicate WITH table name", "", "42712"),
-          new Wording("foreign key mismatch", "", "42830"),
-          new Wording("view ", " cannot reference objects in database ", "42501"),
-          new Wording("trigger ", " cannot reference objects in database ", "42501"),
-          new Wording("no such savepoint", "", "3B001"),
-          new Wording("table ", " may not be ", "42501"),
-          new Wording("", "object name reserved for internal use", "42501"),
-          new Wording("table ", " already exists", "42P07"),
-          new Wording("view ", " already exists", "42P07"),
-          new Wording("index ", " already exists", "42P07"),
-          new Wording("trigger ", " already exists", "42P07"),
-          new Wording("there is already ", "", "42P07"),
-          new Wording("integer overflow", "", "22003"),
-          new Wording("cardinality violation", "", "21000"),
-          new Wording("UNIQUE constraint failed", "", "23505"),
-          new Wording("cannot start a transaction within a transaction", "", "25001"),
-          new Wording("cannot VACUUM from within a transaction", "", "25001"),
-          new Wording("cannot commit - no transaction is active", "", "25P01"),
-          new Wording("cannot rollback - no transaction is active", "", "25P01"));
+          new Wording("near \"", "syntax error", SqlState.SYNTAX_ERROR.code()),
+          new Wording("incomplete input", "", SqlState.SYNTAX_ERROR.code()),
+          new Wording("unrecognized token", "", SqlState.SYNTAX_ERROR.code()),
+          new Wording("no such table", "", SqlState.UNDEFINED_TABLE.code()),
+          new Wording("no such view", "", SqlState.UNDEFINED_TABLE.code()),
+          new Wording("no such column", "", SqlState.UNDEFINED_COLUMN.code()),
+          new Wording("table ", " has no column named ", SqlState.UNDEFINED_COLUMN.code()),
+          new Wording("unknown column ", "", SqlState.UNDEFINED_COLUMN.code()),
+          new Wording("ambiguous column name", "", SqlState.AMBIGUOUS_COLUMN.code()),
+          new Wording("duplicate column name", "", SqlState.DUPLICATE_COLUMN.code()),
+          new Wording("no such function", "", SqlState.UNDEFINED_FUNCTION.code()),
+          new Wording(
+              "wrong number of arguments to function", "", SqlState.UNDEFINED_FUNCTION.code()),
+          new Wording("no such index", "", SqlState.UNDEFINED_OBJECT.code()),
+          new Wording("no such trigger", "", SqlState.UNDEFINED_OBJECT.code()),
+          new Wording("no such collation sequence", "", SqlState.UNDEFINED_OBJECT.code()),
+          new Wording("no such module", "", SqlState.UNDEFINED_OBJECT.code()),
+          new Wording("no such window", "", SqlState.UNDEFINED_OBJECT.code()),
+          new Wording(
+              "unable to identify the object to be reindexed",
+              "",
+              SqlState.UNDEFINED_OBJECT.code()),
+          new Wording("unknown database ", "", SqlState.INVALID_SCHEMA_NAME.code()),
+          new Wording("cannot join using column ", "", SqlState.UNDEFINED_COLUMN.code()),
+          new Wording("misuse of aggregate", "", SqlState.GROUPING_ERROR.code()),
+          new Wording("HAVING clause on a non-aggregate query", "", SqlState.GROUPING_ERROR.code()),
+          new Wording("misuse of window function", "", SqlState.WINDOWING_ERROR.code()),
+          new Wording("table ", " values were supplied", SqlState.SYNTAX_ERROR.code()),
+          new Wording("SELECTs to the left and right of ", "", SqlState.SYNTAX_ERROR.code()),
+          new Wording("sub-select returns ", "", SqlState.SYNTAX_ERROR.code()),
+          new Wording(
+              "all VALUES must have the same number of terms", "", SqlState.SYNTAX_ERROR.code()),
+          new Wording("row value misused", "", SqlState.SYNTAX_ERROR.code()),
+          new Wording("cannot modify ", " because it is a view", SqlState.WRONG_OBJECT_TYPE.code()),
+          new Wording("use DROP ", " to delete ", SqlState.WRONG_OBJECT_TYPE.code()),
+          new Wording("duplicate WITH table name", "", SqlState.DUPLICATE_ALIAS.code()),
+          new Wording("foreign key mismatch", "", SqlState.INVALID_FOREIGN_KEY.code()),
+          new Wording(
+              "view ",
+              " cannot reference objects in database ",
+              SqlState.INSUFFICIENT_PRIVILEGE.code()),
+          new Wording(
+              "trigger ",
+              " cannot reference objects in database ",
+              SqlState.INSUFFICIENT_PRIVILEGE.code()),
+          new Wording("no such savepoint", "", SqlState.INVALID_SAVEPOINT.code()),
+          new Wording("table ", " may not be ", SqlState.INSUFFICIENT_PRIVILEGE.code()),
+          new Wording(
+              "", "object name reserved for internal use", SqlState.INSUFFICIENT_PRIVILEGE.code()),
+          new Wording("table ", " already exists", SqlState.DUPLICATE_TABLE.code()),
+          new Wording("view ", " already exists", SqlState.DUPLICATE_TABLE.code()),
+          new Wording("index ", " already exists", SqlState.DUPLICATE_TABLE.code()),
+          new Wording("trigger ", " already exists", SqlState.DUPLICATE_TABLE.code()),
+          new Wording("there is already ", "", SqlState.DUPLICATE_TABLE.code()),
+          new Wording("integer overflow", "", SqlState.NUMERIC_VALUE_OUT_OF_RANGE.code()),
+          new Wording("cardinality violation", "", SqlState.CARDINALITY_VIOLATION.code()),
+          new Wording("UNIQUE constraint failed", "", SqlState.UNIQUE_VIOLATION.code()),
+          new Wording(
+              "cannot start a transaction within a transaction",
+              "",
+              SqlState.ACTIVE_TRANSACTION.code()),
+          new Wording(
+              "cannot VACUUM from within a transaction", "", SqlState.ACTIVE_TRANSACTION.code()),
+          new Wording(
+              "cannot commit - no transaction is active",
+              "",
+              SqlState.NO_ACTIVE_TRANSACTION.code()),
+          new Wording(
+              "cannot rollback - no transaction is active",
+              "",
+              SqlState.NO_ACTIVE_TRANSACTION.code()));
 
   private SqlErrors() {}
 
@@ -97,13 +119,15 @@ public final class SqlErrors {
       return new SqlFailure(
           SqlFailure.Kind.FAULT,
           new SqlError(
-              isNoMemory(failure) ? "53200" : "XX000", 0, String.valueOf(failure.getMessage())));
+              isNoMemory(failure) ? SqlState.OUT_OF_MEMORY.code() : SqlState.INTERNAL_ERROR.code(),
+              0,
+              String.valueOf(failure.getMessage())));
     }
     SQLiteErrorCode code = sqlite.getResultCode();
     if (isNoHeap(sqlite)) {
       return new SqlFailure(
           SqlFailure.Kind.FAULT,
-          new SqlError("53200", SQLiteErrorCode.SQLITE_NOMEM.code, "out of memory"));
+          new SqlError(SqlState.OUT_OF_MEMORY, SQLiteErrorCode.SQLITE_NOMEM.code, "out of memory"));
     }
     String message = cleanMessage(String.valueOf(failure.getMessage()), code);
     if (message.contains(INTERRUPTED)) {
@@ -146,13 +170,14 @@ public final class SqlErrors {
       case SQLITE_CONSTRAINT_NOTNULL ->
           message.endsWith(".rights")
               ? new SqlError(
-                  "55000",
+                  SqlState.NOT_IN_PREREQUISITE_STATE,
                   vendorCode,
                   "the privilege is there ON ALL TABLES too, maybe by a role or PUBLIC; revoke"
                       + " that, and grant single tables instead")
-              : new SqlError("42704", vendorCode, "there is no such user or role");
+              : new SqlError(
+                  SqlState.UNDEFINED_OBJECT, vendorCode, "there is no such user or role");
       case SQLITE_CONSTRAINT_PRIMARYKEY, SQLITE_CONSTRAINT_UNIQUE ->
-          new SqlError("42710", vendorCode, "the user or role exists already");
+          new SqlError(SqlState.DUPLICATE_OBJECT, vendorCode, "the user or role exists already");
       default -> new SqlError(sqlState(code, message), vendorCode, message);
     };
   }
@@ -233,13 +258,13 @@ public final class SqlErrors {
   private static String sqlState(SQLiteErrorCode code, String message) {
     return switch (code) {
       case SQLITE_CONSTRAINT_UNIQUE, SQLITE_CONSTRAINT_PRIMARYKEY, SQLITE_CONSTRAINT_ROWID ->
-          "23505";
-      case SQLITE_CONSTRAINT_NOTNULL -> "23502";
-      case SQLITE_CONSTRAINT_FOREIGNKEY -> "23503";
-      case SQLITE_CONSTRAINT_CHECK -> "23514";
-      case SQLITE_CONSTRAINT_DATATYPE -> "22018";
-      case SQLITE_LOCKED_VTAB -> "55006"; // object in use
-      case UNKNOWN_ERROR -> "XX000";
+          SqlState.UNIQUE_VIOLATION.code();
+      case SQLITE_CONSTRAINT_NOTNULL -> SqlState.NOT_NULL_VIOLATION.code();
+      case SQLITE_CONSTRAINT_FOREIGNKEY -> SqlState.FOREIGN_KEY_VIOLATION.code();
+      case SQLITE_CONSTRAINT_CHECK -> SqlState.CHECK_VIOLATION.code();
+      case SQLITE_CONSTRAINT_DATATYPE -> SqlState.INVALID_CAST.code();
+      case SQLITE_LOCKED_VTAB -> SqlState.OBJECT_IN_USE.code(); // object in use
+      case UNKNOWN_ERROR -> SqlState.INTERNAL_ERROR.code();
       default -> primarySqlState(code, message);
     };
   }
@@ -247,19 +272,19 @@ public final class SqlErrors {
   private static String primarySqlState(SQLiteErrorCode code, String message) {
     return switch (code.code & PRIMARY_CODE_MASK) {
       case 1 -> sqlState(message);
-      case 5, 6 -> "40001"; // BUSY, LOCKED
-      case 7 -> "53200"; // NOMEM
-      case 8 -> "25006"; // READONLY
-      case 9 -> "57014"; // INTERRUPT
-      case 10, 14, 15 -> "58030"; // IOERR, CANTOPEN, PROTOCOL
-      case 11, 26 -> "XX001"; // CORRUPT, NOTADB
-      case 13 -> "53100"; // FULL
-      case 18 -> "22001"; // TOOBIG
-      case 19 -> "23000"; // CONSTRAINT
-      case 20 -> "22018"; // MISMATCH
-      case 23 -> "42501"; // AUTH
-      case 25 -> "07009"; // RANGE
-      default -> "XX000";
+      case 5, 6 -> SqlState.SERIALIZATION_FAILURE.code(); // BUSY, LOCKED
+      case 7 -> SqlState.OUT_OF_MEMORY.code(); // NOMEM
+      case 8 -> SqlState.READ_ONLY_TRANSACTION.code(); // READONLY
+      case 9 -> SqlState.QUERY_CANCELED.code(); // INTERRUPT
+      case 10, 14, 15 -> SqlState.IO_ERROR.code(); // IOERR, CANTOPEN, PROTOCOL
+      case 11, 26 -> SqlState.DATA_CORRUPTED.code(); // CORRUPT, NOTADB
+      case 13 -> SqlState.DISK_FULL.code(); // FULL
+      case 18 -> SqlState.STRING_DATA_RIGHT_TRUNCATION.code(); // TOOBIG
+      case 19 -> SqlState.INTEGRITY_CONSTRAINT_VIOLATION.code(); // CONSTRAINT
+      case 20 -> SqlState.INVALID_CAST.code(); // MISMATCH
+      case 23 -> SqlState.INSUFFICIENT_PRIVILEGE.code(); // AUTH
+      case 25 -> SqlState.INVALID_DESCRIPTOR_INDEX.code(); // RANGE
+      default -> SqlState.INTERNAL_ERROR.code();
     };
   }
 
@@ -269,7 +294,7 @@ public final class SqlErrors {
         return wording.sqlState();
       }
     }
-    return "42000";
+    return SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION.code();
   }
 
   /** Undoes sqlite-jdbc's {@code [CODE] explanation (SQLite's message)}. */

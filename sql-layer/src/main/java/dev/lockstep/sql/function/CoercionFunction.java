@@ -1,5 +1,6 @@
 package dev.lockstep.sql.function;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.value.Coercion;
 import dev.lockstep.sql.value.ColumnType;
 import dev.lockstep.sql.value.InvalidValueException;
@@ -61,7 +62,8 @@ final class CoercionFunction extends JavaFunction {
 
   private ColumnType type(String declaration) throws InvalidValueException {
     if (declaration == null || declaration.length() > DECLARATION_CHARACTERS_MAX) {
-      throw new InvalidValueException("22023", "the second argument must name a type");
+      throw new InvalidValueException(
+          SqlState.INVALID_PARAMETER_VALUE.code(), "the second argument must name a type");
     }
     if (types.size() >= CACHED_TYPES_MAX) {
       types.clear();

@@ -3,6 +3,7 @@ package dev.lockstep.sql.function;
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.value.InvalidValueException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -37,7 +38,9 @@ final class RegularExpression {
     try {
       compiled = compile(pattern);
     } catch (PatternSyntaxException e) {
-      throw new InvalidValueException("2201B", "invalid regular expression: " + e.getDescription());
+      throw new InvalidValueException(
+          SqlState.INVALID_REGULAR_EXPRESSION.code(),
+          "invalid regular expression: " + e.getDescription());
     }
   }
 

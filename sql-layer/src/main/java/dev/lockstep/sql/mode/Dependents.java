@@ -1,6 +1,7 @@
 package dev.lockstep.sql.mode;
 
 import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.standard.TableElements;
 import dev.lockstep.sql.standard.Words;
@@ -17,7 +18,6 @@ import java.util.stream.IntStream;
  * ALTER TABLE or because another table takes the name.
  */
 final class Dependents {
-  private static final String STILL_EXIST = "2BP01";
 
   private final Connection connection;
 
@@ -137,7 +137,7 @@ final class Dependents {
 
   private static StatementException refusal(String change, String dependent) {
     return Refusal.of(
-        STILL_EXIST,
+        SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
         "cannot "
             + change
             + ", because "

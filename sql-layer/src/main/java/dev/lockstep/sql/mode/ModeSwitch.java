@@ -1,6 +1,7 @@
 package dev.lockstep.sql.mode;
 
 import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.StatementRewriter;
 import dev.lockstep.sql.standard.InvalidStatementException;
@@ -144,7 +145,8 @@ public final class ModeSwitch {
   private static String failureIfMisfits() {
     String heading =
         new InvalidValueException(
-                "22000", "cannot switch to the standard mode, because values do not fit:")
+                SqlState.DATA_EXCEPTION.code(),
+                "cannot switch to the standard mode, because values do not fit:")
             .encoded();
     return "DELETE FROM %1$s WHERE iif(problem = '', 1, lockstep_error(%2$s || (SELECT group_concat(problem, '' ORDER BY rowid) FROM %1$s)))"
         .formatted(SqlMode.TABLE, Words.string(heading));

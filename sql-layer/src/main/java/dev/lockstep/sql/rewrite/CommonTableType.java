@@ -1,6 +1,7 @@
 package dev.lockstep.sql.rewrite;
 
 import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.QueryTree;
 import java.sql.SQLException;
@@ -42,7 +43,7 @@ final class CommonTableType {
   /** The recursive part sees the kinds of the first SELECT, but its values may grow. */
   private Relation assumeForRecursion() throws StatementException {
     if (firstSelect == null) {
-      throw Refusal.of("42P19", "circular reference: " + table.name());
+      throw Refusal.of(SqlState.INVALID_RECURSION, "circular reference: " + table.name());
     }
     assumed =
         new Relation(
@@ -71,7 +72,7 @@ final class CommonTableType {
               : all.isUntyped() || all.is(first.kind());
       if (!holds) {
         throw Refusal.of(
-            "42804",
+            SqlState.DATATYPE_MISMATCH,
             "column %s of the recursive query %s begins as %s but becomes %s; cast its first value"
                 .formatted(
                     assumed.columns().get(i).name(),

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.rewrite;
 
 import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.OperandType.Kind;
 import dev.lockstep.sql.rewrite.RewriteContext.Destination;
@@ -140,7 +141,7 @@ final class ExpressionRewriter {
       Operand column = column(value, scope);
       if (!cast.name().endsWith("(" + column.type().scale() + ")")) {
         throw Refusal.of(
-            "2BP01",
+            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
             "a stored expression was written for another scale of "
                 + column.column()
                 + "; drop its view, trigger, index or constraint, and create it again");

@@ -1,6 +1,7 @@
 package dev.lockstep.sql.rewrite;
 
 import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.RewriteContext.Destination;
 import dev.lockstep.sql.syntax.QueryTree;
@@ -30,7 +31,7 @@ final class SchemaTypes {
   CatalogTable table(String name) throws StatementException, SQLException {
     CatalogTable table = catalog.table(name);
     if (table == null) {
-      throw Refusal.of("42P01", "no such table: " + name);
+      throw Refusal.of(SqlState.UNDEFINED_TABLE, "no such table: " + name);
     }
     return table;
   }

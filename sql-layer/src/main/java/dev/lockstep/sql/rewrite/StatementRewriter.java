@@ -1,6 +1,7 @@
 package dev.lockstep.sql.rewrite;
 
 import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.RewriteContext.Destination;
 import dev.lockstep.sql.syntax.SqliteParser;
@@ -21,7 +22,6 @@ import java.util.Set;
  * schema, and for one thread at a time.
  */
 public final class StatementRewriter {
-  private static final String TOO_COMPLEX = "54001";
 
   private final SchemaTypes schema;
 
@@ -159,6 +159,6 @@ public final class StatementRewriter {
   }
 
   private static StatementException tooDeep() {
-    return Refusal.of(TOO_COMPLEX, "the statement is nested too deeply");
+    return Refusal.of(SqlState.STATEMENT_TOO_COMPLEX, "the statement is nested too deeply");
   }
 }

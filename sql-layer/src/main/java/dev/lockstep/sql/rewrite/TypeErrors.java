@@ -1,29 +1,30 @@
 package dev.lockstep.sql.rewrite;
 
 import dev.lockstep.sql.error.Refusal;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.value.InvalidValueException;
 
 /** The refusals of statements whose types do not fit, with PostgreSQL's SQLSTATEs. */
 final class TypeErrors {
-  private static final String NO_SUCH_OPERATOR = "42883";
-  private static final String MISMATCH = "42804";
 
   private TypeErrors() {}
 
   static StatementException noOperator(Operand left, String operator, Operand right) {
     return Refusal.of(
-        NO_SUCH_OPERATOR,
+        SqlState.UNDEFINED_FUNCTION,
         "operator does not exist: " + describe(left) + " " + operator + " " + describe(right));
   }
 
   static StatementException noFunction(String name, Operand argument) {
     return Refusal.of(
-        NO_SUCH_OPERATOR, name.replace("lockstep_", "") + " cannot take " + describe(argument));
+        SqlState.UNDEFINED_FUNCTION,
+        name.replace("lockstep_", "") + " cannot take " + describe(argument));
   }
 
   static StatementException mismatch(Operand operand, String expected) {
-    return Refusal.of(MISMATCH, describe(operand) + " cannot be used as " + expected);
+    return Refusal.of(
+        SqlState.DATATYPE_MISMATCH, describe(operand) + " cannot be used as " + expected);
   }
 
   static StatementException invalid(InvalidValueException cause) {

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlToken;
 import java.sql.SQLException;
 import java.util.List;
@@ -30,7 +31,8 @@ final class CommentOn {
     }
     String name = words.unquoted(ofColumn ? is - 3 : is - 1);
     if (!schema.isUsed(name)) {
-      throw new InvalidStatementException("42P01", "no such table, view or index: " + name);
+      throw new InvalidStatementException(
+          SqlState.UNDEFINED_TABLE.code(), "no such table, view or index: " + name);
     }
     if (!(ofColumn || words.are(2, "TABLE")) || !schema.isTable(name)) {
       return List.of(AlterConditions.nothing(schema.unusedName(name + "_comment")));

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.error.SqlState;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,8 @@ final class CompoundDefinition {
     }
     if (actions.size() > ACTIONS_MAX) {
       throw new InvalidStatementException(
-          "54000", "ALTER TABLE takes at most " + ACTIONS_MAX + " actions");
+          SqlState.PROGRAM_LIMIT_EXCEEDED.code(),
+          "ALTER TABLE takes at most " + ACTIONS_MAX + " actions");
     }
     return actions.stream().map(action -> words.text(0, first) + " " + words.text(action)).toList();
   }

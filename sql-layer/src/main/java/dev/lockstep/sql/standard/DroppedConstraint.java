@@ -1,5 +1,6 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.standard.TableElements.Clause;
 import dev.lockstep.sql.standard.TableElements.Kind;
 import dev.lockstep.sql.text.SqlNames;
@@ -45,7 +46,7 @@ final class DroppedConstraint {
     List<Clause> keys = table.clauses(Kind.PRIMARY_KEY);
     if (keys.isEmpty()) {
       throw new InvalidStatementException(
-          "42704", "table " + present.name() + " has no primary key");
+          SqlState.UNDEFINED_OBJECT.code(), "table " + present.name() + " has no primary key");
     }
     return drop(keys.get(0));
   }
@@ -115,7 +116,7 @@ final class DroppedConstraint {
           ? primary
           : isLast && sameColumns(key, reference.parentColumns())) {
         throw new InvalidStatementException(
-            "2BP01",
+            SqlState.DEPENDENT_OBJECTS_STILL_EXIST.code(),
             "a foreign key of table "
                 + reference.child()
                 + " needs this key; drop the foreign key first");

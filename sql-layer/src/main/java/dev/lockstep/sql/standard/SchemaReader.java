@@ -2,6 +2,7 @@ package dev.lockstep.sql.standard;
 
 import dev.lockstep.sql.error.SqlErrors;
 import dev.lockstep.sql.error.SqlFailure;
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -148,8 +149,10 @@ public final class SchemaReader {
     TableDefinition definition = definition(table);
     if (definition == null) {
       throw isUsed(table)
-          ? new InvalidStatementException("42809", table + " is not an ordinary table")
-          : new InvalidStatementException("42P01", "no such table: " + table);
+          ? new InvalidStatementException(
+              SqlState.WRONG_OBJECT_TYPE.code(), table + " is not an ordinary table")
+          : new InvalidStatementException(
+              SqlState.UNDEFINED_TABLE.code(), "no such table: " + table);
     }
     return definition;
   }

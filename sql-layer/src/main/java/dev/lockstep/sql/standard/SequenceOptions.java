@@ -1,5 +1,6 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlToken;
 import java.math.BigInteger;
 
@@ -24,7 +25,8 @@ record SequenceOptions(long start, long increment) {
   }
 
   static InvalidStatementException cannotCount() {
-    return new InvalidStatementException("22023", "a sequence cannot count like that");
+    return new InvalidStatementException(
+        SqlState.INVALID_PARAMETER_VALUE.code(), "a sequence cannot count like that");
   }
 
   /** Used once. */

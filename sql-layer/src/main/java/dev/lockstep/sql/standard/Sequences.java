@@ -1,5 +1,6 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.function.NextValueFunction;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
@@ -168,12 +169,14 @@ final class Sequences {
       throws UntranslatableException, SQLException {
     List<SchemaReader.TableColumn> columns = schema.columns(name);
     if (columns.isEmpty()) {
-      throw new InvalidStatementException("42P01", "no such sequence: " + name);
+      throw new InvalidStatementException(
+          SqlState.UNDEFINED_TABLE.code(), "no such sequence: " + name);
     }
     if (columns.size() != 2
         || !SqlNames.same(NEXT, columns.get(0).name())
         || !SqlNames.same(INCREMENT, columns.get(1).name())) {
-      throw new InvalidStatementException("42809", name + " is not a sequence");
+      throw new InvalidStatementException(
+          SqlState.WRONG_OBJECT_TYPE.code(), name + " is not a sequence");
     }
   }
 

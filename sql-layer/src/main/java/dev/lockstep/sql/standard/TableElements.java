@@ -1,5 +1,6 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,7 +129,10 @@ public final class TableElements {
     return columns.stream()
         .filter(column -> SqlNames.same(column.name(), name))
         .findFirst()
-        .orElseThrow(() -> new InvalidStatementException("42703", "no such column: " + name));
+        .orElseThrow(
+            () ->
+                new InvalidStatementException(
+                    SqlState.UNDEFINED_COLUMN.code(), "no such column: " + name));
   }
 
   public List<Clause> clauses() {

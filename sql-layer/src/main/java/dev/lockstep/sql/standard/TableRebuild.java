@@ -1,5 +1,6 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -71,7 +72,7 @@ final class TableRebuild {
       for (String column : key.columns()) {
         String error =
             TableDefinition.error(
-                "23502",
+                SqlState.NOT_NULL_VIOLATION.code(),
                 "the primary key " + present.name() + "." + column + " would contain NULL");
         convert(column, "coalesce(" + values.get(column) + ", " + error + ")");
       }
@@ -95,7 +96,7 @@ final class TableRebuild {
             .collect(Collectors.joining(" + "));
     String error =
         TableDefinition.error(
-            "23503",
+            SqlState.FOREIGN_KEY_VIOLATION.code(),
             "the new values would violate a foreign key of " + String.join(" or ", children));
     statements.add("CREATE TABLE " + before + " AS SELECT " + violations + " AS found");
     statements.addAll(rebuild());
@@ -152,7 +153,8 @@ final class TableRebuild {
     // After the greatest rowid SQLite chooses rowids at random, so replicas would differ.
     String error =
         TableDefinition.error(
-            "2200H", "table " + present.name() + " cannot have the rowid " + Long.MAX_VALUE);
+            SqlState.SEQUENCE_LIMIT_EXCEEDED.code(),
+            "table " + present.name() + " cannot have the rowid " + Long.MAX_VALUE);
     return List.of(
         copy,
         "UPDATE %1$s SET %2$s = %3$s WHERE %2$s = %4$s"

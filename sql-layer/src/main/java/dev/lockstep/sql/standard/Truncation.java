@@ -1,5 +1,6 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import java.sql.SQLException;
@@ -31,7 +32,10 @@ final class Truncation {
                 .formatted(child, table, child);
         cases.append(
             " WHEN EXISTS (SELECT 1 FROM %s WHERE %s) THEN %s"
-                .formatted(Words.name(child), refers, TableDefinition.error("23503", message)));
+                .formatted(
+                    Words.name(child),
+                    refers,
+                    TableDefinition.error(SqlState.FOREIGN_KEY_VIOLATION.code(), message)));
       }
     }
     return cases.isEmpty()
@@ -52,7 +56,7 @@ final class Truncation {
     if (end >= 2 && tokens.get(end - 1).isWord(sql, "IDENTITY")) {
       if (tokens.get(end - 2).isWord(sql, "RESTART")) {
         throw new InvalidStatementException(
-            "0AL01",
+            SqlState.NOT_SUPPORTED.code(),
             "TRUNCATE … RESTART IDENTITY is two statements here: DELETE FROM the table, and DELETE"
                 + " FROM sqlite_sequence WHERE name = the table");
       }

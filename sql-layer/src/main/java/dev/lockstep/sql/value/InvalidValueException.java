@@ -1,15 +1,16 @@
 package dev.lockstep.sql.value;
 
+import dev.lockstep.sql.error.SqlState;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A value does not fit a type, or cannot be computed. The SQLSTATEs are PostgreSQL's. */
 public final class InvalidValueException extends Exception {
-  public static final String TOO_LONG = "22001";
-  public static final String OUT_OF_RANGE = "22003";
-  public static final String DATETIME_FORMAT = "22007";
-  public static final String DATETIME_OVERFLOW = "22008";
-  public static final String INVALID_TEXT = "22P02";
+  public static final String TOO_LONG = SqlState.STRING_DATA_RIGHT_TRUNCATION.code();
+  public static final String OUT_OF_RANGE = SqlState.NUMERIC_VALUE_OUT_OF_RANGE.code();
+  public static final String DATETIME_FORMAT = SqlState.INVALID_DATETIME_FORMAT.code();
+  public static final String DATETIME_OVERFLOW = SqlState.DATETIME_FIELD_OVERFLOW.code();
+  public static final String INVALID_TEXT = SqlState.INVALID_TEXT_REPRESENTATION.code();
 
   private static final long serialVersionUID = 1L;
   private static final String PREFIX = "lockstep:";

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.value;
 
+import dev.lockstep.sql.error.SqlState;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,9 +50,9 @@ public final class TypeCheck {
           case BOOLEAN, UUID, ANY -> InvalidValueException.INVALID_TEXT;
         };
     String cause =
-        switch (sqlState) {
-          case InvalidValueException.OUT_OF_RANGE -> "the number has too many digits";
-          case InvalidValueException.TOO_LONG -> "the text is too long";
+        switch (SqlState.of(sqlState)) {
+          case NUMERIC_VALUE_OUT_OF_RANGE -> "the number has too many digits";
+          case STRING_DATA_RIGHT_TRUNCATION -> "the text is too long";
           default -> "the value does not have the type's form";
         };
     String column = failure.group(2).replace("\"\"", "\"");
