@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotMetaTable;
 import com.google.protobuf.ByteString;
+import dev.lockstep.server.disk.AtomicFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -194,8 +195,7 @@ public final class PartialSnapshot {
       channel.force(true);
       forced = length;
       Path written = mark.resolveSibling(mark.getFileName() + ".new");
-      Files.writeString(written, Long.toString(forced));
-      Files.move(written, mark, StandardCopyOption.ATOMIC_MOVE);
+      AtomicFile.write(mark, written, Long.toString(forced));
     }
 
     /** Syncs the file and counts it as complete. */
