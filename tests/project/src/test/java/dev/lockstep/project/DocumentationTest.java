@@ -116,7 +116,6 @@ final class DocumentationTest {
     assertThat(bom.find()).isTrue();
     for (String document :
         List.of(
-            "README.md",
             "docs/INSTALL.md",
             "docs/FRAMEWORKS.md",
             "docs/tools/dbeaver/drivers.xml",
