@@ -33,7 +33,8 @@ public final class CalciteTranslator implements QueryTranslator {
     Rewriter rewriter = new Rewriter(dialect, schema);
     SqlNode parsed = StandardParser.parse(text);
     if (!parsed.isA(SqlKind.QUERY) && !parsed.isA(SqlKind.DML)) {
-      // Calcite knows definitions too, with words that SQLite lacks for good reasons.
+      // Calcite also parses DDL, including syntax that SQLite omits deliberately. Leave DDL
+      // unchanged.
       return sql;
     }
     Labels.addTo(parsed, sql);

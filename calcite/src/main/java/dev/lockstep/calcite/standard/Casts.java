@@ -55,7 +55,7 @@ final class Casts {
   private static SqlNode other(SqlCall cast, String declaration) throws UntranslatableException {
     SqlNode value = cast.operand(0);
     return switch (declaration) {
-      // Intervals translates it together with the date that it is added to.
+      // The class Intervals translates this cast together with the enclosing date arithmetic.
       case "INTERVAL" -> cast;
       case "JSON", "JSONB" ->
           Template.fill("CASE WHEN \"json\"(?1) IS NOT NULL THEN ?1 END", value);

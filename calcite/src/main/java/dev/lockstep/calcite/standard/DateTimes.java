@@ -21,8 +21,8 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlUnknownLiteral;
 
 /**
- * Dates and times, which are texts to SQLite: {@code 2024-01-31}, {@code 10:11:12} and {@code
- * 2024-01-31 10:11:12}, with fractions of seconds if there are any.
+ * Translates date and time expressions. SQLite stores these values as text: {@code 2024-01-31},
+ * {@code 10:11:12} and {@code 2024-01-31 10:11:12}, with optional fractional seconds.
  */
 final class DateTimes {
   static final String INVALID_FORMAT = SqlState.INVALID_DATETIME_FORMAT.code();
@@ -125,7 +125,10 @@ final class DateTimes {
         INVALID_FORMAT, "invalid " + type + " literal: '" + value + "'");
   }
 
-  /** Calls of date and time; others as they are. The operands are rewritten already. */
+  /**
+   * Translates a date or time operation whose operands are already rewritten. Returns other calls
+   * unchanged.
+   */
   static SqlNode call(SqlCall call) throws UntranslatableException {
     return switch (call.getKind()) {
       case PLUS -> plus(call);
@@ -166,8 +169,8 @@ final class DateTimes {
   }
 
   /**
-   * What is a date to the standard. SQLite takes CAST(x AS DATE) for a number, and so it stays
-   * where SQLite has the last word; in calculations with dates it can only be meant as one.
+   * Translates a cast used as an operand of date arithmetic. SQLite's CAST(x AS DATE) yields a
+   * number and keeps that meaning elsewhere, but here only a date can be meant.
    */
   static SqlNode moment(SqlNode node) {
     if (node.getKind() != SqlKind.CAST
@@ -187,7 +190,7 @@ final class DateTimes {
     };
   }
 
-  /** Whole units from the second to the first, as the standard counts them. */
+  /** Returns an expression for the number of whole units from {@code earlier} to {@code later}. */
   private static SqlNode difference(SqlNode later, SqlNode earlier, SqlNode qualifier)
       throws UntranslatableException {
     SqlNode first = moment(later);
@@ -220,13 +223,13 @@ final class DateTimes {
         first, second, months);
   }
 
-  /** A field of a date. */
+  /** Translates {@code EXTRACT(field FROM from)}. */
   static SqlNode extract(SqlIntervalQualifier field, SqlNode from) throws UntranslatableException {
     String frame = field.timeFrameName;
     return extract(frame == null ? field.getStartUnit().name() : frame, from);
   }
 
-  /** A field of a date by its name in upper case. */
+  /** Translates EXTRACT, given the field's name in upper case. */
   static SqlNode extract(String field, SqlNode from) throws UntranslatableException {
     if (from.getKind() == SqlKind.INTERVAL || Intervals.in(from) != null) {
       throw new UntranslatableException("EXTRACT from an interval");
@@ -265,7 +268,7 @@ final class DateTimes {
     return truncate(from, unit.getStartUnit().name());
   }
 
-  /** The beginning of the unit that a date or time lies in. */
+  /** Returns an expression that truncates a date or timestamp to the given unit. */
   static SqlNode truncate(SqlNode from, String unit) throws UntranslatableException {
     String beginning =
         switch (unit) {

@@ -17,8 +17,8 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /**
- * DEFAULT among the values of an INSERT. A column that is DEFAULT in every row is left out; else
- * the text of the default stands in its place.
+ * Translates DEFAULT in the VALUES of an INSERT. A column that is DEFAULT in every row is omitted;
+ * otherwise the column's default expression is substituted.
  */
 final class Defaults {
   private final Rewriter rewriter;

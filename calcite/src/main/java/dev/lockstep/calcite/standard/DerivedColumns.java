@@ -12,7 +12,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 final class DerivedColumns {
   private DerivedColumns() {}
 
-  /** The operand is rewritten already. */
+  /** Translates an alias with a column list. The aliased source must already be rewritten. */
   static SqlNode rewrite(SqlCall as) {
     if (as.operandCount() == 2) {
       return as;

@@ -15,9 +15,9 @@ import org.apache.calcite.sql.fun.SqlBetweenOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.fun.SqlTrimFunction;
 
-/** Functions and predicates of the standard, and a few of PostgreSQL's, in SQLite's words. */
+/** Translates standard functions and predicates, and a few of PostgreSQL's, for SQLite. */
 final class Functions {
-  /** By name in lower case and number of arguments. */
+  /** SQLite expression templates, keyed by lower-case function name and argument count. */
   private static final Map<String, String> TEMPLATES =
       Map.ofEntries(
           Map.entry("char_length/1", "length(?1)"),
@@ -85,9 +85,9 @@ final class Functions {
   private Functions() {}
 
   /**
-   * The present with so many digits of a second, of which there are three at most.
+   * Returns a template for the current time with {@code ?1} fractional digits, at most three.
    *
-   * @param point characters up to the decimal point, with it
+   * @param point the length of the formatted time up to and including the decimal point
    */
   private static String now(String format, int point) {
     return "substr(strftime('%s', 'now'), 1, CASE WHEN ?1 > 0 THEN %d + ?1 ELSE %d END)"
@@ -115,7 +115,7 @@ final class Functions {
     return left ? "(" + filling + " || " + text + ")" : "(" + text + " || " + filling + ")";
   }
 
-  /** Names that are values to the standard. */
+  /** Translates LOCALTIMESTAMP and LOCALTIME, which are parsed as identifiers. */
   static SqlNode identifier(SqlIdentifier identifier) {
     if (!identifier.isSimple()) {
       return identifier;
@@ -127,7 +127,7 @@ final class Functions {
     };
   }
 
-  /** The operands are rewritten already. */
+  /** Translates a function call whose operands are already rewritten. */
   static SqlNode call(SqlCall call) throws UntranslatableException {
     switch (call.getKind()) {
       case TRIM -> {
@@ -189,7 +189,7 @@ final class Functions {
   }
 
   private static SqlNode extreme(String name, SqlCall call) {
-    // With one argument SQLite takes it for the aggregate.
+    // With one argument, SQLite's min and max are aggregates.
     return call.operandCount() == 1 ? call.operand(0) : Nodes.call(name, call.getOperandList());
   }
 

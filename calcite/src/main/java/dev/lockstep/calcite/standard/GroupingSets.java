@@ -16,8 +16,9 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.util.SqlShuttle;
 
 /**
- * GROUPING SETS, ROLLUP and CUBE: one SELECT for each set, all of them in a UNION ALL. What a set
- * does not group by is NULL there. HAVING without GROUP BY is one empty set.
+ * Translates GROUPING SETS, ROLLUP and CUBE to a UNION ALL of one SELECT per grouping set. Columns
+ * that a set does not group by are NULL in its SELECT. HAVING without GROUP BY counts as one empty
+ * set.
  */
 final class GroupingSets {
   /** SQLite's own limit of the members of a UNION. */
@@ -80,8 +81,10 @@ final class GroupingSets {
   }
 
   /**
-   * @param items expressions, without names
-   * @return a query with these columns and one more, which only makes SQLite see an aggregate
+   * Builds the UNION ALL of all grouping sets.
+   *
+   * @param items the selected expressions, without aliases
+   * @return a query with these columns plus a {@code count(*)} that forces SQLite to aggregate
    */
   SqlNode expand(List<SqlNode> items) throws UntranslatableException {
     List<List<SqlNode>> sets = List.of(List.of());
@@ -159,7 +162,10 @@ final class GroupingSets {
     return members;
   }
 
-  /** (a, b) is two expressions, () none, a number the select item of this place. */
+  /**
+   * Returns the expressions of a GROUP BY item: two for {@code (a, b)}, none for {@code ()}, and
+   * the select item at that position for a number.
+   */
   private List<SqlNode> members(SqlNode item) throws UntranslatableException {
     if (item instanceof SqlNodeList list) {
       return members(list.getList());
@@ -208,7 +214,9 @@ final class GroupingSets {
     return new UntranslatableException("more than " + SETS_MAX + " grouping sets");
   }
 
-  /** Puts NULL for what a set does not group by, and numbers for GROUPING. */
+  /**
+   * Replaces expressions outside the grouping set with NULL, and GROUPING calls with their values.
+   */
   private final class Substitution extends SqlShuttle {
     private final List<SqlNode> set;
     private final List<SqlNode> all;
@@ -282,7 +290,7 @@ final class GroupingSets {
     }
   }
 
-  /** Whether an expression contains one value of many rows, outside of queries of its own. */
+  /** Whether an expression contains an aggregate call outside subqueries and window functions. */
   static boolean hasAggregate(SqlNode expression) {
     if (expression instanceof SqlNodeList list) {
       return list.stream().anyMatch(GroupingSets::hasAggregate);
@@ -295,7 +303,7 @@ final class GroupingSets {
             || call.getOperandList().stream().anyMatch(GroupingSets::hasAggregate));
   }
 
-  /** Whether it computes one value of many rows. */
+  /** Whether the call is to an aggregate function. */
   static boolean isAggregate(SqlCall call) {
     if (call.getKind() == SqlKind.FILTER || call.getKind() == SqlKind.WITHIN_GROUP) {
       return true;

@@ -27,11 +27,11 @@ record Intervals(List<Amount> amounts) {
   private static final int MILLISECOND = 5;
 
   /**
-   * So many of a unit.
+   * One component of an interval.
    *
-   * @param unit the modifier's word: months, days, hours, minutes or seconds
-   * @param count a number, perhaps to be computed
-   * @param parts whether it may be a part of a second
+   * @param unit months, days, hours, minutes or seconds
+   * @param count a numeric literal or expression
+   * @param parts whether the amount may include fractional seconds
    */
   record Amount(String unit, SqlNode count, boolean parts) {
     Amount(String unit, SqlNode count) {
@@ -39,7 +39,7 @@ record Intervals(List<Amount> amounts) {
     }
   }
 
-  /** The interval that an expression is, or null if it is none. */
+  /** Returns the interval that the expression denotes, or null if it is not an interval. */
   static Intervals in(SqlNode node) throws UntranslatableException {
     if (node instanceof SqlIntervalLiteral literal) {
       return of(literal);
@@ -152,7 +152,9 @@ record Intervals(List<Amount> amounts) {
     };
   }
 
-  /** Milliseconds are what SQLite has; the rest is cut. */
+  /**
+   * Converts a count of sub-second units to seconds, truncated to SQLite's millisecond precision.
+   */
   private static Amount partsOfSecond(SqlNode count, int ofMillisecond) {
     Long whole = number(count);
     if (whole == null) {
@@ -165,7 +167,7 @@ record Intervals(List<Amount> amounts) {
         : new Amount("seconds", decimal(millis));
   }
 
-  /** So many milliseconds in seconds. */
+  /** Converts milliseconds to a decimal literal in seconds. */
   private static SqlNode decimal(long millis) {
     return SqlNumericLiteral.createExactNumeric(
         java.math.BigDecimal.valueOf(millis, 3).toPlainString(), Nodes.POS);
@@ -189,14 +191,16 @@ record Intervals(List<Amount> amounts) {
             .toList());
   }
 
-  /** The number if it is a whole one, else null. */
+  /** Returns the value of an integer literal, or null for any other node. */
   private static Long number(SqlNode node) {
     return node instanceof SqlNumericLiteral literal && literal.isInteger()
         ? Long.valueOf(literal.longValue(true))
         : null;
   }
 
-  /** What a date, time or timestamp comes to when the interval is added to it or taken off. */
+  /**
+   * Returns an expression that adds this interval to a date, time or timestamp, or subtracts it.
+   */
   SqlNode addTo(SqlNode start, boolean negative) {
     SqlNode moment = DateTimes.moment(start);
     List<SqlNode> arguments = new ArrayList<>();
@@ -205,7 +209,7 @@ record Intervals(List<Amount> amounts) {
     for (Amount amount : amounts) {
       arguments.add(modifier(amount, negative));
       if (amount.unit.equals("months")) {
-        // Else SQLite makes 2 March of 31 January and a month.
+        // Without 'floor', 31 January plus one month would overflow into March.
         arguments.add(Nodes.text("floor"));
       }
     }
@@ -222,7 +226,7 @@ record Intervals(List<Amount> amounts) {
     }
     String conversion =
         amount.unit.equals("seconds") ? "%+.3f " : isOfTheCalendar(amount.unit) ? "%+d " : "%+.9f ";
-    // printf takes NULL for 0.
+    // printf would treat NULL as 0.
     return Template.fill(
         "CASE WHEN (?1) IS NOT NULL THEN printf('"
             + conversion

@@ -15,8 +15,8 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlWith;
 
 /**
- * Names the result's columns that have no AS as SQLite does: by the text of their expressions. The
- * translation would change the text.
+ * Labels unaliased result columns with their original expression text, as SQLite does. Otherwise
+ * translation would change the labels.
  */
 final class Labels {
   private static final Set<String> ENDS =
@@ -38,9 +38,9 @@ final class Labels {
   private Labels() {}
 
   /**
-   * Puts an AS where there is none.
+   * Adds an alias to each selected expression that has none.
    *
-   * @param sql what was parsed, as it was written
+   * @param sql the original text of the statement
    */
   static void addTo(SqlNode statement, String sql) {
     SqlSelect first = first(statement);

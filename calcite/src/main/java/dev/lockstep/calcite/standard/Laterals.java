@@ -22,29 +22,34 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.util.SqlShuttle;
 
 /**
- * LATERAL. What may see the tables left of it in SQLite is the argument of a table-valued function:
- * so the query's rows go through {@code json_each}, as arrays of two elements for each column,
- * whether it is a blob and the value, blobs in hexadecimal. Where the query names a column of its
- * result, the value is taken from there.
+ * Translates the LATERAL subqueries of one SELECT.
  *
- * <p>For one SELECT.
+ * <p>In SQLite, only the argument of a table-valued function can refer to tables on its left, so
+ * the subquery's rows are passed through {@code json_each}. Each row is an array with two elements
+ * per column: a blob flag and the value (hexadecimal for blobs). References to the subquery's
+ * columns read from that array.
  */
 final class Laterals {
-  /** What {@code json_each} has besides, and would make ambiguous. */
+  /**
+   * The columns of {@code json_each}, which would make unqualified columns of these names
+   * ambiguous.
+   */
   private static final Set<String> JSON_COLUMNS =
       Set.of("key", "value", "type", "atom", "id", "parent", "fullkey", "path");
 
   private final Rewriter rewriter;
   private final Map<String, List<String>> laterals = new LinkedHashMap<>();
 
-  /** All sources in their order, the lateral ones too, with their columns. */
+  /** The column names of every FROM item, lateral or not, in FROM order. */
   private final Map<String, List<String>> sources = new LinkedHashMap<>();
 
   private Laterals(Rewriter rewriter) {
     this.rewriter = rewriter;
   }
 
-  /** Null if the SELECT has none; else its FROM and the order of its sources are rewritten. */
+  /**
+   * Rewrites the FROM clause of a SELECT with LATERAL subqueries; returns null if there are none.
+   */
   static Laterals in(Rewriter rewriter, SqlSelect select)
       throws UntranslatableException, SQLException {
     if (select.getFrom() == null || !contains(select.getFrom())) {
@@ -150,7 +155,7 @@ final class Laterals {
     return Nodes.call("json_each", array);
   }
 
-  /** The expression with the columns of lateral queries in it. */
+  /** Returns the expression with its references to lateral columns replaced. */
   SqlNode in(SqlNode expression) {
     return expression == null ? null : expression.accept(new Substitution());
   }
@@ -161,7 +166,7 @@ final class Laterals {
     return Nodes.list(result);
   }
 
-  /** Select items, with a name where a column was one. */
+  /** Replaces lateral columns in a select list, keeping the column names as aliases. */
   SqlNodeList items(SqlNodeList items) {
     List<SqlNode> result = new ArrayList<>();
     for (SqlNode item : items) {
@@ -201,7 +206,7 @@ final class Laterals {
       }
       String column = identifier.names.get(size - 1);
       for (Map.Entry<String, List<String>> lateral : laterals.entrySet()) {
-        // In a query inside, a bare name may be one of its own.
+        // In a nested query, an unqualified name may be a column of that query.
         boolean meant =
             size == 2 ? SqlNames.same(identifier.names.get(0), lateral.getKey()) : depth == 0;
         int place = indexOf(lateral.getValue(), column);

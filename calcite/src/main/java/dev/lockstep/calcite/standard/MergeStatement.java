@@ -20,9 +20,9 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUpdate;
 
 /**
- * MERGE as one INSERT … ON CONFLICT DO UPDATE, whose conflict is that of the row's own key: a
- * matched row is inserted under the key that it has. The rows are joined before any of them is
- * written, so the statement sees the state before it.
+ * Translates MERGE to a single INSERT … ON CONFLICT DO UPDATE. A matched row is inserted with its
+ * existing key, and the conflict updates it. The join completes before any row is written, so the
+ * statement does not see its own changes.
  */
 final class MergeStatement {
   private static final String ROWS = Queries.INNER;
@@ -243,8 +243,8 @@ final class MergeStatement {
   }
 
   /**
-   * The first column of the key, or an error: a row must not be updated twice, and a new row must
-   * not pass for one that was matched.
+   * Returns an expression for the first key column that raises an error if a row would be updated
+   * twice, or if a new row's key already exists.
    */
   private String checkedKey(String keyList, Map<String, String> inserted) {
     String first = quoted(keys.get(0));

@@ -22,7 +22,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeName;
 
-/** Makes the nodes that translations are made of. */
+/** Factory methods for Calcite syntax nodes. */
 final class Nodes {
   static final SqlParserPos POS = SqlParserPos.ZERO;
 
@@ -52,7 +52,10 @@ final class Nodes {
     return new SqlNodeList(nodes, POS);
   }
 
-  /** A function that is written by this name, whatever Calcite knows of it. */
+  /**
+   * Returns a function call that is printed with exactly this name, even if Calcite knows the
+   * function.
+   */
   static SqlCall call(String function, SqlNode... operands) {
     return call(function, List.of(operands));
   }

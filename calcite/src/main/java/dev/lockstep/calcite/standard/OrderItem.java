@@ -9,12 +9,12 @@ import org.apache.calcite.sql.SqlNode;
 final class OrderItem {
   private OrderItem() {}
 
-  /** What is compared. */
+  /** Returns the sort expression without DESC, NULLS FIRST or NULLS LAST. */
   static SqlNode expression(SqlNode item) {
     return isDirection(item) ? expression(((SqlBasicCall) item).operand(0)) : item;
   }
 
-  /** The item with another expression. */
+  /** Returns an ORDER BY item with the same direction and the given expression. */
   static SqlNode with(SqlNode item, SqlNode expression) {
     if (!isDirection(item)) {
       return expression;
@@ -23,7 +23,10 @@ final class OrderItem {
     return call.getOperator().createCall(Nodes.POS, with(call.operand(0), expression));
   }
 
-  /** The column that an item means by its number, from 1; 0 if it is no number. */
+  /**
+   * Returns the 1-based column position in an item such as {@code ORDER BY 2}, or 0 for other
+   * items.
+   */
   static int ordinal(SqlNode item) {
     SqlNode expression = expression(item);
     return expression instanceof SqlLiteral literal

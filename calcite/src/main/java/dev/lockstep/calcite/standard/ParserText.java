@@ -12,18 +12,21 @@ import org.apache.calcite.sql.SqlCharStringLiteral;
 import org.apache.calcite.sql.SqlNode;
 
 /**
- * A statement in the form that Calcite's parser reads: names only in double quotes, parameters only
- * as question marks, and without what SQLite alone has a word for and the standard two.
+ * A statement normalized for Calcite's parser: quoted names use double quotes, parameters are
+ * question marks, and SQLite keywords such as ISNULL are in standard form.
  *
- * @param text the statement
- * @param slots what stands behind each question mark, in their order
+ * @param text the normalized statement
+ * @param slots the meaning of each question mark, in order
  */
 public record ParserText(String text, List<Slot> slots) {
 
-  /** {@code COLLATE name}, to which Calcite is strange, reads to it like the access to an item. */
+  /** Marks a subscript that encodes {@code COLLATE name}, which Calcite does not handle. */
   private static final String COLLATE = "lockstep collate ";
 
-  /** The same for {@code ::type}, which then binds as tightly as in PostgreSQL. */
+  /**
+   * Marks a subscript that encodes {@code ::type}. A subscript binds as tightly as PostgreSQL's
+   * cast.
+   */
   private static final String CAST = "lockstep cast ";
 
   private static final Pattern INTERVAL_UNIT =
@@ -35,7 +38,7 @@ public record ParserText(String text, List<Slot> slots) {
   /**
    * A parameter of the statement.
    *
-   * @param number SQLite's number of it, from 1
+   * @param number the 1-based parameter number in SQLite
    */
   public record Parameter(int number) implements Slot {}
 
@@ -51,9 +54,9 @@ public record ParserText(String text, List<Slot> slots) {
   }
 
   /**
-   * The collation that stands for an item.
+   * Returns the collation name encoded in a subscript.
    *
-   * @throws IllegalArgumentException if it is another item, which SQLite has not
+   * @throws IllegalArgumentException for a real subscript, which SQLite does not support
    */
   static String collation(SqlNode item) {
     if (item instanceof SqlCharStringLiteral literal) {
@@ -65,18 +68,18 @@ public record ParserText(String text, List<Slot> slots) {
     throw new IllegalArgumentException("SQLite has no arrays and maps");
   }
 
-  /** The type of the cast that an item stands for, or null. */
+  /** Returns the cast type encoded in a subscript, or null. */
   static String castType(SqlNode item) {
     String text = Casts.textOf(item);
     return text != null && text.startsWith(CAST) ? text.substring(CAST.length()) : null;
   }
 
-  /** Reads a statement of one piece. */
+  /** Normalizes a single statement. */
   public static ParserText of(String sql) {
     return new Writer(sql).write();
   }
 
-  /** Cannot be reused. */
+  /** A single-use writer of the normalized text. */
   private static final class Writer {
     private final String sql;
     private final List<SqlToken> tokens;
@@ -102,7 +105,7 @@ public record ParserText(String text, List<Slot> slots) {
     }
 
     /**
-     * @return the index of the last token that was taken
+     * Writes the construct that starts at {@code index} and returns the index of its last token.
      */
     private int write(int index, SqlToken token) {
       switch (token.type()) {
@@ -138,7 +141,7 @@ public record ParserText(String text, List<Slot> slots) {
           } else if (token.isWord(sql, "GLOB")) {
             out.append("RLIKE");
           } else if (token.isWord(sql, "SUBSTRING") && !hasFrom(index + 1)) {
-            // With commas it is SQLite's own.
+            // SUBSTRING with commas instead of FROM is SQLite's own function.
             out.append("substr");
           } else {
             out.append(sql, token.start(), token.end());
@@ -163,7 +166,10 @@ public record ParserText(String text, List<Slot> slots) {
       out.append('?');
     }
 
-    /** Source: sqlite.org/lang_expr.html, "Parameters". */
+    /**
+     * Returns the number that SQLite assigns to a parameter (sqlite.org/lang_expr.html,
+     * "Parameters").
+     */
     private int number(String name) {
       if (name.equals("?")) {
         return ++greatestNumber;
@@ -196,7 +202,7 @@ public record ParserText(String text, List<Slot> slots) {
       return last;
     }
 
-    /** Whether a text stands at the index, and no unit follows it. */
+    /** Whether the token is a string literal that is not followed by an interval unit. */
     private boolean isIntervalText(int index) {
       return isText(index)
           && (index + 1 == tokens.size()
@@ -236,7 +242,9 @@ public record ParserText(String text, List<Slot> slots) {
       return isWord(fetch + 4, "WITH") && isWord(fetch + 5, "TIES");
     }
 
-    /** {@code FETCH FIRST ROW ONLY}, where the standard means one. */
+    /**
+     * Whether the clause omits the count, as in {@code FETCH FIRST ROW ONLY}, which means one row.
+     */
     private boolean isOne(int fetch) {
       return (isWord(fetch + 1, "FIRST") || isWord(fetch + 1, "NEXT"))
           && (isWord(fetch + 2, "ROW") || isWord(fetch + 2, "ROWS"));

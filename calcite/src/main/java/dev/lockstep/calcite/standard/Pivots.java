@@ -26,7 +26,10 @@ final class Pivots {
     this.rewriter = rewriter;
   }
 
-  /** Grouped by all columns that PIVOT does not name. The query is rewritten already. */
+  /**
+   * Translates PIVOT, grouping by all columns that it does not name. The source query must already
+   * be rewritten.
+   */
   SqlNode rows(SqlPivot pivot) throws SQLException, UntranslatableException {
     rewriter.rewriteList(pivot.aggList);
     rewriter.rewriteList(pivot.axisList);
@@ -76,7 +79,9 @@ final class Pivots {
         : SqlStdOperatorTable.AS.createCall(Nodes.POS, query, Nodes.name(SOURCE));
   }
 
-  /** One SELECT for each group of columns. The query is rewritten already. */
+  /**
+   * Translates UNPIVOT to one SELECT per column group. The source query must already be rewritten.
+   */
   SqlNode columns(SqlUnpivot unpivot) throws UntranslatableException, SQLException {
     List<SqlNode> kept = remaining(unpivot.query, unpivot.usedColumnNames());
     SqlNode[] union = new SqlNode[1];
@@ -111,7 +116,7 @@ final class Pivots {
     return ((SqlIdentifier) identifier).getSimple();
   }
 
-  /** A column that is given no name is named by itself. */
+  /** Returns the default UNPIVOT labels: the column names as string literals. */
   private static SqlNodeList named(SqlNodeList columns) {
     return Nodes.list(
         columns.stream()

@@ -13,8 +13,8 @@ import org.apache.calcite.sql.util.SqlBasicVisitor;
 import org.apache.calcite.util.Util;
 
 /**
- * {@code x > ALL (query)} and its like, with NULL where the standard wants it. The query's column
- * gets a name of ours, so that no name in x is taken for it.
+ * Translates quantified comparisons such as {@code x > ALL (query)}, with standard NULL semantics.
+ * The subquery's column gets an internal name so that it cannot shadow a name in {@code x}.
  */
 final class Quantified {
   private static final String VALUE = "lockstep_value";
@@ -64,7 +64,10 @@ final class Quantified {
         Nodes.number(all ? 1 : 0));
   }
 
-  /** SQLite takes no aggregate of a query into a query inside: the extreme decides. */
+  /**
+   * Compares with the subquery's minimum or maximum, because SQLite does not allow an outer query's
+   * aggregate inside the subquery.
+   */
   private SqlNode byExtreme() throws UntranslatableException {
     boolean greater =
         switch (comparison) {

@@ -6,14 +6,14 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.SqlSelect;
 
-/** Queries made of other queries. */
+/** Helpers for copying and wrapping queries. */
 final class Queries {
   /** The common table expression that a translation puts around a query. */
   static final String INNER = "lockstep_rows";
 
   private Queries() {}
 
-  /** The same rows with other items, without DISTINCT and QUALIFY. */
+  /** Copies a SELECT with a new select list, dropping DISTINCT and QUALIFY. */
   static SqlSelect copy(SqlSelect select, SqlNodeList items) {
     return copy(select, items, select.getGroup(), select.getHaving());
   }
@@ -35,7 +35,10 @@ final class Queries {
         SqlNodeList.EMPTY);
   }
 
-  /** c1, c2 … as many as there are. */
+  /**
+   * Returns {@code count} internal column names, such as {@code lockstep_c1} and {@code
+   * lockstep_c2}.
+   */
   static List<String> names(String letter, int count) {
     List<String> names = new ArrayList<>(count);
     for (int i = 1; i <= count; i++) {
@@ -44,7 +47,7 @@ final class Queries {
     return names;
   }
 
-  /** {@code column AS label} for each of them. */
+  /** Returns a select list with {@code column AS label} for each column. */
   static SqlNodeList labelled(List<String> columns, List<String> labels) {
     List<SqlNode> items = new ArrayList<>(labels.size());
     for (int i = 0; i < labels.size(); i++) {
@@ -53,7 +56,9 @@ final class Queries {
     return Nodes.list(items);
   }
 
-  /** SQLite takes only SELECTs for the members of a UNION. */
+  /**
+   * Wraps a query in a SELECT if needed: SQLite accepts only plain SELECTs as members of a UNION.
+   */
   static SqlNode member(SqlNode query) {
     return query instanceof SqlSelect ? query : Nodes.all(query);
   }

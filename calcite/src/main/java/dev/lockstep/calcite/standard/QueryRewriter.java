@@ -17,8 +17,8 @@ import org.apache.calcite.sql.SqlSelectKeyword;
 import org.apache.calcite.sql.util.SqlShuttle;
 
 /**
- * QUALIFY and grouping sets. Both need the query inside another one, whose columns get names of
- * ours; what ORDER BY compares besides the result comes along as hidden columns.
+ * Translates QUALIFY and grouping sets by wrapping the query in an outer query. The inner columns
+ * get internal names, and ORDER BY expressions that are not selected become hidden columns.
  */
 final class QueryRewriter {
   private final Rewriter rewriter;
@@ -57,12 +57,12 @@ final class QueryRewriter {
     return query;
   }
 
-  /** What the query is to be ordered by. */
+  /** Returns the ORDER BY list for the rewritten query. */
   SqlNodeList order() {
     return orderOutside;
   }
 
-  /** Whether nothing was to be done. */
+  /** Whether the SELECT needed no rewriting. */
   boolean isPlain() {
     return plain;
   }
@@ -125,7 +125,9 @@ final class QueryRewriter {
     outer.setOperand(0, Nodes.list(SqlLiteral.createSymbol(SqlSelectKeyword.DISTINCT, Nodes.POS)));
   }
 
-  /** Makes the order outside, and says which further columns the inner query needs for it. */
+  /**
+   * Builds the outer ORDER BY list and returns the hidden columns that the inner query must add.
+   */
   private List<SqlNode> orderBy(List<String> labels, List<String> columns) {
     List<SqlNode> hidden = new ArrayList<>();
     List<SqlNode> outside = new ArrayList<>();
@@ -145,7 +147,7 @@ final class QueryRewriter {
     return hidden;
   }
 
-  /** The place of the result's column that ORDER BY means, from 0; −1 if it means none. */
+  /** Returns the 0-based index of the result column that an ORDER BY expression names, or -1. */
   private int resultColumn(SqlNode compared, List<String> labels) {
     int ordinal = OrderItem.ordinal(compared);
     if (ordinal > 0) {
@@ -161,7 +163,10 @@ final class QueryRewriter {
     return -1;
   }
 
-  /** QUALIFY may name what the select list computes, if no column has this name. */
+  /**
+   * Expands select-list aliases in a QUALIFY condition. Source columns take precedence over
+   * aliases.
+   */
   private SqlNode withoutAliases(SqlNode condition) throws SQLException {
     Set<String> columns = rewriter.sourceColumns(select);
     return condition.accept(

@@ -23,10 +23,10 @@ import org.apache.calcite.sql.SqlUnpivot;
 import org.apache.calcite.sql.SqlWith;
 
 /**
- * Goes through a statement from the inside out and replaces what SQLite lacks. What SQLite has
- * stays as it is, so that it means there what it means to SQLite.
+ * Rewrites a syntax tree bottom-up, replacing constructs that SQLite lacks. Constructs that SQLite
+ * supports are unchanged and keep SQLite's semantics.
  *
- * <p>For one statement; changes its nodes in place.
+ * <p>An instance serves one statement and modifies its nodes in place.
  */
 final class Rewriter {
   private final SqliteDialect dialect;
@@ -80,7 +80,7 @@ final class Rewriter {
       throw new UntranslatableException("LATERAL");
     }
     if (call.getKind() == SqlKind.INTERVAL) {
-      // Only what it is added to says what becomes of it.
+      // An interval is translated with the enclosing addition or subtraction.
       return call;
     }
     SqlNode duration = DateTimes.asTwoEpochs(call);
@@ -111,7 +111,7 @@ final class Rewriter {
     };
   }
 
-  /** Whether an operand names something and is no expression. */
+  /** Whether the operand is an alias rather than an expression. */
   private static boolean isName(SqlCall call, int operand) {
     return call.getKind() == SqlKind.AS && operand > 0;
   }
@@ -149,10 +149,10 @@ final class Rewriter {
   }
 
   /**
-   * Everything inside a SELECT, but not yet the SELECT itself.
+   * Rewrites the clauses of a SELECT, but not the SELECT node itself.
    *
-   * @param order rewritten already
-   * @return the order, as it is to be from now on
+   * @param order the ORDER BY list, already rewritten
+   * @return the ORDER BY list with lateral columns replaced
    */
   private SqlNodeList rewriteParts(SqlSelect select, SqlNodeList order)
       throws UntranslatableException, SQLException {
@@ -199,7 +199,7 @@ final class Rewriter {
     try {
       names.addAll(columns(Nodes.select(Nodes.list(Nodes.star()), select.getFrom(), null)));
     } catch (UntranslatableException e) {
-      // A source that only the queries around it explain.
+      // The FROM clause depends on an enclosing query and cannot be compiled alone.
       return names;
     }
     return names;

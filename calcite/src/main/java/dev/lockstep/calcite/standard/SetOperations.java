@@ -13,9 +13,9 @@ import org.apache.calcite.sql.SqlSetOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /**
- * UNION, EXCEPT and INTERSECT. SQLite reads them from left to right, without parentheses; in the
- * standard INTERSECT binds tighter. INTERSECT ALL and EXCEPT ALL, which SQLite lacks, compare rows
- * with their number among equal ones.
+ * Translates UNION, EXCEPT and INTERSECT. SQLite evaluates them left to right and allows no
+ * parentheses, whereas the standard gives INTERSECT precedence. INTERSECT ALL and EXCEPT ALL are
+ * emulated by numbering duplicate rows.
  */
 final class SetOperations {
   private static final String NUMBER = "lockstep_number";
@@ -26,7 +26,7 @@ final class SetOperations {
     this.rewriter = rewriter;
   }
 
-  /** The members are rewritten already. */
+  /** Translates a set operation whose operands are already rewritten. */
   SqlNode rewrite(SqlCall call) throws UntranslatableException, SQLException {
     boolean all = ((SqlSetOperator) call.getOperator()).isAll();
     if (all && call.getKind() != SqlKind.UNION) {

@@ -15,9 +15,9 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.pretty.SqlPrettyWriter;
 
 /**
- * How SQLite writes what Calcite has read. Names stand in backticks, because SQLite takes an
- * unknown name in double quotes for a string. Parameters get their numbers, because a translation
- * may name one twice.
+ * Prints a Calcite syntax tree as SQLite SQL. Names are quoted with backticks, because SQLite
+ * treats an unknown double-quoted name as a string. Parameters are numbered, because a translation
+ * may repeat them.
  */
 final class SqliteDialect extends SqliteSqlDialect {
   private static final SqlDialect.Context CONTEXT =
@@ -33,7 +33,7 @@ final class SqliteDialect extends SqliteSqlDialect {
     this.slots = slots;
   }
 
-  /** The node as SQLite writes it. */
+  /** Returns the node's text in SQLite's dialect. */
   String write(SqlNode node) {
     Writer writer = new Writer();
     node.unparse(writer, 0, 0);
@@ -45,7 +45,9 @@ final class SqliteDialect extends SqliteSqlDialect {
     return slots.get(slot) instanceof ParserText.Ties;
   }
 
-  /** Calcite's own would write other letters than those of ASCII as {@code u&'\00fc'}. */
+  /**
+   * Quotes without Unicode escapes. Calcite would write non-ASCII characters as {@code u&'\00fc'}.
+   */
   @Override
   public void quoteStringLiteral(StringBuilder out, String charsetName, String value) {
     out.append('\'').append(value.replace("'", "''")).append('\'');
@@ -84,7 +86,7 @@ final class SqliteDialect extends SqliteSqlDialect {
         call.operand(0).unparse(writer, leftPrecedence, rightPrecedence);
       }
       case BETWEEN -> {
-        // Calcite says ASYMMETRIC.
+        // Calcite would print BETWEEN ASYMMETRIC, which SQLite rejects.
         SqlOperator between = call.getOperator();
         SqlWriter.Frame frame = writer.startList("(", ")");
         call.operand(0).unparse(writer, between.getLeftPrec(), between.getRightPrec());
@@ -143,7 +145,7 @@ final class SqliteDialect extends SqliteSqlDialect {
     return false;
   }
 
-  /** SQLite has the words for it and Calcite would emulate them. */
+  /** Disables Calcite's emulation of NULLS FIRST and NULLS LAST, which SQLite supports. */
   @Override
   public SqlNode emulateNullDirection(SqlNode node, boolean nullsFirst, boolean desc) {
     return null;

@@ -25,16 +25,12 @@ public final class StandardParser {
 
   private StandardParser() {}
 
-  /**
-   * @throws SqlParseException if it is not SQL that Calcite knows
-   */
+  /** Parses a statement. */
   public static SqlNode parse(ParserText text) throws SqlParseException {
     return SqlParser.create(text.text(), CONFIG).parseStmt();
   }
 
-  /**
-   * @throws SqlParseException if it is not an expression that Calcite knows
-   */
+  /** Parses an expression. */
   static SqlNode parseExpression(ParserText text) throws SqlParseException {
     return SqlParser.create(text.text(), CONFIG).parseExpression();
   }

@@ -6,14 +6,14 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.parser.SqlParseException;
 import org.apache.calcite.sql.util.SqlShuttle;
 
-/** Expressions of SQLite with places for other expressions, which may come several times. */
+/** Builds expressions from SQL templates with numbered placeholders, which may repeat. */
 final class Template {
   private Template() {}
 
   /**
    * Fills a template.
    *
-   * @param expression with {@code ?1}, {@code ?2} … where the operands are to stand
+   * @param expression SQL with {@code ?1}, {@code ?2} and so on as placeholders for the operands
    */
   static SqlNode fill(String expression, SqlNode... operands) {
     ParserText text = ParserText.of(expression);

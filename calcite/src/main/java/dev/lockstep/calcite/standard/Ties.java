@@ -11,8 +11,8 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
 /**
- * {@code FETCH FIRST n ROWS WITH TIES}: LIMIT takes the number of rows that rank no worse than the
- * nth, counted by a query of its own over the same rows. So the query itself stays as it is.
+ * Translates {@code FETCH FIRST n ROWS WITH TIES} to a LIMIT whose subquery counts the rows with a
+ * rank of at most n. The main query is unchanged.
  */
 final class Ties {
   private static final String RANK = "lockstep_rank";
@@ -47,7 +47,10 @@ final class Ties {
         : Nodes.call("max", Nodes.minus(counted, offset), Nodes.number(0));
   }
 
-  /** An order item may name a column of the result, which a window cannot. */
+  /**
+   * Resolves an alias or column position in ORDER BY to its expression, since a window allows
+   * neither.
+   */
   private static SqlNode expression(SqlSelect select, SqlNode compared)
       throws UntranslatableException {
     int ordinal = OrderItem.ordinal(compared);

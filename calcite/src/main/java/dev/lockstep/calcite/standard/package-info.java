@@ -1,2 +1,2 @@
-/** Queries in standard SQL, said again in SQLite's dialect. */
+/** Translates standard SQL queries into SQLite's dialect. */
 package dev.lockstep.calcite.standard;

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A query of SQLite's in words that Calcite's parser knows, of the same types but not of the same
- * meaning: all names are quoted, literals stand for their type, and what has no influence on types
- * is left out: orders, limits, collations, windows, hints. For types only; it is never executed.
+ * An SQLite query simplified so that Calcite can infer its types; the result is never executed.
+ * Names are quoted, literals are replaced by samples of their type, and clauses that do not affect
+ * types are dropped: ordering, limits, collations, windows and hints.
  */
 final class CalciteText {
-  /** For conditions of a SELECT that has no FROM. */
+  /** A dummy FROM clause for a SELECT that has conditions but no FROM. */
   private static final String NOWHERE = " FROM (VALUES (1)) ";
 
-  /** A modifier of dates by which integers become reals. */
+  /** The date modifier that makes {@code unixepoch} return a real instead of an integer. */
   static final String SUBSECOND = "subsec";
 
   /** The only schema. */
@@ -27,7 +27,7 @@ final class CalciteText {
 
   private static final String TEXT_LITERAL = "'s'";
 
-  /** Words that stay words; all others are names. */
+  /** Words kept as keywords; other words are quoted as identifiers. */
   private static final Set<String> KEYWORDS =
       Set.of(
           "SELECT",
@@ -86,9 +86,9 @@ final class CalciteText {
   }
 
   /**
-   * Reads a query.
+   * Simplifies a query.
    *
-   * @throws UntypedException if it has what cannot be said to Calcite
+   * @throws UntypedException if the query uses syntax that cannot be expressed for Calcite
    */
   static CalciteText of(NumberedText query) throws UntypedException {
     CalciteText text = new CalciteText(query);
@@ -100,7 +100,7 @@ final class CalciteText {
     return new ParserText(out.toString(), slots);
   }
 
-  /** Numbers of the parameters that are limits. */
+  /** Returns the numbers of the parameters in LIMIT clauses. */
   Set<Integer> limits() {
     return limits;
   }
@@ -147,7 +147,7 @@ final class CalciteText {
     }
   }
 
-  /** By its type: an integer of 32 bits, one of 64 bits, or a real. */
+  /** Writes a sample literal of the same type: a 32-bit integer, a 64-bit integer or a real. */
   private void writeNumber(String source) {
     String digits = source.replace("_", "");
     boolean hexadecimal = digits.startsWith("0x") || digits.startsWith("0X");
@@ -201,7 +201,7 @@ final class CalciteText {
       return i + 2;
     }
     if (sql.is(i, '~')) {
-      // Binds as tight, and makes an integer of an integer.
+      // Unary minus has the precedence of ~ and also maps integers to integers.
       out.append(" - ");
       return i + 1;
     }
@@ -215,7 +215,7 @@ final class CalciteText {
     if (pair) {
       out.append(sql.source(i + 1));
     }
-    // A minus before another would begin a comment.
+    // The space keeps two minus signs from starting a comment.
     out.append(' ');
     return pair ? i + 2 : i + 1;
   }
@@ -229,7 +229,7 @@ final class CalciteText {
     return place;
   }
 
-  /** {@code a -> b} and {@code a ->> b}, which bind as tight as an access to an array. */
+  /** Writes {@code a -> b} or {@code a ->> b} as an array subscript. */
   private int writeArrow(int i) throws UntypedException {
     boolean text = sql.follows(i + 2, '>');
     int operand = i + (text ? 3 : 2);
@@ -370,7 +370,7 @@ final class CalciteText {
     return i + 1;
   }
 
-  /** {@code IS} is a comparison, except with what the standard knows. */
+  /** Writes SQLite's {@code a IS b} as a comparison, and keeps standard forms such as IS NULL. */
   private int writeIs(int i) {
     int next = sql.isWord(i + 1, "NOT") ? i + 2 : i + 1;
     boolean standard =
@@ -386,7 +386,7 @@ final class CalciteText {
     return next;
   }
 
-  /** A list, a query, or a table whose rows it is. */
+  /** Writes IN, turning SQLite's {@code IN table} into a subquery. */
   private int writeIn(int i) {
     out.append(" IN");
     if (!sql.isName(i + 1)) {
@@ -399,7 +399,7 @@ final class CalciteText {
     return sql.is(name + 1, '(') ? sql.behind(name + 1) : name + 1;
   }
 
-  /** The type is written as one name. */
+  /** Writes a CAST with its type as a single quoted identifier. */
   private int writeCast(int open) throws UntypedException {
     int behind = sql.behind(open);
     int as = sql.find(open + 1, behind - 1, "AS");
@@ -419,7 +419,7 @@ final class CalciteText {
     }
   }
 
-  /** Whether an operator may follow. */
+  /** Whether the token ends an operand, so that an operator may follow. */
   private boolean endsOperand(int i) {
     SqlToken.Type type = sql.type(i);
     if (type == null) {

@@ -40,14 +40,16 @@ import org.apache.calcite.sql.validate.SqlValidator;
 import org.apache.calcite.sql.validate.SqlValidatorUtil;
 
 /**
- * Types of queries by Calcite's validator. Its classes are loaded when the first query is asked
- * about. For one thread at a time; valid for one state of the schema.
+ * Infers the types of queries with Calcite's validator, whose classes are loaded on first use. Not
+ * thread-safe, and valid only until the schema changes.
  */
 final class CalciteTypes implements ExpressionTypes {
-  /** Longer texts are long by their lists of values, and would take seconds. */
+  /**
+   * The longest query to validate. Longer queries are mostly value lists and would take seconds.
+   */
   static final int CHARACTERS_MAX = 64 << 10;
 
-  /** What is shorter is not nested deep. */
+  /** Queries up to this length cannot nest deeply and are validated on the caller's stack. */
   private static final int SHALLOW_CHARACTERS_MAX = 2 << 10;
 
   private static final SqlValidator.Config CONFIG =
@@ -74,11 +76,11 @@ final class CalciteTypes implements ExpressionTypes {
   }
 
   /**
-   * The columns of a query in SQLite's words.
+   * Infers the result columns of a query in SQLite's dialect.
    *
-   * @param parameters is told what they meet
-   * @param targets columns in which the result is stored
-   * @throws UntypedException if Calcite cannot tell
+   * @param parameters collects the inferred parameter types
+   * @param targets the columns in which the result is stored
+   * @throws UntypedException if Calcite cannot infer the types
    */
   @Override
   public List<ResultColumn> columns(
@@ -101,7 +103,10 @@ final class CalciteTypes implements ExpressionTypes {
     return attempt.columns();
   }
 
-  /** The whole query, and if a name in a condition is SQLite's alone, it without conditions. */
+  /**
+   * Validates the query, and retries without its conditions if validation fails, since a condition
+   * may use a name that only SQLite can resolve.
+   */
   private final class Attempt implements Runnable {
     private final ParserText text;
     private final ParameterTypes parameters;
@@ -179,7 +184,9 @@ final class CalciteTypes implements ExpressionTypes {
   }
 
   /**
-   * @param origin ends in the names of a table and a column; null for an expression
+   * Whether a result column is a table's rowid.
+   *
+   * @param origin the column's qualified name, or null for an expression
    */
   private static boolean isRowid(List<String> origin, TypedTree tree) {
     if (origin == null || origin.size() < 2) {
@@ -233,7 +240,9 @@ final class CalciteTypes implements ExpressionTypes {
     };
   }
 
-  /** A view's columns are those of its query; those SQLite tells are by affinity. */
+  /**
+   * Returns a view's column types, inferred from its query because SQLite reports only affinities.
+   */
   private List<ResultColumn> view(CatalogTable view) throws SQLException {
     String key = SqlNames.lower(view.name());
     List<ResultColumn> known = views.get(key);

@@ -1,16 +1,19 @@
 package dev.lockstep.calcite.types;
 
 /**
- * Runs work that calls itself as deep as a text is nested, on a thread with the stack for it: an
- * answer must not depend on how much stack the caller's thread has left.
+ * Runs deeply recursive work on a thread with a large stack, so that the result does not depend on
+ * how much stack the caller has left.
  */
 final class DeepStack {
-  /** Memory is only taken for the part that is used. */
+  /** The thread's stack size. Only the part in use consumes memory. */
   private static final long STACK_BYTES = 64L << 20;
 
   private DeepStack() {}
 
-  /** Returns when the work is done; an interrupt is kept for later, the work being short. */
+  /**
+   * Runs the work and waits uninterruptibly, since the work is short. Preserves the interrupt
+   * status.
+   */
   static void run(Runnable work) {
     Throwable[] thrown = new Throwable[1];
     Thread thread =

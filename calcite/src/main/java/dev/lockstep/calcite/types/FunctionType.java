@@ -18,13 +18,13 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What a function of SQLite's returns, and takes.
+ * The signature of an SQLite function.
  *
- * @param result from the types of the arguments
- * @param argument the type of each argument that is always the same; the last one goes on
- * @param alike whether the arguments are of one type, as those of coalesce()
- * @param notNull whether it never returns NULL
- * @param aggregate whether it makes one row of many, unless it has OVER
+ * @param result computes the result type from the argument types
+ * @param argument the expected argument types; the last applies to all further arguments
+ * @param alike whether all arguments share one type, as in coalesce()
+ * @param notNull whether the function never returns NULL
+ * @param aggregate whether the function is an aggregate when called without OVER
  */
 record FunctionType(
     Function<List<ValueType>, ValueType> result,
@@ -99,7 +99,7 @@ record FunctionType(
           "typeof");
 
   static {
-    // Texts.
+    // Functions that return text.
     fixed(TEXT, List.of(TEXT), "date", "datetime", "strftime", "time", "timediff");
     fixed(TEXT, List.of(TEXT), "json", "json_pretty", "json_patch", "json_remove", "json_type");
     fixed(TEXT, List.of(TEXT), "lower", "upper", "ltrim", "rtrim", "trim", "replace", "reverse");
@@ -119,7 +119,7 @@ record FunctionType(
     fixed(TEXT, List.of(ANY, BIGINT, TEXT, TEXT), "highlight");
     fixed(TEXT, List.of(ANY), "offsets", "rtreecheck", "rtreenode", "fts5_get_locale");
     fixed(TEXT, List.of(BIGINT), "sqlite_compileoption_get");
-    // Integers.
+    // Functions that return integers.
     fixed(INTEGER, List.of(ANY), "length", "octet_length", "subtype", "sign", "rtreedepth");
     fixed(INTEGER, List.of(TEXT), "instr", "charindex", "unicode", "like", "glob", "regexp");
     fixed(INTEGER, List.of(TEXT), "difference", "match", "sqlite_compileoption_used");
@@ -130,7 +130,7 @@ record FunctionType(
     fixed(BIGINT, List.of(BIGINT), "ntile");
     fixed(BIGINT, List.of(), "row_number", "rank", "dense_rank", "random");
     fixed(BIGINT, List.of(), "changes", "total_changes", "last_insert_rowid");
-    // Numbers.
+    // Functions that return other numbers.
     fixed(REAL, List.of(TEXT), "julianday");
     fixed(REAL, List.of(REAL), "acos", "acosh", "asin", "asinh", "atan", "atanh", "atan2");
     fixed(REAL, List.of(REAL), "atn2", "cos", "cosh", "cot", "coth", "sin", "sinh", "tan");
@@ -149,7 +149,7 @@ record FunctionType(
     fixed(NUMERIC, List.of(TEXT), "unixepoch");
     add(List.of(NUMERIC), types -> first(types).number(), "abs", "sum");
     add(List.of(NUMERIC), types -> first(types).number(), "ceil", "ceiling", "floor", "trunc");
-    // Blobs.
+    // Functions that return blobs.
     fixed(BLOB, List.of(BIGINT), "randomblob", "zeroblob");
     fixed(BLOB, List.of(TEXT), "unhex", "fts5_locale");
     fixed(BLOB, List.of(TEXT, TEXT, ANY), "jsonb_insert", "jsonb_replace", "jsonb_set");
@@ -157,7 +157,7 @@ record FunctionType(
     fixed(BLOB, List.of(TEXT), "jsonb", "jsonb_patch", "jsonb_remove");
     fixed(BLOB, List.of(ANY), "jsonb_array", "jsonb_object", "jsonb_group_array", "matchinfo");
     fixed(BLOB, List.of(TEXT, ANY), "jsonb_group_object");
-    // Their arguments' own.
+    // Functions whose result type depends on their arguments.
     add(List.of(TEXT, BIGINT), FunctionType::part, "substr", "substring");
     add(List.of(ANY), FunctionType::first, "likely", "unlikely", "mode");
     add(List.of(ANY, REAL), FunctionType::first, "likelihood");
@@ -193,12 +193,12 @@ record FunctionType(
     return KNOWN.containsKey(SqlNames.lower(name));
   }
 
-  /** Of a function that nobody knows nothing is told. */
+  /** Returns the function's signature. An unknown function has the result type ANY. */
   static FunctionType of(String name) {
     return KNOWN.getOrDefault(SqlNames.lower(name), UNKNOWN);
   }
 
-  /** Whether a call with so many arguments makes one row of many. */
+  /** Whether the function is an aggregate when called with this many arguments. */
   static boolean aggregates(String name, int arguments) {
     String lower = SqlNames.lower(name);
     boolean extreme = lower.equals("max") || lower.equals("min");
@@ -237,7 +237,7 @@ record FunctionType(
     return types.isEmpty() ? ANY : types.get(0);
   }
 
-  /** Of {@code substr}: a part of a blob is one. */
+  /** Returns the result type of {@code substr}, which is a blob for a blob argument. */
   private static ValueType part(List<ValueType> types) {
     return switch (first(types).family()) {
       case BLOB -> BLOB;
@@ -254,7 +254,7 @@ record FunctionType(
     return common;
   }
 
-  /** Of {@code iif(condition, value, condition, value, …, otherwise)}. */
+  /** Returns the result type of {@code iif(condition, value, condition, value, …, otherwise)}. */
   private static ValueType branches(List<ValueType> types) {
     ValueType common = NULL;
     for (int i = 0; i < types.size(); i++) {

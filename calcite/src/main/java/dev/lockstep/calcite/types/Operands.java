@@ -6,11 +6,11 @@ import dev.lockstep.sql.types.ValueType;
 import org.apache.calcite.sql.SqlBasicCall;
 import org.apache.calcite.sql.SqlNode;
 
-/** The parameters among the operands of Calcite's expressions. */
+/** Recognizes operands that are statement parameters, and records their inferred types. */
 final class Operands {
   private Operands() {}
 
-  /** An operand of an expression met something; anything but a parameter does not care. */
+  /** Records the type expected of an operand, if the operand is a parameter. */
   static void meets(ParameterTypes parameters, SqlNode operand, ValueType type) {
     meets(parameters, operand, type, Nullability.UNKNOWN);
   }

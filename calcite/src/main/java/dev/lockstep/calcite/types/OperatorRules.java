@@ -19,8 +19,8 @@ import org.apache.calcite.sql.fun.SqlCase;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
- * SQLite's rules for the types of operators and functions, and what parameters are taken for among
- * their operands.
+ * SQLite's rules for the result types of operators and functions, and for the types of parameters
+ * used as their operands.
  */
 final class OperatorRules {
   private final ParameterTypes parameters;
@@ -29,7 +29,7 @@ final class OperatorRules {
     this.parameters = parameters;
   }
 
-  /** Of anything but those that need more than their operands' types. */
+  /** Returns the rule for a call whose type depends only on its operands' types. */
   Rule of(SqlCall call, String name) {
     if (call.getOperator() instanceof SqlFunction) {
       return name.equals(TypedQueries.ASSIGN) ? this::assign : function(name, call);
@@ -69,7 +69,7 @@ final class OperatorRules {
     };
   }
 
-  /** Answers 0 or 1, never NULL. */
+  /** The rule for predicates such as IS NULL, which return 0 or 1 and never NULL. */
   static Result test(Arguments arguments) {
     return new Result(ValueType.INTEGER, false);
   }
@@ -78,7 +78,7 @@ final class OperatorRules {
     return new Result(arguments.type(0), arguments.nullable(0));
   }
 
-  /** NULL operands may make it NULL. */
+  /** The rule for AND, OR and NOT, whose result is nullable if an operand is. */
   private static Result truth(Arguments arguments) {
     return TypedTree.result(ValueType.INTEGER, arguments);
   }
@@ -113,7 +113,7 @@ final class OperatorRules {
     return TypedTree.result(ValueType.INTEGER, arguments);
   }
 
-  /** Of rows, whose values stand one beside its counterpart. */
+  /** The rule for row comparisons. The arguments alternate between the left and the right row. */
   Result pairs(Arguments arguments) {
     for (int i = 0; i < arguments.size(); i += 2) {
       meetEachOther(part(arguments, i, i + 2), true);
@@ -160,7 +160,7 @@ final class OperatorRules {
     };
   }
 
-  /** A COALESCE that ends in what is never NULL never is. */
+  /** Whether a call may return NULL. COALESCE and IFNULL cannot if any argument is non-nullable. */
   private static boolean nullable(String name, Arguments arguments) {
     if (SqlNames.same(name, "coalesce") || SqlNames.same(name, "ifnull")) {
       for (int i = 0; i < arguments.size(); i++) {
@@ -172,7 +172,7 @@ final class OperatorRules {
     return true;
   }
 
-  /** Parameters are taken for the type that the other operands have. */
+  /** Infers the types of parameter operands from the other operands. */
   private void meetEachOther(Arguments arguments, boolean exactly) {
     ValueType met = ValueType.NULL;
     for (int i = 0; i < arguments.size(); i++) {
@@ -210,7 +210,7 @@ final class OperatorRules {
     }
   }
 
-  /** What a cast makes of a value: SQLite goes by the affinity of the type's name. */
+  /** Returns the result type of a CAST, which SQLite derives from the type name's affinity. */
   static ValueType cast(String declaration) {
     return switch (ValueType.declared(declaration).family()) {
       case INTEGER -> SqlNames.same(declaration, "LONG") ? ValueType.NUMERIC : ValueType.BIGINT;
@@ -218,12 +218,12 @@ final class OperatorRules {
       case REAL -> ValueType.REAL;
       case BLOB -> blob(declaration);
       case NUMERIC -> ValueType.NUMERIC;
-      // BOOLEAN, DATE and names that SQLite does not know: a number is made of anything.
+      // BOOLEAN, DATE and unknown type names have numeric affinity.
       case BOOLEAN, TEMPORAL, ANY, NULL -> ValueType.NUMERIC;
     };
   }
 
-  /** BINARY is not among the names by which SQLite knows blobs. */
+  /** Only type names containing BLOB have blob affinity; BINARY has numeric affinity. */
   private static ValueType blob(String declaration) {
     return SqlNames.upper(declaration).contains("BLOB") ? ValueType.BLOB : ValueType.NUMERIC;
   }

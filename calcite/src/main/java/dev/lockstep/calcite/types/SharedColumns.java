@@ -19,8 +19,8 @@ import org.apache.calcite.sql.SqlNodeList;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
 /**
- * What {@code *} stands for where tables share columns by NATURAL or USING: SQLite leaves them at
- * their places in the first table, the standard and Calcite put them before all others.
+ * Expands {@code *} over NATURAL and USING joins. SQLite keeps the join columns at their positions
+ * in the first table, whereas the standard and Calcite put them first.
  */
 final class SharedColumns {
   /** Finds the table of a name, or null. */
@@ -37,7 +37,7 @@ final class SharedColumns {
     this.tables = tables;
   }
 
-  /** Whether tables share columns. */
+  /** Whether the FROM clause contains a NATURAL or USING join. */
   static boolean in(SqlNode from) {
     return from instanceof SqlJoin join
         && (shares(join) || in(join.getLeft()) || in(join.getRight()));
@@ -48,9 +48,9 @@ final class SharedColumns {
   }
 
   /**
-   * The columns of all tables.
+   * Returns the columns that {@code *} expands to.
    *
-   * @throws UntypedException if they are not those of tables, or may come from either side
+   * @throws UntypedException if a source is not a table, or a RIGHT or FULL join has shared columns
    */
   static List<SqlNode> of(SqlNode from, Tables tables) throws UntypedException, SQLException {
     SharedColumns shared = new SharedColumns(tables);
@@ -59,7 +59,9 @@ final class SharedColumns {
   }
 
   /**
-   * @param without names, in lower case, of columns that another table before has
+   * Adds the columns of a FROM item.
+   *
+   * @param without lower-case names of join columns that an earlier table has already supplied
    */
   private void add(SqlNode from, Set<String> without) throws UntypedException, SQLException {
     if (!(from instanceof SqlJoin join)) {

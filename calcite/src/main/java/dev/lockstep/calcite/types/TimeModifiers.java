@@ -5,11 +5,13 @@ import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 
-/** Arguments of the functions of time. */
+/** Inspects the modifier arguments of SQLite's date and time functions. */
 final class TimeModifiers {
   private TimeModifiers() {}
 
-  /** Whether fractions of seconds may be asked for, so that the answer is a real number. */
+  /**
+   * Whether the call may have the {@code subsec} modifier, which makes its result a real number.
+   */
   static boolean mayBeSubsecond(SqlCall call) {
     List<SqlNode> arguments = call.getOperandList();
     for (int i = 0; i < arguments.size(); i++) {

@@ -16,19 +16,15 @@ import org.apache.calcite.sql.validate.SqlValidator;
 import org.apache.calcite.sql.validate.SqlValidatorScope;
 
 /**
- * Stands in a tree for anything that has a value: Calcite's validator resolves the names in its
- * operands, and asks it for the type.
+ * An operator that stands in for any expression during type inference. Calcite's validator resolves
+ * the names in the operands, and a {@link Rule} supplies the result type.
  */
 class TypedOperator extends SqlFunction {
 
-  /** The type of a call. */
+  /** Computes the result type of a call. */
   @FunctionalInterface
   interface Rule {
-    /**
-     * Told when all operands have types.
-     *
-     * @param call what Calcite knows of it
-     */
+    /** Returns the result type. Called once the types of all operands are known. */
     Result of(Arguments call);
   }
 
@@ -71,7 +67,9 @@ class TypedOperator extends SqlFunction {
   }
 
   /**
-   * @param scalars whether a query in an operand stands for its value, and not for its rows
+   * Creates an operator.
+   *
+   * @param scalars whether subqueries among the operands are scalar subqueries
    */
   TypedOperator(String name, boolean scalars, Rule rule) {
     super(
@@ -86,7 +84,7 @@ class TypedOperator extends SqlFunction {
     return new TypedOperator("value", arguments -> result).createCall(SqlParserPos.ZERO);
   }
 
-  /** What must be true or false, in SQLite any value. */
+  /** Presents a condition to Calcite as BOOLEAN, since SQLite accepts any value as a condition. */
   static final class Condition extends TypedOperator {
     Condition() {
       super("condition", arguments -> new Result(ValueType.INTEGER, true));
@@ -101,7 +99,7 @@ class TypedOperator extends SqlFunction {
     }
   }
 
-  /** A parameter, whose type is that of what it meets first. */
+  /** A statement parameter, whose type is inferred from its first use. */
   static final class ParameterOperator extends TypedOperator {
     private final int number;
 

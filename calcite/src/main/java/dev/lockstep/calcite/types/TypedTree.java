@@ -38,8 +38,8 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 import org.apache.calcite.sql.type.SqlTypeName;
 
 /**
- * Puts operators with SQLite's rules in the places of Calcite's in a tree of its parser, and leaves
- * nothing to Calcite but names, queries and joins. One for each statement.
+ * Replaces the operators in a Calcite syntax tree with operators that follow SQLite's type rules,
+ * leaving Calcite to resolve only names, subqueries and joins. An instance serves one statement.
  */
 final class TypedTree {
   private static final List<String> ROWIDS = List.of("ROWID", "OID", "_ROWID_");
@@ -62,7 +62,9 @@ final class TypedTree {
   private boolean bareColumns;
 
   /**
-   * @param conditioned whether conditions of queries are looked at, for the sake of parameters
+   * Creates a converter.
+   *
+   * @param conditioned whether to analyse conditions too, to infer the types of their parameters
    */
   TypedTree(SqlCatalog catalog, ParameterTypes parameters, boolean conditioned) {
     this.catalog = catalog;
@@ -75,7 +77,10 @@ final class TypedTree {
     return tables;
   }
 
-  /** Whether columns stand beside aggregates without GROUP BY: of no rows they are NULL. */
+  /**
+   * Whether plain columns are selected beside aggregates without GROUP BY. Such columns are NULL
+   * when no row matches.
+   */
   boolean hasBareColumns() {
     return bareColumns;
   }
@@ -165,7 +170,7 @@ final class TypedTree {
     return select;
   }
 
-  /** Names that SQLite's conditions may use for expressions of the select list. */
+  /** Returns the select list's expressions by alias. SQLite allows these aliases in conditions. */
   private static Map<String, SqlNode> aliases(SqlNodeList items) {
     Map<String, SqlNode> aliases = new TreeMap<>(SqlNames.ORDER);
     for (SqlNode item : items) {
@@ -192,7 +197,9 @@ final class TypedTree {
     return stored(item, index, targets);
   }
 
-  /** An expression whose value is stored in a column, if there are any. */
+  /**
+   * Converts a selected expression. A bare parameter takes the type of its target column, if any.
+   */
   private SqlNode stored(SqlNode node, int index, List<CatalogTable.Column> targets)
       throws UntypedException, SQLException {
     SqlNode expression = expression(node);
@@ -280,7 +287,7 @@ final class TypedTree {
     }
   }
 
-  /** Null if it is something else. */
+  /** Returns the named table, or null if the name is unknown or a common table expression. */
   private CatalogTable tableOf(String name) throws SQLException {
     return commonNames.contains(SqlNames.lower(name)) ? null : catalog.table(name);
   }
@@ -296,7 +303,9 @@ final class TypedTree {
         : new SqlIdentifier(name, identifier.getParserPosition());
   }
 
-  /** A join without a condition joins all rows. */
+  /**
+   * Converts a join, adding a dummy ON condition where SQLite allows the condition to be omitted.
+   */
   private SqlNode join(SqlJoin join) throws UntypedException, SQLException {
     SqlNode left = from(join.getLeft());
     SqlNode right = from(join.getRight());
@@ -373,7 +382,10 @@ final class TypedTree {
     return TypedOperator.constant(value, false);
   }
 
-  /** A column; those that SQLite hides from {@code *} are told here. */
+  /**
+   * Converts a column reference. Hidden columns and rowids, unknown to Calcite, get their types
+   * here.
+   */
   private SqlNode column(SqlIdentifier identifier) throws UntypedException, SQLException {
     String name = identifier.names.get(identifier.names.size() - 1);
     boolean declared = false;
@@ -471,7 +483,7 @@ final class TypedTree {
     return expressions;
   }
 
-  /** Lists among the operands are put in their place; the asterisk of count(*) is left out. */
+  /** Converts a call's operands, flattening lists and omitting the asterisk of count(*). */
   private List<SqlNode> operands(SqlCall call) throws UntypedException, SQLException {
     List<SqlNode> operands = new ArrayList<>(call.operandCount());
     for (SqlNode operand : call.getOperandList()) {
@@ -484,7 +496,7 @@ final class TypedTree {
     return operands;
   }
 
-  /** The text between AS and the parenthesis. */
+  /** Returns the type name of a CAST. */
   private static String declaration(SqlNode type) throws UntypedException {
     if (type instanceof SqlDataTypeSpec spec
         && !(spec.getTypeNameSpec() instanceof SqlBasicTypeNameSpec)) {
@@ -493,7 +505,7 @@ final class TypedTree {
     throw new UntypedException("a cast to " + type);
   }
 
-  /** For the arguments of {@link OperatorRules}. */
+  /** A callback through which {@link OperatorRules} converts subexpressions. */
   @FunctionalInterface
   interface Expressions {
     List<SqlNode> of(List<SqlNode> nodes) throws UntypedException, SQLException;

@@ -6,21 +6,20 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * {@code ALTER TABLE … ADD CONSTRAINT} of keys, which SQLite lacks.
+ * Translates {@code ALTER TABLE … ADD CONSTRAINT} for keys, which SQLite lacks.
  *
- * <p>A primary key rebuilds the table. A unique key is a unique index. A foreign key is a part of
- * the table's definition alone, and nothing in the file but the definition changes with it. A table
- * that is dropped again takes the same key first, with the values that are there: so SQLite itself
- * says whether the key is right, and whether the rows are.
+ * <p>A primary key rebuilds the table. A unique key becomes a unique index. A foreign key changes
+ * only the table's stored definition. It is first tried on a scratch table filled with the existing
+ * values, so that SQLite validates both the key and the rows.
  */
 final class AddedConstraint {
   private final Words words;
   private final SchemaReader schema;
 
-  /** Where the table's own name stands. */
+  /** The token index of the unqualified table name. */
   private final int table;
 
-  /** Where the constraint's kind stands. */
+  /** The token index of UNIQUE, FOREIGN or PRIMARY. */
   private final int kind;
 
   private AddedConstraint(Words words, SchemaReader schema, int table, int kind) {
@@ -30,7 +29,7 @@ final class AddedConstraint {
     this.kind = kind;
   }
 
-  /** SQLite's statements, or null if it is another one. */
+  /** Returns the equivalent SQLite statements, or null if the statement does not add a key. */
   static List<String> translate(Words words, SchemaReader schema)
       throws UntranslatableException, SQLException {
     int add = words.afterName(2);
@@ -57,7 +56,7 @@ final class AddedConstraint {
     return words.are(kind - 2, "CONSTRAINT");
   }
 
-  /** Where the constraint begins. */
+  /** Returns the index of the constraint's first token. */
   private int begin() {
     return isNamed() ? kind - 2 : kind;
   }
@@ -103,7 +102,7 @@ final class AddedConstraint {
       return null;
     }
     TableDefinition present = definition();
-    // SQLite knows no schema here: both are in the same.
+    // SQLite allows no schema name after REFERENCES: both tables are in the same schema.
     String references = " REFERENCES " + words.text(afterParent - 1, deferral);
     String key = "FOREIGN KEY " + words.text(kind + 2, columnsEnd) + references;
     String constraint =
@@ -117,13 +116,13 @@ final class AddedConstraint {
       TableDefinition present, String key, String constraint, int columns, int columnsEnd)
       throws InvalidStatementException, SQLException {
     String check = Words.name(schema.unusedName(present.name() + "_foreign_key"));
-    // In double quotes SQLite would take the name of a column that is not there for a text.
+    // SQLite would treat an unknown column name in double quotes as a string literal.
     String list =
         words.items(columns, columnsEnd).stream()
             .map(item -> Words.name(words.unquoted(item.begin())))
             .collect(Collectors.joining(", "));
     String changed = present.with(constraint);
-    // A text that SQLite cannot read again would make the whole database unreadable.
+    // A definition that SQLite cannot parse would make the whole database unreadable.
     schema.check("CREATE TABLE " + check + " " + changed);
     List<String> statements = new ArrayList<>();
     statements.add("CREATE TABLE " + check + " (" + list + ", " + key + ")");
@@ -139,7 +138,10 @@ final class AddedConstraint {
     return statements;
   }
 
-  /** The index behind names in parentheses; the same if there are none. */
+  /**
+   * Returns the index after a parenthesized list of names, or {@code open} if there is no such
+   * list.
+   */
   private int afterNames(int open) {
     if (!words.isSymbol(open, '(')) {
       return open;
@@ -153,7 +155,10 @@ final class AddedConstraint {
     return close < words.size() ? close + 1 : open;
   }
 
-  /** Behind {@code ON DELETE CASCADE} and the like. Anything else could be another constraint. */
+  /**
+   * Returns the index after referential actions such as {@code ON DELETE CASCADE}. Other tokens are
+   * not skipped, because they could start another constraint.
+   */
   private int afterActions(int index) {
     int at = index;
     while (words.are(at, "ON") && words.isOneOf(at + 1, "DELETE", "UPDATE")) {

@@ -3,14 +3,14 @@ package dev.lockstep.sql.standard;
 import dev.lockstep.sql.text.SqlNames;
 import java.sql.SQLException;
 
-/** {@code IF EXISTS} and {@code IF NOT EXISTS} in ALTER, which the present schema decides. */
+/** Evaluates {@code IF EXISTS} and {@code IF NOT EXISTS} in ALTER against the current schema. */
 final class AlterConditions {
   private AlterConditions() {}
 
   /**
-   * The statement without its first condition, or one that does nothing if that does not hold.
+   * Returns the statement without its first condition, or a no-op if that condition is false.
    *
-   * @return null if it has no condition
+   * @return null if the statement has no condition
    */
   static String decided(Words words, SchemaReader schema) throws SQLException {
     if (words.isOneOf(1, "TABLE", "SEQUENCE") && words.are(2, "IF", "EXISTS")) {
@@ -33,7 +33,7 @@ final class AlterConditions {
     boolean exists =
         schema.columns(table).stream()
             .anyMatch(present -> SqlNames.same(present.name(), words.unquoted(column)));
-    // With several changes in one statement, the others would be left out too.
+    // If the statement has several actions, a no-op would skip the other actions too.
     boolean isAlone = words.items(column, words.size()).size() == 1;
     return exists == adds && isAlone && schema.isTable(table)
         ? nothing(table)
@@ -44,7 +44,9 @@ final class AlterConditions {
     return words.text(0, begin) + " " + words.text(end, words.size());
   }
 
-  /** A definition without effect: no index has the name of a table, or a name that is unused. */
+  /**
+   * Returns a no-op DDL statement. The name must be unused or a table's, so that no index has it.
+   */
   static String nothing(String table) {
     return "DROP INDEX IF EXISTS " + Words.name(table);
   }

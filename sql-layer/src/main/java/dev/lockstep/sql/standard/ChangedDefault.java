@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@code ALTER TABLE … ALTER COLUMN … SET DEFAULT} and {@code DROP DEFAULT}. The default stands in
- * the table's definition alone, once all rows have the column: a row that is older than its column
- * has the default for a value, which must not change with it.
+ * Translates {@code ALTER TABLE … ALTER COLUMN … SET DEFAULT} and {@code DROP DEFAULT}. Rows
+ * written before the column was added take their value from the default. So all rows are rewritten
+ * first, and then the table's stored definition is changed.
  */
 final class ChangedDefault {
   private final Words table;
@@ -19,7 +19,9 @@ final class ChangedDefault {
     this.column = column;
   }
 
-  /** SQLite's statements, or null if it is another one. */
+  /**
+   * Returns the equivalent SQLite statements, or null if the statement does not change a default.
+   */
   static List<String> translate(Words words, SchemaReader schema)
       throws InvalidStatementException, SQLException {
     int alter = words.afterName(2);
@@ -35,14 +37,14 @@ final class ChangedDefault {
         .statements(sets ? value(words, name + 3) : "", present, schema);
   }
 
-  /** SQLite has expressions in parentheses there. */
+  /** Returns the DEFAULT clause. SQLite requires parentheses around anything but a literal. */
   private static String value(Words words, int begin) {
     String value = words.text(begin, words.size());
     boolean plain = literalEnd(words, begin) == words.size();
     return " DEFAULT " + (plain ? value : "(" + value + ")");
   }
 
-  /** The index behind a literal or an expression in parentheses. */
+  /** Returns the index after a literal or a parenthesized expression. */
   private static int literalEnd(Words words, int begin) {
     if (words.isSymbol(begin, '(')) {
       return words.close(begin) + 1;
@@ -73,10 +75,10 @@ final class ChangedDefault {
     return statements;
   }
 
-  /** The table's definition with this default instead of the one that it has. */
+  /** Returns the table's definition with the column's DEFAULT clause replaced by {@code value}. */
   private String changed(String value) {
     int begin = column.begin() + 1;
-    // What a foreign key does may be SET DEFAULT.
+    // Skip SET DEFAULT, which is a foreign key action.
     while (begin < column.end() && (!table.are(begin, "DEFAULT") || table.are(begin - 1, "SET"))) {
       begin = table.isSymbol(begin, '(') ? table.close(begin) + 1 : begin + 1;
     }
@@ -86,7 +88,7 @@ final class ChangedDefault {
     return table.sql().substring(0, before) + value + table.sql().substring(after);
   }
 
-  /** SQLite also takes a word there. */
+  /** Returns the index after a default value, which in SQLite may also be a bare word. */
   private int defaultEnd(int begin) {
     return Math.max(literalEnd(table, begin), begin + 1);
   }

@@ -21,7 +21,7 @@ final class ChangedType {
     this.schema = schema;
   }
 
-  /** SQLite's statements, or null for another statement. */
+  /** Returns the equivalent SQLite statements, or null if the statement does not change a type. */
   static List<String> translate(Words words, SchemaReader schema)
       throws UntranslatableException, SQLException {
     int alter = words.afterName(2);

@@ -4,25 +4,30 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import java.util.Set;
 
-/** Defaults as schemas for other databases write them: functions, and literals with a cast. */
+/**
+ * Translates column defaults written for other databases: function calls and literals with a cast.
+ */
 final class ColumnDefaults {
   private static final int SECONDS_CHARS = "2026-01-31 10:00:00".length();
   private static final int FRACTION_DIGITS_MAX = 3;
 
-  /** A cast to another type may change the value, as {@code 'f'::boolean} does. */
+  /**
+   * Types whose casts can be dropped. Other casts may change the value, as {@code 'f'::boolean}
+   * does.
+   */
   private static final Set<String> TEXT_TYPES =
       Set.of("text", "varchar", "character", "bpchar", "json", "jsonb");
 
   private ColumnDefaults() {}
 
   /**
-   * A default in SQLite's words.
+   * A default in SQLite's dialect.
    *
-   * @param end behind its last token as it was written
+   * @param end the index after the last token of the original default
    */
   private record Value(String sql, int end) {}
 
-  /** The definition with all such defaults in SQLite's words; null if it has none. */
+  /** Returns the DDL with its defaults translated, or null if no default needs translating. */
   static String inSqlite(Words words) {
     StringBuilder out = new StringBuilder();
     int written = 0;
@@ -56,7 +61,9 @@ final class ColumnDefaults {
         : null;
   }
 
-  /** With as many digits as the same function has in a query. */
+  /**
+   * Translates a current-timestamp function, with the precision that the function has in a query.
+   */
   private static Value present(Words words, int begin) {
     if (!words.isSymbol(begin + 1, '(')) {
       return words.are(begin, "LOCALTIMESTAMP") ? new Value("CURRENT_TIMESTAMP", begin + 1) : null;

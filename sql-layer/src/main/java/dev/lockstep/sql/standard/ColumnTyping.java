@@ -2,12 +2,15 @@ package dev.lockstep.sql.standard;
 
 import java.sql.SQLException;
 
-/** What the SQL mode adds when a translation writes the definition of a table by itself. */
+/**
+ * Hooks through which the SQL mode adds type checks to table definitions that translation
+ * generates.
+ */
 public interface ColumnTyping {
   /** SQLite's mode adds nothing. */
   ColumnTyping NONE = new ColumnTyping() {};
 
-  /** A definition that SQLite accepts, with the checks and conversions of its types. */
+  /** Returns the CREATE TABLE statement with checks and conversions added for its column types. */
   default String typed(String createTable) throws InvalidStatementException, SQLException {
     return createTable;
   }
@@ -18,7 +21,7 @@ public interface ColumnTyping {
     return expression;
   }
 
-  /** Refuses to change the type of a column on which something else relies. */
+  /** Refuses to change a column's type if other parts of the schema depend on that type. */
   default void checkTypeChange(TableElements table, String column)
       throws InvalidStatementException, SQLException {}
 }

@@ -15,7 +15,9 @@ final class CommentOn {
 
   private CommentOn() {}
 
-  /** SQLite's statements, or null for another statement. */
+  /**
+   * Returns the equivalent SQLite statements, or null if this form of COMMENT ON is not recognized.
+   */
   static List<String> translate(Words words, SchemaReader schema)
       throws InvalidStatementException, SQLException {
     int is = words.size() - 2;

@@ -5,7 +5,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Splits a definition into simpler ones, of which each needs the schema after the one before. */
+/**
+ * Splits a compound DDL statement into simple statements, each of which must be analysed against
+ * the schema left by its predecessor.
+ */
 final class CompoundDefinition {
   /** Each action is analysed in time proportional to the schema, and cannot be cancelled. */
   private static final int ACTIONS_MAX = 200;

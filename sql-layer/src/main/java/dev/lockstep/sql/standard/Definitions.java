@@ -6,13 +6,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Definitions in the words of the standard, H2, HSQLDB and PostgreSQL. A definition may need
- * several statements of SQLite.
+ * Translates DDL written in standard SQL or for H2, HSQLDB and PostgreSQL. One statement may become
+ * several SQLite statements.
  */
 final class Definitions {
   private Definitions() {}
 
-  /** SQLite's statements, of which the first can be compiled now; null if it is nothing of that. */
+  /**
+   * Returns the equivalent SQLite statements, or null if the DDL is not recognized. Only the first
+   * statement is sure to compile against the current schema.
+   */
   static List<String> translate(Words words, SchemaReader schema)
       throws UntranslatableException, SQLException {
     String plain = plain(words, schema);
@@ -53,7 +56,9 @@ final class Definitions {
     return statements != null ? statements : ChangedDefault.translate(words, schema);
   }
 
-  /** The statement with fewer of the words that SQLite lacks; null if it has none of them. */
+  /**
+   * Removes one kind of syntax that SQLite lacks from the statement; returns null if there is none.
+   */
   private static String plain(Words words, SchemaReader schema) throws SQLException {
     if (words.are(0, "ALTER", "TABLE", "ONLY") && !CompoundDefinition.isAction(words, 3)) {
       return "ALTER TABLE " + words.text(3, words.size());
@@ -67,8 +72,8 @@ final class Definitions {
   }
 
   /**
-   * {@code TIMESTAMP(9) WITH TIME ZONE} without its number, behind which SQLite reads no more words
-   * of a type; null if there is none.
+   * Removes the precision from types such as {@code TIMESTAMP(9) WITH TIME ZONE}, because SQLite
+   * allows no words after a precision. Returns null if there is no such type.
    */
   private static String withoutPrecision(Words words) {
     StringBuilder out = new StringBuilder();
@@ -85,7 +90,7 @@ final class Definitions {
     return written == 0 ? null : out.append(words.sql().substring(written)).toString();
   }
 
-  /** {@code DROP TABLE name IF EXISTS}, the same of other objects, and a table's CASCADE. */
+  /** Translates a trailing {@code IF EXISTS} in DROP, and CASCADE or RESTRICT in DROP TABLE. */
   private static List<String> drop(Words words, SchemaReader schema)
       throws UntranslatableException, SQLException {
     int name = words.are(2, "IF", "EXISTS") ? 4 : 2;
@@ -97,7 +102,8 @@ final class Definitions {
     if (!known || end == name || last == end || last < words.size()) {
       return null;
     }
-    // The standard drops the keys that refer to the table; SQLite would delete their rows.
+    // Standard SQL drops referencing foreign keys, whereas SQLite would delete the referencing
+    // rows.
     String table = words.unquoted(end - 1);
     String dependent = behaves && schema.isUsed(table) ? schema.dependent(table) : null;
     if (dependent != null) {
@@ -108,7 +114,10 @@ final class Definitions {
     return List.of("DROP " + words.text(1, 2) + condition + words.text(name, end));
   }
 
-  /** An index without a name, and {@code USING}, since all indexes of SQLite are of one kind. */
+  /**
+   * Translates CREATE INDEX: generates a missing name and drops {@code USING}, since SQLite has
+   * only one kind of index.
+   */
   private static List<String> index(Words words, SchemaReader schema) throws SQLException {
     int index = words.are(1, "UNIQUE") ? 2 : 1;
     if (!words.are(index, "INDEX")) {
@@ -129,7 +138,7 @@ final class Definitions {
         on > index + 1
             ? words.text(index + 1, on)
             : Words.name(unusedName(words, afterTable - 1, open, "idx", schema));
-    // SQLite has the schema before the index's name.
+    // SQLite expects the schema name on the index, not on the table.
     String inSchema = on == index + 1 && afterTable == on + 4 ? words.text(on + 1, on + 3) : "";
     return List.of(
         words.text(0, index + 1)
@@ -143,10 +152,10 @@ final class Definitions {
   }
 
   /**
-   * A name as PostgreSQL makes them, {@code table_column_idx}, that nothing has.
+   * Returns an unused name in PostgreSQL's style, such as {@code table_column_idx}.
    *
-   * @param table where the table's name stands
-   * @param open where the list of columns begins
+   * @param table the token index of the table name
+   * @param open the token index of the column list's opening parenthesis
    */
   static String unusedName(Words words, int table, int open, String ending, SchemaReader schema)
       throws SQLException {

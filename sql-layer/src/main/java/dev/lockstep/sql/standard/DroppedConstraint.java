@@ -24,7 +24,9 @@ final class DroppedConstraint {
     this.schema = schema;
   }
 
-  /** SQLite's statements, or null for another statement. */
+  /**
+   * Returns the equivalent SQLite statements, or null if the statement does not drop a constraint.
+   */
   static List<String> translate(Words words, SchemaReader schema)
       throws InvalidStatementException, SQLException {
     int drop = words.afterName(2);

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@code GENERATED … AS IDENTITY} in CREATE TABLE: an {@code INTEGER PRIMARY KEY AUTOINCREMENT}.
- * That cannot begin below 1: such a column has a sequence as its default. The rest of the statement
- * stays as it is written.
+ * Translates {@code GENERATED … AS IDENTITY} in CREATE TABLE to {@code INTEGER PRIMARY KEY
+ * AUTOINCREMENT}. AUTOINCREMENT cannot start below 1, so a column that does gets a sequence as its
+ * default. The rest of the statement is unchanged.
  */
 final class IdentityColumn {
   private static final String[] CONSTRAINTS = {
@@ -27,7 +27,7 @@ final class IdentityColumn {
   private final Words words;
   private final Words.Range column;
 
-  /** What stands between its name and its constraints. */
+  /** The tokens between the column's name and its constraints. */
   private final Words.Range type;
 
   private final Words.Range identity;
@@ -43,7 +43,7 @@ final class IdentityColumn {
     this.type = new Words.Range(column.begin() + 1, end);
   }
 
-  /** SQLite's statements, or null if the table has no such column. */
+  /** Returns the equivalent SQLite statements, or null if the table has no identity column. */
   static List<String> translate(Words words, SchemaReader schema)
       throws UntranslatableException, SQLException {
     int name = words.are(2, "IF", "NOT", "EXISTS") ? 5 : 2;
@@ -58,7 +58,7 @@ final class IdentityColumn {
         String table = words.unquoted(open - 1);
         List<String> statements =
             new IdentityColumn(words, item, identity).translate(items, table, schema);
-        // IF NOT EXISTS leaves the numbers of a table that is there as they are.
+        // IF NOT EXISTS must not change the counter of an existing table.
         return statements != null && name > 2 && schema.isUsed(table)
             ? statements.subList(0, 1)
             : statements;
@@ -102,7 +102,10 @@ final class IdentityColumn {
     return options.start() == 1 ? List.of(sql) : List.of(sql, beginsWith(options.start(), table));
   }
 
-  /** Not an INTEGER: SQLite would ignore the default. */
+  /**
+   * Numbers the column from a sequence. The type is BIGINT because SQLite ignores the default of an
+   * INTEGER PRIMARY KEY.
+   */
   private List<String> withSequence(
       SequenceOptions options, int key, String table, SchemaReader schema) throws SQLException {
     String sequence =
@@ -116,10 +119,10 @@ final class IdentityColumn {
   }
 
   /**
-   * The statement in SQLite's words.
+   * Returns the CREATE TABLE statement in SQLite's dialect.
    *
-   * @param newType what takes the place of the column's type
-   * @param key the last token of the declaration that the column is the key; -1 if there is none
+   * @param newType replaces the column's type
+   * @param key the result of {@link #keyEnd}
    */
   private String rewritten(String newType, int key, String behindKey) {
     StringBuilder out = new StringBuilder();
@@ -149,7 +152,7 @@ final class IdentityColumn {
     return identity.end();
   }
 
-  /** SQLite counts on from what stands there. */
+  /** Returns the statement that initializes the table's AUTOINCREMENT counter. */
   private static String beginsWith(long start, String table) {
     String name = Words.string(table);
     return "INSERT INTO sqlite_sequence (name, seq) SELECT "
@@ -161,7 +164,10 @@ final class IdentityColumn {
         + ")";
   }
 
-  /** The last token of the declaration that the column is the key; -1 if there is no key at all. */
+  /**
+   * Returns the index of the last token that declares this column the primary key, or -1 if the
+   * table has no primary key.
+   */
   private int keyEnd(List<Words.Range> items) throws UntranslatableException {
     for (Words.Range item : items) {
       int first = words.are(item.begin(), "CONSTRAINT") ? item.begin() + 2 : item.begin();

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.standard;
 
-/** The statement is wrong by the standard's own rules. */
+/** Thrown when a statement is invalid even as standard SQL. */
 public final class InvalidStatementException extends UntranslatableException {
   private static final long serialVersionUID = 1L;
 

@@ -3,11 +3,11 @@ package dev.lockstep.sql.standard;
 import dev.lockstep.sql.text.SqlToken;
 import java.util.List;
 
-/** What stands before a query and is SQLite's: EXPLAIN, CREATE VIEW … AS, CREATE TABLE … AS. */
+/** Finds the untranslated prefix of a query: EXPLAIN, CREATE VIEW … AS or CREATE TABLE … AS. */
 final class Prefix {
   private Prefix() {}
 
-  /** Where the query begins; 0 if the whole text is one. */
+  /** Returns the character offset at which the query starts, or 0 if there is no prefix. */
   static int end(String sql, List<SqlToken> tokens) {
     if (isWord(sql, tokens, 0, "EXPLAIN")) {
       int query = isWord(sql, tokens, 1, "QUERY") && isWord(sql, tokens, 2, "PLAN") ? 3 : 1;

@@ -2,12 +2,14 @@ package dev.lockstep.sql.standard;
 
 import java.sql.SQLException;
 
-/** Translates queries and changes in standard SQL. Found by {@link java.util.ServiceLoader}. */
+/**
+ * Translates standard SQL queries and DML for SQLite. Loaded by {@link java.util.ServiceLoader}.
+ */
 public interface QueryTranslator {
   /**
-   * The statement in SQLite's dialect; null if it is no standard SQL.
+   * Returns the statement in SQLite's dialect, or null if it is not standard SQL.
    *
-   * @throws UntranslatableException if it is, and SQLite cannot do it
+   * @throws UntranslatableException if the statement is standard SQL but has no SQLite equivalent
    */
   String translate(String sql, SchemaReader schema) throws UntranslatableException, SQLException;
 }

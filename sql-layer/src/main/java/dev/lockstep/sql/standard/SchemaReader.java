@@ -14,14 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Asks SQLite for what a translation must know of the schema. Executes nothing of a statement. */
+/** Reads the schema information that translation needs. Never executes the translated statement. */
 public final class SchemaReader {
   /**
    * A column of a table.
    *
-   * @param primaryKey its place in the primary key from 1, or 0
-   * @param generated whether it is computed from others
-   * @param defaultText its default as it was written, or null
+   * @param primaryKey the 1-based position in the primary key, or 0
+   * @param generated whether this is a generated column
+   * @param defaultText the default as declared, or null
    */
   public record TableColumn(
       String name, String declaredType, int primaryKey, boolean generated, String defaultText) {}
@@ -77,7 +77,7 @@ public final class SchemaReader {
     }
   }
 
-  /** What SQLite says against a statement; other failures go on as they are. */
+  /** Converts an error caused by the statement itself, and rethrows any other failure. */
   private static InvalidStatementException refusal(SQLException e) throws SQLException {
     SqlFailure failure = SqlErrors.classify(e);
     if (!failure.isStatementError()) {
@@ -231,7 +231,7 @@ public final class SchemaReader {
     return null;
   }
 
-  /** The name if nothing has it, else the same with a number. */
+  /** Returns {@code name}, with a numeric suffix if the name is already in use. */
   String unusedName(String name) throws SQLException {
     String unused = name;
     for (int i = 1; isUsed(unused); i++) {
@@ -241,15 +241,15 @@ public final class SchemaReader {
   }
 
   /**
-   * Whether a table, a view or an index has this name. Asks for what SQLite has in memory, since
-   * its list of them is not complete on a copy that a text is analysed with.
+   * Whether a table, view or index has this name. Uses pragmas that read SQLite's in-memory schema,
+   * because {@code sqlite_schema} is incomplete in the schema copy used for analysis.
    */
   public boolean isUsed(String name) throws SQLException {
     return exists("SELECT 1 FROM pragma_table_list(?) WHERE schema = 'main'", name)
         || exists("SELECT 1 FROM pragma_index_xinfo(?)", name);
   }
 
-  /** Whether it is an ordinary table. */
+  /** Whether an ordinary table has this name. */
   public boolean isTable(String name) throws SQLException {
     return exists(
         "SELECT 1 FROM pragma_table_list(?) WHERE schema = 'main' AND type = 'table'", name);
@@ -259,7 +259,7 @@ public final class SchemaReader {
     return exists("SELECT 1 FROM pragma_table_list(?) WHERE schema = 'main' AND wr", table);
   }
 
-  /** Whether something happens before or instead of an INSERT. */
+  /** Whether the table appears to have an INSERT trigger, judging by the text of its triggers. */
   public boolean hasInsertTrigger(String table) throws SQLException {
     return exists(
         "SELECT 1 FROM sqlite_schema WHERE type = 'trigger' AND tbl_name = ? COLLATE NOCASE"

@@ -5,20 +5,20 @@ import dev.lockstep.sql.text.SqlToken;
 import java.math.BigInteger;
 
 /**
- * How a sequence or an identity column counts.
+ * The options of a sequence or identity column.
  *
- * @param start the first number
- * @param increment what is added for the next one
+ * @param start the first value
+ * @param increment the step between values
  */
 record SequenceOptions(long start, long increment) {
   private static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
 
   /**
-   * Reads them in any order, with commas or without.
+   * Parses the options, which may come in any order, with or without commas.
    *
-   * @param begin the first token
-   * @param end behind the last one
-   * @return null if something else stands there
+   * @param begin the index of the first token
+   * @param end the index after the last token
+   * @return null if the tokens are not sequence options
    */
   static SequenceOptions parse(Words words, int begin, int end) throws UntranslatableException {
     return new Parser(words, begin, end).parse();
@@ -29,7 +29,7 @@ record SequenceOptions(long start, long increment) {
         SqlState.INVALID_PARAMETER_VALUE.code(), "a sequence cannot count like that");
   }
 
-  /** Used once. */
+  /** A single-use parser of sequence options. */
   private static final class Parser {
     private final Words words;
     private final int end;
@@ -119,7 +119,7 @@ record SequenceOptions(long start, long increment) {
       return value != null;
     }
 
-    /** Null if there is none. */
+    /** Consumes a signed integer, or returns null if there is none at the current position. */
     private BigInteger number() {
       boolean negative = words.isSymbol(at, '-');
       int number = negative || words.isSymbol(at, '+') ? at + 1 : at;

@@ -10,16 +10,16 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The UPDATEs that take numbers of a sequence. */
+/** Builds and recognizes the UPDATE statements that allocate values from a sequence. */
 public final class SequenceUpdate {
-  /** What they fail with where the next number would not fit 64 bits. */
+  /** The error message for a sequence whose next value would overflow 64 bits. */
   public static final String AT_ITS_END = "the sequence has reached its end";
 
-  /** Whether a row of {@code sqlite_schema} is a table that {@code CREATE SEQUENCE} has made. */
+  /** An SQL condition that matches the {@code sqlite_schema} rows of sequence tables. */
   public static final String IS_SEQUENCE =
       "type = 'table' AND sql GLOB '* " + Sequences.COLUMNS + "'";
 
-  /** SQLite goes on with a REAL where a sum overflows. */
+  /** The clauses that allocate one value. SQLite turns an overflowing sum into a REAL. */
   private static final String TAKES_ONE =
       " SET next_val = iif(typeof(next_val + increment_by) = 'real', lockstep_error('"
           + AT_ITS_END
@@ -38,27 +38,27 @@ public final class SequenceUpdate {
   }
 
   /**
-   * A query for the next number.
+   * A query for a sequence's next value.
    *
-   * @param sequence in lower case
-   * @param label of its column
+   * @param sequence the sequence name in lower case
+   * @param label the label of the result column
    */
   public record Query(String sequence, String label) {}
 
-  /** Takes the next number, and returns it. */
+  /** Returns an UPDATE that allocates and returns the sequence's next value. */
   public static String ofOne(String sequence) {
     return "UPDATE " + Words.name(sequence) + TAKES_ONE;
   }
 
-  /** What a query for the next number is translated to. */
+  /** Returns the UPDATE that replaces a query for the sequence's next value. */
   static String ofQuery(String sequence, String label) {
     return ofOne(sequence) + " AS " + Words.name(label);
   }
 
-  /** The query of such a translation; null for any other statement. */
+  /** Parses a statement built by {@link #ofQuery}; returns null for any other statement. */
   public static Query queryOf(String sql) {
     if (!sql.startsWith("UPDATE `")) {
-      // It is asked of every write.
+      // Fast path: this method is called for every write.
       return null;
     }
     Matcher update = OF_QUERY.matcher(sql);
@@ -69,8 +69,8 @@ public final class SequenceUpdate {
   }
 
   /**
-   * Takes as many numbers as its parameter says, and returns the first and the increment. It takes
-   * none if the sequence has not so many left.
+   * Returns an UPDATE that allocates {@code ?1} values and returns the first value and the
+   * increment. It allocates nothing if too few values remain.
    */
   public static String ofRange(String sequence) {
     return "UPDATE "
@@ -81,8 +81,8 @@ public final class SequenceUpdate {
   }
 
   /**
-   * Gives back a range, if the sequence is as taking it has left it. The parameters are its first
-   * number, the one behind its last, and the increment.
+   * Returns an UPDATE that releases an allocated range, unless the sequence has changed since. Its
+   * parameters are the range's first value, the value after its last, and the increment.
    */
   public static String ofReturn(String sequence) {
     return "UPDATE "
@@ -91,8 +91,8 @@ public final class SequenceUpdate {
   }
 
   /**
-   * The tables that {@code CREATE SEQUENCE} has made, in lower case, unless they have a trigger or
-   * further rows: {@link #ofReturn} would not undo what {@link #ofRange} does to those.
+   * Returns the lower-case names of the sequence tables. Tables with a trigger or several rows are
+   * left out, because for them {@link #ofReturn} would not undo {@link #ofRange}.
    */
   public static Set<String> sequencesIn(Connection connection, int countMax) throws SQLException {
     try (PreparedStatement query =

@@ -9,15 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sequences are tables with one row: what the next number is, and what is added to it for the one
- * after. So they are replicated, copied and shown like other tables, and are what Hibernate takes
- * for a sequence where a database has none.
+ * Translates statements on sequences. A sequence is a one-row table holding the next value and the
+ * increment, so it is replicated, copied and listed like any table. Hibernate emulates sequences in
+ * the same way.
  */
 final class Sequences {
   private static final String NEXT = "next_val";
   private static final String INCREMENT = "increment_by";
 
-  /** What the definition of such a table ends with. */
+  /** The column list that ends the definition of every sequence table. */
   static final String COLUMNS = "(" + NEXT + " BIGINT NOT NULL, " + INCREMENT + " BIGINT NOT NULL)";
 
   private Sequences() {}
@@ -38,9 +38,9 @@ final class Sequences {
   }
 
   /**
-   * Those that make the table and its row.
+   * Returns the statements that create a sequence's table and insert its row.
    *
-   * @param sequence its name as SQL
+   * @param sequence the name as written in SQL
    */
   static List<String> statements(String sequence, boolean ifNotExists, SequenceOptions options) {
     return List.of(
@@ -103,11 +103,11 @@ final class Sequences {
   }
 
   /**
-   * The next number as a statement of its own, in the words of the standard, PostgreSQL, Oracle and
-   * DB2: {@code SELECT NEXT VALUE FOR s}, {@code VALUES NEXT VALUE FOR s}, {@code CALL NEXT VALUE
-   * FOR s}, {@code SELECT nextval('s')}, {@code SELECT s.nextval FROM dual}.
+   * Translates a statement that only fetches a sequence's next value, in standard, PostgreSQL,
+   * Oracle or DB2 syntax: {@code SELECT NEXT VALUE FOR s}, {@code VALUES NEXT VALUE FOR s}, {@code
+   * CALL NEXT VALUE FOR s}, {@code SELECT nextval('s')}, {@code SELECT s.nextval FROM dual}.
    *
-   * @return null if it is something else
+   * @return null for any other statement
    */
   static String next(Words words, SchemaReader schema)
       throws UntranslatableException, SQLException {
@@ -142,9 +142,9 @@ final class Sequences {
   }
 
   /**
-   * A statement with all calls for next numbers in the form that SQLite reads.
+   * Rewrites every next-value expression in the statement as {@code nextval('s')}.
    *
-   * @return null if there are none, or they have it
+   * @return null if nothing needs rewriting
    */
   static String withCalls(Words words) {
     StringBuilder out = new StringBuilder();
@@ -181,12 +181,12 @@ final class Sequences {
   }
 
   /**
-   * A call for the next number.
+   * A next-value expression.
    *
-   * @param end behind its last token
+   * @param end the index after its last token
    */
   record Call(String sequence, int end) {
-    /** The one that begins at an index, or null. */
+    /** Returns the next-value expression that starts at {@code index}, or null. */
     static Call at(Words words, int index) {
       if (words.are(index, "NEXT", "VALUE", "FOR") || words.are(index, "NEXTVAL", "FOR")) {
         int name = words.are(index, "NEXT") ? index + 3 : index + 2;
@@ -207,7 +207,10 @@ final class Sequences {
       return null;
     }
 
-    /** {@code name.nextval}, which elsewhere is a column of a table. */
+    /**
+     * Parses Oracle's {@code name.nextval}, which in a larger statement would be a column
+     * reference.
+     */
     static Call ofOracle(Words words, int index) {
       int end = words.afterName(index);
       return end > index + 1 && words.are(end - 1, "NEXTVAL")

@@ -9,17 +9,19 @@ import java.util.ServiceLoader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says standard SQL again in SQLite's dialect. */
+/** Translates standard SQL into SQLite's dialect. */
 public final class StandardSql {
   private static final Logger LOG = LoggerFactory.getLogger(StandardSql.class);
 
-  /** SQLITE_ERROR. */
+  /** SQLite's generic error code. */
   private static final int SQLITE_ERROR = 1;
 
-  /** Calcite's time for an expression grows with the square of its terms. */
+  /**
+   * Longer statements are not translated: Calcite takes quadratic time in an expression's terms.
+   */
   private static final int TOKENS_MAX = 32_768;
 
-  /** Null if none is installed. */
+  /** The query translator, or null if the class path has none. */
   private static final QueryTranslator QUERIES =
       ServiceLoader.load(QueryTranslator.class, StandardSql.class.getClassLoader())
           .findFirst()
@@ -27,19 +29,19 @@ public final class StandardSql {
 
   private StandardSql() {}
 
-  /** Whether queries are translated, too, and not only definitions. */
+  /** Whether queries can be translated as well as DDL. */
   public static boolean hasQueries() {
     return QUERIES != null;
   }
 
   /**
-   * Translates a statement that SQLite has refused.
+   * Translates a statement that SQLite has rejected.
    *
-   * @param error SQLite's
-   * @param connection to ask for the schema; nothing of the statement is executed
-   * @return SQLite's text, or null if the statement is not standard SQL either. After a definition
-   *     there may be more texts, which belong to it and are to be executed as they are
-   * @throws StatementException if it is wrong by the standard's own rules, or has no translation
+   * @param error the error that SQLite reported
+   * @param connection used only to read the schema
+   * @return the SQLite statement, or null if the input is not standard SQL either. DDL may yield
+   *     follow-up statements, which must be executed unchanged
+   * @throws StatementException if the statement is invalid as standard SQL, or has no translation
    */
   public static List<String> translate(
       String sql, SqlError error, Connection connection, ColumnTyping typing)
@@ -70,7 +72,7 @@ public final class StandardSql {
           error.vendorCode(),
           error.message() + "; as standard SQL it is not supported: " + e.getMessage());
     } catch (RuntimeException | StackOverflowError e) {
-      // Calcite's parser meets texts here that nobody has tried on it.
+      // Calcite's parser receives arbitrary input here and may fail in unexpected ways.
       LOG.debug("Calcite failed", e);
       return null;
     }
@@ -140,9 +142,9 @@ public final class StandardSql {
   }
 
   /**
-   * The UPDATE that takes the next number of a sequence for a statement that does nothing else.
+   * Translates a statement that only fetches a sequence's next value into an UPDATE.
    *
-   * @return null if it does more
+   * @return null for any other statement
    * @throws StatementException if there is no such sequence
    */
   public static String nextValue(String sql, Connection connection)
@@ -196,7 +198,10 @@ public final class StandardSql {
         : new SqlError(error.sqlState(), error.vendorCode(), error.message() + "; " + advice);
   }
 
-  /** What SQLite cannot cut into tokens is no standard SQL either, but for PostgreSQL's casts. */
+  /**
+   * Whether SQLite's tokenizer failed. Such text is not standard SQL either, unless the cause is a
+   * PostgreSQL {@code ::} cast.
+   */
   private static boolean isNoToken(SqlError error) {
     return error.message().startsWith("unrecognized token") && !error.message().contains("\":\"");
   }

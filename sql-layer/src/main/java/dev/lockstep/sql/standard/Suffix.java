@@ -13,7 +13,10 @@ import java.util.stream.IntStream;
 final class Suffix {
   private Suffix() {}
 
-  /** The index of the first such clause; the number of tokens if there is none. */
+  /**
+   * Returns the index of the first ON CONFLICT or RETURNING clause, or the token count if there is
+   * none.
+   */
   static int begin(Words words) {
     boolean changes =
         IntStream.range(0, words.size())

@@ -8,13 +8,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A table's definition, for changes that SQLite has no words for.
+ * A table's stored definition, used for changes that SQLite's ALTER TABLE cannot make.
  *
- * @param name as it was declared
- * @param sql the statement that makes the table as it is now
+ * @param name the table name as declared
+ * @param sql the table's current CREATE TABLE statement
  */
 public record TableDefinition(String name, String sql) {
-  /** What stands before the columns. */
+  /** Returns the text before the column list. */
   String beginning() {
     Words words = Words.of(sql);
     return sql.substring(0, words.tokens().get(open(words)).start());
@@ -41,9 +41,9 @@ public record TableDefinition(String name, String sql) {
   }
 
   /**
-   * Statements that write another definition, which must fit the table's rows as they are stored:
-   * then SQLite's manual allows it (sqlite.org/lang_altertable.html, "Making Other Kinds Of Table
-   * Schema Changes").
+   * Returns statements that overwrite the stored definition. SQLite allows this if the new
+   * definition matches the rows as stored (sqlite.org/lang_altertable.html, "Making Other Kinds Of
+   * Table Schema Changes").
    */
   public List<String> replacedBy(String changed) {
     return List.of(
@@ -104,7 +104,7 @@ public record TableDefinition(String name, String sql) {
                     : null);
   }
 
-  /** An expression that fails, for statements that find another definition than this. */
+  /** Returns an SQL expression that raises the error for a concurrently altered table. */
   String alteredMeanwhile() {
     return error("table " + name + " was altered meanwhile; try again");
   }

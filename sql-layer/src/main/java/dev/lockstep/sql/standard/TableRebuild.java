@@ -12,8 +12,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Statements that give a table a definition which its stored rows do not fit. They copy the rows to
- * a new table, exchange the two tables in {@code sqlite_schema}, and drop the old one.
+ * Builds the statements for a change of definition that requires rewriting a table's rows. They
+ * copy the rows to a new table, swap the two tables in {@code sqlite_schema}, and drop the old
+ * table.
  *
  * <p>Foreign keys cannot be switched off inside a transaction. So rows are inserted and dropped
  * only in tables that have no foreign keys and that nothing refers to: no action or trigger runs.

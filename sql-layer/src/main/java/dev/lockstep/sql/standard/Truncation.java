@@ -46,7 +46,7 @@ final class Truncation {
             + " ELSE 1 END FROM pragma_foreign_keys)";
   }
 
-  /** The DELETE, or null if it is another statement. */
+  /** Returns the equivalent DELETE, or null if the statement is not a supported TRUNCATE. */
   static String translate(String sql, List<SqlToken> tokens) throws UntranslatableException {
     if (tokens.size() < 2 || !tokens.get(0).isWord(sql, "TRUNCATE")) {
       return null;

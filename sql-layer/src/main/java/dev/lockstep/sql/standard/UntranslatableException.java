@@ -1,6 +1,6 @@
 package dev.lockstep.sql.standard;
 
-/** The standard has a meaning for the statement, and SQLite no words for it. */
+/** Thrown when a statement is standard SQL but cannot be expressed in SQLite's dialect. */
 public class UntranslatableException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -8,8 +8,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * A statement as its tokens, for translations that go by words and leave the rest as it is written.
- * An index beyond the end is none of the words, symbols and names that are asked for.
+ * A tokenized statement, for translations that replace some tokens and keep the rest of the text.
+ * Tests for a word, symbol or name return false for an index past the end.
  */
 public record Words(String sql, List<SqlToken> tokens) {
   public static Words of(String sql) {
@@ -20,7 +20,7 @@ public record Words(String sql, List<SqlToken> tokens) {
     return tokens.size();
   }
 
-  /** Whether these words stand one after the other from an index on. */
+  /** Whether the tokens starting at {@code index} are the given words, in order. */
   public boolean are(int index, String... words) {
     for (int i = 0; i < words.length; i++) {
       if (index + i >= tokens.size() || !tokens.get(index + i).isWord(sql, words[i])) {
@@ -30,7 +30,7 @@ public record Words(String sql, List<SqlToken> tokens) {
     return true;
   }
 
-  /** Whether one of these words stands at an index. */
+  /** Whether the token at {@code index} is one of the given words. */
   public boolean isOneOf(int index, String... words) {
     for (String word : words) {
       if (are(index, word)) {
@@ -53,7 +53,9 @@ public record Words(String sql, List<SqlToken> tokens) {
     return tokens.get(index).unquoted(sql);
   }
 
-  /** The index behind a name, with its schema if there is one; the same if there is no name. */
+  /**
+   * Returns the index after an optionally qualified name, or {@code index} if no name starts there.
+   */
   public int afterName(int index) {
     if (index >= tokens.size() || !tokens.get(index).isName()) {
       return index;
@@ -63,7 +65,7 @@ public record Words(String sql, List<SqlToken> tokens) {
     return qualified ? index + 3 : index + 1;
   }
 
-  /** The index of the parenthesis that closes the one at an index; the size if none does. */
+  /** Returns the index of the matching closing parenthesis, or the token count if there is none. */
   public int close(int open) {
     int depth = 0;
     for (int i = open; i < tokens.size(); i++) {
@@ -76,7 +78,7 @@ public record Words(String sql, List<SqlToken> tokens) {
     return tokens.size();
   }
 
-  /** What stands between the commas from one index up to another. */
+  /** Splits a range of tokens at its top-level commas. */
   public List<Range> items(int begin, int end) {
     List<Range> items = new ArrayList<>();
     int first = begin;
@@ -93,10 +95,10 @@ public record Words(String sql, List<SqlToken> tokens) {
   }
 
   /**
-   * Some of the tokens.
+   * A range of token indexes.
    *
-   * @param begin index of the first
-   * @param end index behind the last
+   * @param begin inclusive
+   * @param end exclusive
    */
   public record Range(int begin, int end) {
     public int size() {
@@ -112,7 +114,7 @@ public record Words(String sql, List<SqlToken> tokens) {
     return text(range.begin(), range.end());
   }
 
-  /** The text as it is written from one token up to another. */
+  /** Returns the source text of the tokens from {@code begin} to {@code end}, exclusive. */
   public String text(int begin, int end) {
     return begin >= end ? "" : sql.substring(tokens.get(begin).start(), tokens.get(end - 1).end());
   }
@@ -122,7 +124,10 @@ public record Words(String sql, List<SqlToken> tokens) {
     return IntStream.range(range.begin(), range.end()).anyMatch(index -> are(index, words));
   }
 
-  /** The whole text with a range replaced. An empty range lies directly behind the token before. */
+  /**
+   * Returns the statement with a range replaced. An empty range inserts right after the preceding
+   * token.
+   */
   public String replace(Range range, String replacement) {
     int end = tokens.get(range.end() - 1).end();
     int begin = range.size() == 0 ? end : tokens.get(range.begin()).start();
@@ -149,7 +154,7 @@ public record Words(String sql, List<SqlToken> tokens) {
     return out.append(sql, written, sql.length()).toString();
   }
 
-  /** A name in the quotes that SQLite never takes for those of a string. */
+  /** Quotes an identifier with backticks, which SQLite never mistakes for a string literal. */
   public static String name(String name) {
     return "`" + name.replace("`", "``") + "`";
   }

@@ -1,5 +1,5 @@
 /**
- * Standard SQL that SQLite lacks: definitions are said again here in SQLite's own words, queries by
- * a {@link QueryTranslator}. Nothing here is loaded before SQLite's compiler has refused a text.
+ * Translates standard SQL that SQLite lacks. DDL is translated in this package, and queries by a
+ * {@link QueryTranslator}.
  */
 package dev.lockstep.sql.standard;
