@@ -6,7 +6,9 @@ import org.apache.calcite.rel.type.RelDataTypeImpl;
 import org.apache.calcite.sql.type.SqlTypeFamily;
 import org.apache.calcite.sql.type.SqlTypeName;
 
-/** A type as Calcite's validator carries it: the declaration is kept, and Calcite told nothing. */
+/**
+ * Carries an SQLite type and its declaration through Calcite's validator, to which it is opaque.
+ */
 final class ValueRelType extends RelDataTypeImpl {
   private final ValueType type;
   private final boolean nullable;
@@ -26,7 +28,10 @@ final class ValueRelType extends RelDataTypeImpl {
     return nullable;
   }
 
-  /** Any that can be written in a cast: Calcite makes some, of the columns that USING joins. */
+  /**
+   * Returns an arbitrary type that is valid in a CAST, because Calcite casts the columns of USING
+   * joins.
+   */
   @Override
   public SqlTypeName getSqlTypeName() {
     return SqlTypeName.BIGINT;

@@ -9,7 +9,7 @@ import org.apache.calcite.rel.type.RelDataTypeSystem;
 import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
 import org.apache.calcite.sql.type.SqlTypeName;
 
-/** Makes types for Calcite's validator; those of {@link ValueRelType} stay what they are. */
+/** A type factory for Calcite's validator that preserves {@link ValueRelType} instances. */
 final class ValueRelTypes extends SqlTypeFactoryImpl {
 
   ValueRelTypes() {
@@ -23,7 +23,7 @@ final class ValueRelTypes extends SqlTypeFactoryImpl {
         : super.createTypeWithNullability(type, nullable);
   }
 
-  /** Of the rows of VALUES, and of queries put together. */
+  /** Returns the common type of VALUES rows or of the members of a compound query. */
   @Override
   public RelDataType leastRestrictive(List<RelDataType> types) {
     RelDataType first = types.get(0);
@@ -48,7 +48,7 @@ final class ValueRelTypes extends SqlTypeFactoryImpl {
     return new ValueRelType(common, nullable);
   }
 
-  /** What Calcite says of an expression that was left to it. */
+  /** Converts a Calcite type, including one that Calcite inferred itself, to a value type. */
   static ValueType valueOf(RelDataType type) {
     if (type instanceof ValueRelType value) {
       return value.type();

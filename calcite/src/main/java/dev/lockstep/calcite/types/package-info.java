@@ -1,2 +1,4 @@
-/** Types of expressions and parameters, by Calcite's validator over SQLite's schema. */
+/**
+ * Infers the types of expressions and parameters by running Calcite's validator on SQLite's schema.
+ */
 package dev.lockstep.calcite.types;

@@ -1,21 +1,18 @@
 package dev.lockstep.sql.connection;
 
 /**
- * How long somebody waits for an answer. Asked now and then by whoever works for it, on any thread;
- * a call that blocks ends soon after the time is over.
+ * The deadline and cancellation state of a request. Workers poll it from any thread, so a blocking
+ * call returns soon after the request times out or is cancelled.
  */
 @FunctionalInterface
 public interface Cancellation {
-  /** Waits as long as it takes. */
+  /** Never times out and is never cancelled. */
   Cancellation ENDLESS = () -> Long.MAX_VALUE;
 
-  /**
-   * Nanoseconds until the answer is of no use any more; 0 or less when that is so, because the time
-   * is over or nobody wants the answer.
-   */
+  /** Returns the nanoseconds until the deadline; zero or less after a timeout or cancellation. */
   long nanosLeft();
 
-  /** Whether going on is in vain. */
+  /** Whether the request has timed out or been cancelled. */
   default boolean isOver() {
     return nanosLeft() <= 0;
   }

@@ -5,18 +5,18 @@ import java.sql.SQLException;
 import org.sqlite.ProgressHandler;
 
 /**
- * Has SQLite end what it compiles or runs on a connection when nobody waits for it any more. For
- * the thread that uses the connection.
+ * A progress handler that interrupts compilation or execution once the request is cancelled.
+ * Confined to the connection's thread.
  */
 public final class CancellationHandler extends ProgressHandler {
-  /** Of SQLite's virtual machine and its parser, between two looks: far less than a millisecond. */
+  /** SQLite operations between cancellation checks, which take far less than a millisecond. */
   private static final int OPERATIONS_BETWEEN_LOOKS = 10_000;
 
   private Cancellation patience = Cancellation.ENDLESS;
 
   private CancellationHandler() {}
 
-  /** Given back with the connection, before which {@link #remove} is called. */
+  /** Installs a handler. Call {@link #remove} before closing the connection. */
   public static CancellationHandler install(Connection connection) throws SQLException {
     CancellationHandler handler = new CancellationHandler();
     setHandler(connection, OPERATIONS_BETWEEN_LOOKS, handler);
@@ -27,7 +27,7 @@ public final class CancellationHandler extends ProgressHandler {
     clearHandler(connection);
   }
 
-  /** Whose patience counts from now on. */
+  /** Sets the cancellation to poll from now on. */
   public void use(Cancellation newPatience) {
     patience = newPatience;
   }

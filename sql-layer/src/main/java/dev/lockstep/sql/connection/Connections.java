@@ -10,11 +10,14 @@ import org.sqlite.SQLiteLimits;
 import org.sqlite.SQLiteOpenMode;
 import org.sqlite.jdbc4.JDBC4Connection;
 
-/** Opens connections to a node's file, all with the settings that decide what statements mean. */
+/**
+ * Opens connections to a node's database file, with identical settings wherever these affect
+ * results.
+ */
 public final class Connections {
   /**
-   * The greatest text, blob or row. Every node must have the same: whether a statement exceeds it
-   * is a replicated result.
+   * The maximum size of a text, blob or row. Must be equal on all nodes, because exceeding it
+   * changes the result of a replicated statement.
    */
   public static final int VALUE_BYTES_MAX = 64 << 20;
 
@@ -22,18 +25,21 @@ public final class Connections {
   static final int PARAMETERS_MAX = 32_766;
 
   /**
-   * The longest statement: what clients may send, 1 MiB, must fit with what analysis puts around
-   * it.
+   * The maximum statement size: the 1 MiB that clients may send, plus room for text added by
+   * analysis.
    */
   private static final int SQL_BYTES_MAX = 2 << 20;
 
-  /** Nobody holds a lock for long in WAL mode: only recovery and a checkpoint's end. */
+  /**
+   * The lock timeout. In WAL mode only recovery and the end of a checkpoint block others, and
+   * briefly.
+   */
   private static final int BUSY_TIMEOUT_MILLIS = 2_000;
 
-  /** What is left of a WAL that had to grow beyond it, once it begins anew. */
+  /** The size to which a larger WAL file is truncated when the WAL is reset. */
   private static final int WAL_BYTES_KEPT = 64 << 20;
 
-  /** Negative: in KiB. */
+  /** The writer's page cache size. SQLite reads a negative value as KiB. */
   private static final int WRITER_CACHE = -32_768;
 
   static final int READER_CACHE_KIB = 4_096;
@@ -49,7 +55,7 @@ public final class Connections {
     return withoutOwnCommits(open(file, config));
   }
 
-  /** For checkpoints of the WAL beside the writer. */
+  /** Opens a connection for checkpointing the WAL concurrently with the writer. */
   public static SQLiteConnection checkpointer(Path file) throws SQLException {
     SQLiteConfig config = common();
     config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
@@ -71,13 +77,13 @@ public final class Connections {
     }
   }
 
-  /** A file that nobody changes, and that may lie on a disk that is read-only. */
+  /** Opens a file that never changes and may be on a read-only file system. */
   public static SQLiteConnection unchanging(Path file) throws SQLException {
     String name = "file:" + file.toAbsolutePath().toUri().getRawPath() + "?mode=ro&immutable=1";
     return limited(new JDBC4Connection("jdbc:sqlite:" + name, name, properties(common())));
   }
 
-  /** A database of its own in memory, for analysis. */
+  /** Opens a private in-memory database for analysis. */
   public static SQLiteConnection memory() throws SQLException {
     return limited(new JDBC4Connection("jdbc:sqlite::memory:", ":memory:", properties(common())));
   }
@@ -104,8 +110,8 @@ public final class Connections {
   }
 
   /**
-   * After each statement sqlite-jdbc tries a BEGIN and a COMMIT of its own, unless it believes that
-   * autocommit is off. SQLite itself is not told: it commits what is outside of a transaction.
+   * Stops sqlite-jdbc from trying its own BEGIN and COMMIT after each statement by clearing its
+   * autocommit flag. SQLite itself still autocommits statements outside a transaction.
    */
   private static SQLiteConnection withoutOwnCommits(SQLiteConnection connection) {
     connection.getConnectionConfig().setAutoCommit(false);

@@ -17,15 +17,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds out whether a statement has given a row the greatest rowid there is. SQLite picks rowids by
- * chance from then on, each node its own. With AUTOINCREMENT it picks none, and says that the disk
- * is full, in a way that cannot be told from a disk that is. For the thread that uses the writer.
+ * Detects statements that assign the maximum rowid. After that, SQLite picks rowids at random, so
+ * replicas would diverge; with AUTOINCREMENT it reports an error indistinguishable from a full
+ * disk. Confined to the writer's thread.
  */
 public final class GreatestRowid {
   /** The greatest rowid. */
   public static final long VALUE = Long.MAX_VALUE;
 
-  /** As many rows are not inserted by one statement. */
+  /**
+   * A rowid so far below the maximum that one statement cannot insert enough rows to close the gap.
+   */
   public static final long FAR_FROM_IT = VALUE >> 1;
 
   private static final int KNOWN_TEXTS_MAX = 512;
@@ -39,7 +41,10 @@ public final class GreatestRowid {
   private Boolean plainSchema;
   private int watches;
 
-  /** Whether foreign keys were enforced when the known texts were looked at: they change rows. */
+  /**
+   * Whether foreign keys, whose actions change rows, were enforced when the cached risks were
+   * found.
+   */
   private boolean foreignKeys = true;
 
   private final Map<String, RowidRisk> known =
@@ -52,12 +57,11 @@ public final class GreatestRowid {
         }
       };
 
-  /** For the statements of this writer. */
   public GreatestRowid(SqliteWriter writer) {
     this.writer = writer;
   }
 
-  /** To be called when the schema may be another than before. */
+  /** Clears the caches. Must be called whenever the schema may have changed. */
   public void schemaMayHaveChanged() {
     known.clear();
     places.clear();
@@ -65,7 +69,7 @@ public final class GreatestRowid {
     plainSchema = null;
   }
 
-  /** What an INSERT, UPDATE or DELETE could do; nothing if it does not compile. */
+  /** Returns the rowid risk of an INSERT, UPDATE or DELETE; no risk if it does not compile. */
   public RowidRisk of(String sql) throws SQLException {
     if (foreignKeys != writer.enforcesForeignKeys()) {
       foreignKeys = !foreignKeys;
@@ -76,14 +80,14 @@ public final class GreatestRowid {
       risk = ofPlain(sql);
       known.put(sql, risk);
     } else if (!risk.analyzed() && !risk.places().isEmpty()) {
-      // It comes again and again.
+      // The statement recurs, so a full analysis pays off.
       risk = analyze(sql);
       known.put(sql, risk);
     }
     return risk;
   }
 
-  /** To compile a text a second time costs more than to run it. */
+  /** Judges a simple statement by its text, since compiling it again costs more than running it. */
   private RowidRisk ofPlain(String sql) throws SQLException {
     if (plainSchema == null) {
       plainSchema = isPlainSchema();
@@ -99,7 +103,7 @@ public final class GreatestRowid {
     return place.isEmpty() ? analyze(sql) : RowidRisk.ofUpdate(place.get());
   }
 
-  /** The name of a table in which the statement has put a row with that rowid, or null. */
+  /** Returns the name of a table in which the statement stored the maximum rowid, or null. */
   public String holder(String sql, RowidRisk risk) throws SQLException {
     RowidRisk analyzed = risk;
     if (!risk.analyzed() && risk.places().isEmpty()) {
@@ -120,8 +124,8 @@ public final class GreatestRowid {
   }
 
   /**
-   * Whether the statement could come to pick a rowid by chance, given the rows that are there. To
-   * be called before it runs, or after it was undone.
+   * Whether the statement could make SQLite pick a random rowid, given the current rows. Call
+   * before the statement runs or after it is rolled back.
    */
   public boolean needsWatch(RowidRisk risk) throws SQLException {
     if (!risk.isDoubtful() || risk.chosen()) {
@@ -140,8 +144,8 @@ public final class GreatestRowid {
   }
 
   /**
-   * From now on a statement fails at the moment when it gives a row of the doubtful tables that
-   * rowid. Slow: for statements of which nothing else tells. {@link #endWatch} must follow.
+   * Creates temporary triggers that fail a statement as soon as it assigns the maximum rowid in a
+   * watched table. This is slow and a last resort. {@link #endWatch} must follow.
    */
   public void watch(RowidRisk risk) throws SQLException {
     try (Statement statement = writer.connection().createStatement()) {
@@ -167,7 +171,7 @@ public final class GreatestRowid {
     }
   }
 
-  /** Ends {@link #watch}, also one that failed half-way or was rolled back. */
+  /** Drops the triggers of {@link #watch}, even if that call failed midway or was rolled back. */
   public void endWatch() throws SQLException {
     try (Statement statement = writer.connection().createStatement()) {
       while (watches > 0) {
@@ -177,13 +181,18 @@ public final class GreatestRowid {
     }
   }
 
-  /** The table in which {@link #watch} has seen that rowid, or null if this is another failure. */
+  /**
+   * Returns the table whose {@link #watch} trigger caused the failure, or null for other failures.
+   */
   public static String seenIn(SQLException failure) {
     String message = SqlErrors.classify(failure).error().message();
     return message.startsWith(WATCHED) ? message.substring(WATCHED.length()) : null;
   }
 
-  /** Whether nothing makes a statement do more than its text says, but to check foreign keys. */
+  /**
+   * Whether the schema is free of triggers, REPLACE clauses, virtual tables and foreign key
+   * actions.
+   */
   private boolean isPlainSchema() throws SQLException {
     return query(
             "SELECT 1 FROM sqlite_schema WHERE type = 'trigger' OR sql LIKE '%replace%'"
@@ -222,7 +231,7 @@ public final class GreatestRowid {
       found.addAll(shadows());
       keeps = false;
     }
-    // Which one is named must not depend on where in the file the tables are.
+    // Sort, so that the table named in an error does not depend on the file layout.
     found.sort(Comparator.comparing(RowidRisk.Place::name));
     return found.isEmpty()
         ? RowidRisk.NONE
@@ -236,7 +245,7 @@ public final class GreatestRowid {
             fills && !program.aborts());
   }
 
-  /** Null for what does not compile, now or because of a function that fails. */
+  /** Returns the statement's program, or null if compiling it fails with a statement error. */
   private RowidProgram explainIfPossible(String sql) throws SQLException {
     try {
       return RowidProgram.explain(writer.connection(), sql);
@@ -262,7 +271,9 @@ public final class GreatestRowid {
     return place;
   }
 
-  /** As it was declared: what a message says must not depend on how a text was analysed. */
+  /**
+   * Returns the table name as declared, so that error messages do not depend on the analysis path.
+   */
   private String nameInSchema(String table) throws SQLException {
     try (PreparedStatement names =
         writer
@@ -277,10 +288,10 @@ public final class GreatestRowid {
     }
   }
 
-  /** A place, if the table has rowids and a name for them. */
+  /** Describes the table if it has a rowid that some column name can address. */
   private Optional<RowidRisk.Place> find(String table, String shown) throws SQLException {
     List<String> names = new ArrayList<>(List.of("rowid", "_rowid_", "oid"));
-    // Where columns have all these names, the rowid has none, or that of the key.
+    // If columns shadow all three names, only the primary key can still name the rowid.
     try (PreparedStatement keys =
         writer
             .connection()
@@ -320,7 +331,7 @@ public final class GreatestRowid {
     }
   }
 
-  /** The tables in which modules number the rows of virtual tables. */
+  /** Returns the shadow tables that hold the rowids of virtual tables. */
   private List<RowidRisk.Place> shadows() throws SQLException {
     if (shadows == null) {
       List<RowidRisk.Place> found = new ArrayList<>();

@@ -9,11 +9,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Knows the statements that set {@code last_insert_rowid()} exactly when they change a row. For
- * these the connection need not be given the session's value first, which takes two more
- * statements. An upsert is not one of them, nor an INSERT into a view or a table without rowids.
+ * Identifies statements that set {@code last_insert_rowid()} if and only if they change a row.
+ * Before these, the session's value need not be restored, which saves two statements. Upserts and
+ * inserts into views or WITHOUT ROWID tables do not qualify.
  *
- * <p>Read from EXPLAIN, see {@link Program}. For the thread that uses the writer.
+ * <p>Based on EXPLAIN; see {@link Program}. Confined to the writer's thread.
  */
 public final class InsertedRowids {
   private static final int KNOWN_TEXTS_MAX = 512;
@@ -27,11 +27,11 @@ public final class InsertedRowids {
   /** OPFLAG_APPEND of Insert: the rowid comes from NewRowid. */
   private static final int PICKED = 0x08;
 
-  /** OPFLAG_PREFORMAT of Insert: a row as it is in another table, maybe with its rowid. */
+  /** OPFLAG_PREFORMAT of Insert: the row is copied from another table, possibly with its rowid. */
   private static final int COPIES = 0x80;
 
   private enum Known {
-    /** To compile a text a second time costs more than it saves in one run. */
+    /** Not analysed yet: for a single execution, the analysis costs more than it saves. */
     SEEN_ONCE,
     FOLLOWS_CHANGES,
     APPENDS,
@@ -50,17 +50,19 @@ public final class InsertedRowids {
         }
       };
 
-  /** For the statements of this writer. */
   public InsertedRowids(SqliteWriter writer) {
     this.writer = writer;
   }
 
-  /** To be called when the schema may be another than before. */
+  /** Clears the cache. Must be called whenever the schema may have changed. */
   public void schemaMayHaveChanged() {
     known.clear();
   }
 
-  /** Whether it is such a statement; false if that is not known yet. */
+  /**
+   * Whether the statement is known to set {@code last_insert_rowid()} exactly when it changes a
+   * row.
+   */
   public boolean followsChanges(String sql) throws SQLException {
     Known now = known.putIfAbsent(sql, Known.SEEN_ONCE);
     if (now == Known.SEEN_ONCE) {
@@ -70,7 +72,9 @@ public final class InsertedRowids {
     return now == Known.FOLLOWS_CHANGES || now == Known.APPENDS;
   }
 
-  /** Whether it is known to be such a statement, and to leave all its rowids to SQLite. */
+  /**
+   * Whether {@link #followsChanges} is known to hold and SQLite generates all the inserted rowids.
+   */
   public boolean appends(String sql) {
     return known.get(sql) == Known.APPENDS;
   }
@@ -79,8 +83,8 @@ public final class InsertedRowids {
     try (PreparedStatement statement = writer.connection().prepareStatement(Program.EXPLAIN + sql);
         ResultSet rows = statement.executeQuery()) {
       Known found = Known.OTHER;
-      // The programs of triggers follow, each from address 0. SQLite puts the rowid back after
-      // them.
+      // Stop at the trigger programs, which restart at address 0. SQLite restores the last rowid
+      // after a trigger.
       for (int address = 0; rows.next() && rows.getInt(1) == address; address++) {
         String opcode = rows.getString(2);
         int flags = rows.getInt(7);

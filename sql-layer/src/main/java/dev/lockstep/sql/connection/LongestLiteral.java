@@ -5,16 +5,16 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * How low a connection's limit on values may be. SQLite reports a value that exceeds it, except for
- * literals: a blob becomes NULL, and a column's default fails as if memory were missing. They stand
- * in a query or in the schema, and none is longer than its text.
+ * Computes the lowest safe value-size limit for a connection. SQLite does not report oversized
+ * literals properly: a blob becomes NULL, and a column default fails as out of memory. So the limit
+ * must cover the longest query text and schema definition.
  */
 final class LongestLiteral {
   private static final int BYTES_OF_A_CHAR = 3;
 
   private final ReusableStatement longestDefinition;
 
-  /** Of the schema that is known; at first none. */
+  /** The schema version for which {@code knownBytes} was computed; initially none. */
   private long knownVersion = Long.MIN_VALUE;
 
   private long knownBytes;
@@ -25,10 +25,11 @@ final class LongestLiteral {
   }
 
   /**
-   * The wanted limit, or a higher one if the queries need it.
+   * Returns {@code wantedBytes}, raised if a literal in the queries or the schema could be longer.
    *
-   * @param version of the schema
-   * @param committed whether the schema is a committed one: others may have the same version
+   * @param version the schema version
+   * @param committed whether the schema is committed; uncommitted schemas can share a version
+   *     number
    */
   int limitFor(int wantedBytes, List<String> queries, int version, boolean committed)
       throws SQLException {

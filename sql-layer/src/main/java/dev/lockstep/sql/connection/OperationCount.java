@@ -4,40 +4,43 @@ import java.util.function.BooleanSupplier;
 import org.sqlite.ProgressHandler;
 
 /**
- * Counts the operations of SQLite's machine that the statements of a command take, and ends the one
- * in progress with SQLITE_INTERRUPT at a limit, or when that is asked for. SQLite calls it on the
- * thread that runs the statement; {@link #requestStop} is for any thread.
+ * Counts the SQLite VM operations of a command, and interrupts the running statement at a limit or
+ * on request. Runs on the statement's thread; only {@link #requestStop} may be called from any
+ * thread.
  */
 final class OperationCount extends ProgressHandler {
-  /** Between two looks: some ten microseconds of work. The count is a multiple of it. */
+  /**
+   * VM operations between progress callbacks, some tens of microseconds. The count is a multiple of
+   * this.
+   */
   static final int BETWEEN_LOOKS = 1_000;
 
   private volatile boolean stopRequested;
 
-  /** Whether what runs must come to its end. */
+  /** Whether counting and interruption are suspended. */
   private boolean paused;
 
   private boolean counting;
   private long operations;
   private long operationsMax = Long.MAX_VALUE;
 
-  /** Asked at each look whether to end the statement; null if nobody is asked. */
+  /** Polled at each progress callback to detect a timeout; null if there is no time limit. */
   private BooleanSupplier timeIsOver;
 
-  /** Begins at 0 again, with another limit. */
+  /** Resets the count and sets a new limit. */
   void begin(long newOperationsMax) {
     operations = 0;
     operationsMax = newOperationsMax;
   }
 
-  /** Only what runs while it counts can reach the limit: nothing that clears up after it. */
+  /** Turns counting on or off. Cleanup runs with counting off, so that it cannot hit the limit. */
   void setCounting(boolean newCounting) {
     counting = newCounting;
   }
 
   /**
-   * Nothing is counted or ended until this is taken back. SQLite looks once more at the end of a
-   * statement: a BEGIN would be reported as interrupted though the transaction is open.
+   * Suspends or resumes counting and interruption. SQLite also calls the handler at the end of a
+   * statement, so a BEGIN could otherwise be reported as interrupted although it succeeded.
    */
   void setPaused(boolean newPaused) {
     paused = newPaused;
@@ -63,7 +66,7 @@ final class OperationCount extends ProgressHandler {
     return stopRequested;
   }
 
-  /** Whether what runs now is to end. */
+  /** Whether the running statement should stop. */
   boolean isStopping() {
     return stopRequested && !paused;
   }

@@ -1,20 +1,19 @@
 package dev.lockstep.sql.connection;
 
 /**
- * The memory beside the heap that a query may take, as {@link SqliteReader#within} asks for it.
- * Called by the thread that runs the query.
+ * The native memory budget of a query, used by {@link SqliteReader#within} on the query's thread.
  */
 public interface QueryMemory {
-  /** Values and rows up to this size need no permission. */
+  /** Values and rows up to this size need no memory reservation. */
   int SMALL_BYTES = 256 << 10;
 
-  /** Up to this size, many queries can have their values at a time. */
+  /** The value size that many queries may use concurrently. */
   int MEDIUM_BYTES = 4 << 20;
 
   /** The greatest text, blob or row that SQLite handles at all. */
   int VALUE_BYTES_MAX = Connections.VALUE_BYTES_MAX;
 
-  /** For queries whose memory nobody counts. */
+  /** An unlimited budget without accounting. */
   QueryMemory UNCOUNTED =
       new QueryMemory() {
         @Override
@@ -33,20 +32,20 @@ public interface QueryMemory {
         }
       };
 
-  /** The greatest text, blob or row that the query may have now. */
+  /** Returns the query's current size limit for a text, blob or row. */
   int valueBytesMax();
 
   /**
-   * Raises {@link #valueBytesMax}, which is less than {@link #VALUE_BYTES_MAX}. May block.
+   * Raises {@link #valueBytesMax}, which must be below {@link #VALUE_BYTES_MAX}. May block.
    *
-   * @return false if the query is to end instead
+   * @return false if the query must be aborted instead
    */
   boolean widen();
 
   /**
-   * The sorts of the statement in progress are going to take so many bytes in all. Does not block.
+   * Reserves a total of {@code bytes} for the running statement's sorts. Does not block.
    *
-   * @return false if the query is to end instead
+   * @return false if the query must be aborted instead
    */
   boolean holdSort(long bytes);
 }

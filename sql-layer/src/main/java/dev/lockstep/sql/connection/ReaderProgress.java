@@ -5,28 +5,30 @@ import java.sql.SQLException;
 import org.sqlite.ProgressHandler;
 
 /**
- * Keeps an interruption of a reader in force. SQLite forgets one that comes just before a statement
- * begins, but asks here while the statement runs. Also ends a sort for which there is no room.
- * {@link #setInterrupted} is for any thread.
+ * A reader's progress handler. It makes interrupts persistent, since SQLite loses an interrupt that
+ * arrives just before a statement starts, and aborts sorts that exceed the memory budget. {@link
+ * #setInterrupted} may be called from any thread.
  */
 final class ReaderProgress extends ProgressHandler {
-  /** Of SQLite's machine: far less than a millisecond, and more than a query by key takes. */
+  /**
+   * VM operations between checks: far less than a millisecond, but more than a lookup by key needs.
+   */
   private static final int OPERATIONS_BETWEEN_LOOKS = 10_000;
 
   private volatile boolean interrupted;
 
-  // Null unless a sort is followed.
+  // The forecast for the sort being monitored, or null.
   private SortForecast sort;
   private QueryMemory room;
 
-  /** {@link #remove} is called before the connection is closed. */
+  /** Installs this handler. Call {@link #remove} before closing the connection. */
   void install(Connection connection) throws SQLException {
     sort = null;
     room = null;
     setHandler(connection, OPERATIONS_BETWEEN_LOOKS, this);
   }
 
-  /** Tells the room what the sorts that follow are going to take, until {@link #install}. */
+  /** Charges the forecast memory of sorts to the given budget, until the next {@link #install}. */
   void follow(Connection connection, SortForecast newSort, QueryMemory newRoom)
       throws SQLException {
     sort = newSort;

@@ -6,9 +6,8 @@ import java.sql.SQLException;
 import org.sqlite.core.CoreStatement;
 
 /**
- * A statement that a connection uses for itself all its life. sqlite-jdbc finalizes a statement
- * that fails (an interrupt is enough), so it is prepared again when that has happened. Given back
- * with the connection.
+ * An internal prepared statement that lives as long as its connection. sqlite-jdbc finalizes a
+ * statement that fails or is interrupted, so this class prepares it again when needed.
  */
 public final class ReusableStatement {
   private final Connection connection;

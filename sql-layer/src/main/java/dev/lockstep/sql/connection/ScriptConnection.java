@@ -5,11 +5,14 @@ import java.sql.SQLException;
 import java.util.function.LongToIntFunction;
 
 /**
- * A connection on which the statements of a command or a transaction run, with the functions of
- * time, chance and session bound to it. For one thread at a time.
+ * A connection that runs the statements of a command or transaction, and lets the caller control
+ * what the time, random and session functions return. Not thread-safe.
  */
 public interface ScriptConnection {
-  /** For {@link #setZone}: the client's place is not UTC, and the statement seemed to need none. */
+  /**
+   * The {@link #setZone} argument for a non-UTC client whose statement was not expected to need a
+   * time zone. Throws if used.
+   */
   LongToIntFunction UNKNOWN_ZONE =
       second -> {
         throw new IllegalStateException(
@@ -20,29 +23,32 @@ public interface ScriptConnection {
   /** An open statement, owned by the connection; see {@link SqliteWriter#prepare}. */
   PreparedStatement prepare(String sql) throws SQLException;
 
-  /** Binds the functions of time and chance; see {@link SqliteWriter#beginStatement}. */
+  /**
+   * Sets the clock and random seed for the next statement; see {@link SqliteWriter#beginStatement}.
+   */
   void beginStatement(long clockMillis, long seed, int statementNumber);
 
   /**
-   * What {@code localtime} means from now on.
+   * Sets the time zone of the {@code localtime} modifier.
    *
-   * @param offsets seconds that the client's clocks are ahead of UTC at a second since 1970; null
-   *     for UTC
+   * @param offsets maps an epoch second to the client's UTC offset in seconds; null for UTC
    */
   void setZone(LongToIntFunction offsets) throws SQLException;
 
-  /** Whether what runs from now on counts as a command's; see {@link SqliteWriter#operations}. */
+  /** Sets whether VM operations are charged to the command; see {@link SqliteWriter#operations}. */
   default void countOperations(boolean counted) {}
 
-  /** Why a statement failed, if that is not what SQLite could tell; else the failure itself. */
+  /** Returns the underlying fault if SQLite could not report it, and otherwise {@code failure}. */
   default SQLException causeOf(SQLException failure) {
     return failure;
   }
 
-  /** What the functions of the session answer from now on. */
+  /**
+   * Sets the results of {@code last_insert_rowid()}, {@code changes()} and {@code total_changes()}.
+   */
   void setSession(long lastInsertRowid, long changes, long totalChanges) throws SQLException;
 
-  /** What {@code last_insert_rowid()} alone answers from now on. */
+  /** Sets only the result of {@code last_insert_rowid()}. */
   void setLastInsertRowid(long lastInsertRowid) throws SQLException;
 
   /** The rowid of the last row that was inserted on this connection. */

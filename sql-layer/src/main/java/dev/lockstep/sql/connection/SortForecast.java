@@ -7,21 +7,26 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Foresees the memory of a sort's last step. SQLite writes sorted runs to a temporary file, and
- * then loads the first row of every run in one operation that nobody can interrupt. It tells
- * nothing of that, but Linux counts what a thread writes. For the thread that runs the sort.
+ * Forecasts the memory needed by a sort's merge phase. SQLite spills sorted runs to a temporary
+ * file, then loads the first row of every run in one uninterruptible operation. SQLite does not
+ * report this, so the forecast uses Linux's per-thread write counter. Confined to the sorting
+ * thread.
  */
 final class SortForecast {
-  /** Fewer than it takes to put two rows into a sort. */
+  /** VM operations between progress callbacks: fewer than it takes to add two rows to a sort. */
   static final int OPERATIONS_BETWEEN_LOOKS = 8;
 
-  /** Less than it takes to write a run, so that runs are seen one by one. */
+  /**
+   * The sampling interval. Shorter than writing one run takes, so that each run is seen separately.
+   */
   private static final long COUNT_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
-  /** A run of several rows is no larger than the cache; this allows for their headers. */
+  /** The maximum size of a run of several rows: the page cache size plus room for row headers. */
   private static final long RUN_BYTES_MAX = Connections.READER_CACHE_KIB * 1_024L * 5 / 4;
 
-  /** What a row is taken to cost on its way into a sort; with more, rows seem smaller. */
+  /**
+   * The assumed progress callbacks per sorted row. If a row takes more, its size is underestimated.
+   */
   private static final int LOOKS_OF_A_ROW = 2;
 
   private static final String WRITES = "syscw:";
@@ -30,14 +35,12 @@ final class SortForecast {
   private long writes = writesOfThisThread();
   private long countedNanos = System.nanoTime();
 
-  /** Since the last run was written. */
+  /** Progress callbacks since the last run was written. */
   private long looks;
 
   private long bytes;
 
-  /**
-   * @param pageBytes of the database: SQLite writes a run page by page
-   */
+  /** Takes the database's page size, because SQLite writes a run one page at a time. */
   SortForecast(long pageBytes) {
     this.pageBytes = pageBytes;
   }
@@ -62,12 +65,15 @@ final class SortForecast {
     return true;
   }
 
-  /** Of one row of each run so far. */
+  /** Returns the estimated memory needed to hold one row of each run written so far. */
   long bytes() {
     return bytes;
   }
 
-  /** System calls, not bytes: a file of Java's gets many pages with one. -1 if nobody counts. */
+  /**
+   * Returns this thread's number of write system calls, or -1 if unavailable. A byte count would be
+   * distorted by Java's own large writes.
+   */
   private static long writesOfThisThread() {
     try (InputStream in = new FileInputStream("/proc/thread-self/io")) {
       String counts = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);

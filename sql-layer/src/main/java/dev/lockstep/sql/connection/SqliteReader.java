@@ -24,20 +24,20 @@ import org.sqlite.SQLiteException;
 import org.sqlite.SQLiteLimits;
 
 /**
- * A read-only connection to a node's file. Time and chance are real (the time zone is UTC); 'now'
- * stands still from one {@link #prepare} to the next. The functions of the session answer what
- * {@link #setSession} said.
+ * A read-only connection to a node's database file. By default it uses the wall clock in UTC and
+ * fresh random numbers; 'now' is fixed from one {@link #prepare} to the next. Session functions
+ * return the values given to {@link #setSession}.
  *
- * <p>Reads go {@code begin()}, {@code prepare(…)}, rows, {@code end()}: only inside a snapshot is
- * it certain that a statement has the columns it was prepared with.
+ * <p>Call {@code begin()}, prepare, read the rows, then call {@code end()}. Only within a snapshot
+ * is a statement sure to keep the columns it was prepared with.
  *
- * <p>For one thread at a time, except {@link #interrupt()}.
+ * <p>Not thread-safe, except for {@link #interrupt()}.
  */
 public final class SqliteReader implements ScriptConnection, AutoCloseable {
   /** Statements kept open on each of a node's readers. */
   static final int STATEMENTS_MAX = 64;
 
-  /** For statements whose random numbers nobody must draw again: each has a seed of its own. */
+  /** The random key for statements that are never replayed. Each statement gets its own seed. */
   private static final RandomKey OWN_KEY = RandomKey.draw();
 
   private static final AtomicLong OWN_SEEDS = new AtomicLong();
@@ -58,13 +58,16 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   private boolean pinned;
   private volatile boolean wasInterrupted;
 
-  /** Of the state that is pinned. */
+  /** The schema version of the pinned snapshot. */
   private int schemaVersion;
 
-  /** The schema of the kept statements and of the file's key; at first none. */
+  /**
+   * The schema version for which the cached statements and the random key were loaded; initially
+   * none.
+   */
   private long loadedSchemaVersion = Long.MIN_VALUE;
 
-  /** Null until a query has read it. */
+  /** The attached system schema; null until a query needs it. */
   private SystemSchema system;
 
   private SqliteReader(SQLiteConnection connection) {
@@ -119,8 +122,8 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * As {@link #begin}, two statements cheaper: a query that stays on its row holds the state. But
-   * an {@link #interrupt} then stays in force until {@link #end}, in spite of {@link #resume}.
+   * Like {@link #begin}, but saves two statements by holding the snapshot with an open query. An
+   * {@link #interrupt} then lasts until {@link #end}, even after {@link #resume}.
    */
   public void beginOneRequest() throws SQLException {
     if (!pinned) {
@@ -139,7 +142,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     pinned = true;
   }
 
-  /** Lets the pinned state go; result sets still open end in an error. Idempotent. */
+  /** Releases the snapshot; result sets that are still open will fail. Idempotent. */
   public void end() throws SQLException {
     resume();
     wasInterrupted = false;
@@ -153,9 +156,9 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Makes the schema {@code lockstep} known to the statements that are prepared from here on, with
-   * these tables filled, unless they were before. To be called inside a snapshot. The reader is not
-   * to be used for others afterwards, also if this fails: it is to be closed.
+   * Attaches the {@code lockstep} schema and fills the given tables unless already filled. Call
+   * within a snapshot. The reader must afterwards be closed rather than reused, even if this call
+   * fails.
    */
   public void showSystem(Set<SystemTable> tables, SystemContent content) throws SQLException {
     try (Statement statement = connection.createStatement()) {
@@ -170,7 +173,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     }
   }
 
-  /** Whether the schema {@code lockstep} is known here, so that no other schema is to be seen. */
+  /** Whether the {@code lockstep} schema is attached to this reader. */
   public boolean showsSystem() {
     return system != null;
   }
@@ -182,18 +185,17 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     return statements.prepare(sql);
   }
 
-  /** Runs queries from their beginning; if it fails, it leaves nothing behind. */
+  /** A retryable execution of queries, which leaves no side effects if it fails. */
   public interface Attempt<T, E extends Exception> {
     T run() throws SQLException, E;
   }
 
   /**
-   * Runs queries with values no larger than the room allows, and again in a wider room if they turn
-   * out to have larger ones. To be called inside a snapshot. Rows that are taken after the return
-   * may have any size.
+   * Runs queries within a memory budget, and retries with a larger budget if a value is too big.
+   * Call within a snapshot. Rows fetched after this method returns are not limited.
    *
-   * @param texts of the queries
-   * @throws SQLException SQLITE_INTERRUPT if the room ends them
+   * @param texts the SQL of the queries
+   * @throws SQLException SQLITE_INTERRUPT if the budget aborts the queries
    */
   public <T, E extends Exception> T within(
       QueryMemory room, List<String> texts, Attempt<T, E> attempt) throws SQLException, E {
@@ -240,28 +242,27 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Fixes time and chance for the statements that follow, until the next {@link #prepare}: those
-   * made on the {@link #connection} itself.
+   * Fixes the clock and random seed for statements run directly on the {@link #connection}, until
+   * the next {@link #prepare}.
    *
-   * @param statementNumber what tells apart the statements that share clock and seed
+   * @param statementNumber distinguishes statements that share a clock and seed
    */
   public void fixClock(long clockMillis, long seed, int statementNumber) {
     context.begin(clockMillis, seed, statementNumber);
   }
 
-  /** What the three functions of the session answer from now on. */
   @Override
   public void setSession(long lastInsertRowid, long changes, long totalChanges) {
     context.setSession(lastInsertRowid, changes, totalChanges);
   }
 
-  /** Binds time and chance for the statement that was prepared last, in place of real ones. */
+  /** Overrides the clock and random seed of the most recently prepared statement. */
   @Override
   public void beginStatement(long clockMillis, long seed, int statementNumber) {
     context.begin(clockMillis, seed, statementNumber);
   }
 
-  /** To be called inside a snapshot, and before each use of the reader for another client. */
+  /** Sets the time zone. Call within a snapshot, each time the reader serves another client. */
   @Override
   public void setZone(LongToIntFunction offsets) throws SQLException {
     context.setZone(
@@ -275,27 +276,27 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     context.setSession(lastInsertRowid, context.changes(), context.totalChanges());
   }
 
-  /** 0: nothing is inserted here. */
+  /** Returns 0, because a reader never inserts. */
   @Override
   public long lastInsertRowid() {
     return 0;
   }
 
-  /** 0: nothing is changed here. */
+  /** Returns 0, because a reader never writes. */
   @Override
   public long changes() {
     return 0;
   }
 
-  /** 0: nothing is changed here. */
+  /** Returns 0, because a reader never writes. */
   @Override
   public long totalChanges() {
     return 0;
   }
 
   /**
-   * Ends what the connection is doing with SQLITE_INTERRUPT, and whatever takes long on it until
-   * {@link #resume} or {@link #end}. For any thread.
+   * Aborts the running statement with SQLITE_INTERRUPT, and any later long-running statement until
+   * {@link #resume} or {@link #end}. May be called from any thread.
    */
   public void interrupt() throws SQLException {
     synchronized (closing) {
@@ -312,12 +313,12 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     return wasInterrupted;
   }
 
-  /** Takes an {@link #interrupt} back. To be called before others can interrupt the next work. */
+  /** Clears an {@link #interrupt}. Call before other threads can interrupt the next request. */
   public void resume() {
     progress.setInterrupted(false);
   }
 
-  /** Gives back all cached statements and the connection; idempotent. */
+  /** Closes the cached statements and the connection. Idempotent. */
   @Override
   public void close() throws SQLException {
     synchronized (closing) {

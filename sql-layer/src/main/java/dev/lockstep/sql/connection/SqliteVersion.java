@@ -6,7 +6,7 @@ import java.util.Arrays;
 
 /** The version of SQLite on the class path. An application's build may choose it, not Lockstep. */
 public final class SqliteVersion {
-  /** Format of the log from which on an entry fails if it asks for the version. */
+  /** The first log format in which an entry fails if it queries the SQLite version. */
   public static final int REFUSED_FORMAT = 3;
 
   /**

@@ -25,8 +25,8 @@ import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteLimits;
 
 /**
- * The one connection of a node that applies commands. SQLite's functions of time and chance are
- * replaced on it by ones bound to the command, see {@link #beginStatement}.
+ * The single connection through which a node applies commands. SQLite's time and random functions
+ * are replaced with deterministic ones that depend on the command; see {@link #beginStatement}.
  *
  * <p>For one thread at a time, except {@link #requestStop}. The caller manages transactions with
  * statements (BEGIN, SAVEPOINT, ROLLBACK TO …), not with JDBC's methods.
@@ -36,10 +36,12 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   /** Statements kept open. One costs some KiB of native memory. */
   static final int STATEMENTS_MAX = 512;
 
-  /** Exists to give the connection a last_insert_rowid and changes; always empty. */
+  /**
+   * An always-empty table, written only to set {@code last_insert_rowid()} and {@code changes()}.
+   */
   private static final String ROWID_TABLE = "sqlite_lockstep_rowid";
 
-  /** Rows from the first to the second parameter. */
+  /** Inserts filler rows with the rowids {@code ?1} to {@code ?2}. */
   private static final String INSERT_FILLER =
       "WITH RECURSIVE n(i) AS (SELECT ?1 UNION ALL SELECT i + 1 FROM n WHERE i < ?2) INSERT INTO "
           + ROWID_TABLE
@@ -51,13 +53,13 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   private final ChangeCapture capture = new ChangeCapture(this);
   private boolean closed;
 
-  /** Whether it has {@code nextval()}. */
+  /** Whether {@code nextval()} is registered. */
   private boolean offersSequences;
 
   private boolean refusesVersions;
   private boolean offersValueFunctions;
 
-  /** Whether foreign keys are enforced, as the connection begins. */
+  /** Whether foreign keys are enforced, as they are on a new connection. */
   private boolean foreignKeys = true;
 
   private ReplacedFunctions functions;
@@ -160,17 +162,18 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Has SQLite refuse larger texts, blobs and rows. Only for a query whose failure then counts for
-   * nothing; {@link #allowAllValues} must follow before anything else runs, also if this fails.
+   * Lowers the size limit for texts, blobs and rows. Use only for a query whose failure will be
+   * discarded. Call {@link #allowAllValues} before running anything else, even if this call fails.
    */
   public void limitValues(int bytesMax, List<String> queries) throws SQLException {
-    // Under the limit SQLite would leave large statistics out, and plan unlike other replicas.
+    // Load the schema first: under the limit, SQLite would skip large statistics and plan
+    // differently from other replicas.
     loadSchema.execute();
     int version = schemaVersion();
     setValueBytesMax(literals.limitFor(bytesMax, queries, version, version == committedSchema));
   }
 
-  /** Takes {@link #limitValues} back. */
+  /** Removes the limit set by {@link #limitValues}. */
   public void allowAllValues() throws SQLException {
     setValueBytesMax(Connections.VALUE_BYTES_MAX);
   }
@@ -191,8 +194,8 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Begins or ends a transaction or a savepoint. Neither {@link #requestStop} nor a limit ends
-   * that.
+   * Runs a transaction or savepoint statement, which neither {@link #requestStop} nor a limit
+   * interrupts.
    */
   public void control(String sql) throws SQLException {
     operations.setPaused(true);
@@ -221,9 +224,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Switches foreign keys. Not inside a transaction: SQLite would ignore it without a word.
+   * Turns foreign key enforcement on or off. SQLite silently ignores this inside a transaction.
    *
-   * @throws SQLException if they are not as they should be then
+   * @throws SQLException if the setting did not take effect
    */
   public void enforceForeignKeys(boolean enforced) throws SQLException {
     if (foreignKeys == enforced) {
@@ -245,12 +248,12 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Binds the functions of time and chance for the statement that follows.
+   * Sets the clock and random seed for the next statement.
    *
-   * @param clockMillis what 'now' is, milliseconds since 1970 UTC; beyond the years 0 to 9999,
-   *     where SQLite's dates end, it is the nearest that is not
+   * @param clockMillis the value of 'now' in epoch milliseconds, clamped to SQLite's years 0 to
+   *     9999
    * @param seed the command's seed
-   * @param statementNumber the statement's place in the command, from 0
+   * @param statementNumber the statement's 0-based index in the command
    */
   @Override
   public void beginStatement(long clockMillis, long seed, int statementNumber) {
@@ -268,24 +271,23 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Gives the file a key, if it has none, and draws random numbers from the file's from now on. A
-   * rollback of what is open takes the key away: {@link #readRandomKey} must follow.
+   * Stores the random key unless the database already has one, and starts using the stored key. If
+   * the transaction is rolled back, call {@link #readRandomKey} again.
    */
   public void storeRandomKey(RandomKey key) throws SQLException {
     key.store(this);
     readRandomKey();
   }
 
-  /** Draws random numbers from the file's key from now on, if it has one. */
+  /** Loads the database's random key, if any, for generating random numbers. */
   public void readRandomKey() throws SQLException {
     context.setRandomKey(RandomKey.read(connection));
   }
 
   /**
-   * What {@code last_insert_rowid()}, {@code changes()} and {@code total_changes()} answer from now
-   * on. The first two are the connection's own values, so that they are right inside triggers: this
-   * primes them if they differ, and statements move them on. Takes time in proportion to the
-   * changes.
+   * Sets the results of {@code last_insert_rowid()}, {@code changes()} and {@code total_changes()}.
+   * The first two are set in SQLite itself, by dummy writes, so that they are correct inside
+   * triggers. Takes time proportional to {@code changes}.
    */
   @Override
   public void setSession(long lastInsertRowid, long changes, long totalChanges)
@@ -297,9 +299,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Gives the connection {@code nextval()}, from {@link NextValueFunction#FORMAT} of the log on.
-   * Older entries may hold a transaction that was told that there is no such function, and that is
-   * committed only if it is told the same again. Idempotent.
+   * Registers {@code nextval()} once the log reaches {@link NextValueFunction#FORMAT}. It must not
+   * exist earlier: an older transaction that got "no such function" commits only if its replay gets
+   * the same error. Idempotent.
    */
   public void offerSequences() throws SQLException {
     if (!offersSequences) {
@@ -308,7 +310,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     }
   }
 
-  /** Adds the {@link ValueFunctions}, from their format of the log on. Idempotent. */
+  /** Registers the {@link ValueFunctions} once the log reaches their format. Idempotent. */
   public void offerValueFunctions() throws SQLException {
     if (!offersValueFunctions) {
       ValueFunctions.register(connection, context);
@@ -327,15 +329,19 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     }
   }
 
-  /** What {@code nextval()} hands out first; at first nothing. */
+  /**
+   * Sets the reserved sequence values that {@code nextval()} returns first; initially there are
+   * none.
+   */
   public void setNumbers(ReservedNumbers numbers) {
     context.setNumbers(numbers);
   }
 
   /**
-   * What {@code lockstep_lock()} and {@code lockstep_unlock()} do; at first they fail.
+   * Sets the implementation of {@code lockstep_lock()} and {@code lockstep_unlock()}, which fail by
+   * default.
    *
-   * @return what they have done so far
+   * @return the previous implementation
    */
   public NamedLocks setNamedLocks(NamedLocks locks) {
     NamedLocks former = context.locks();
@@ -343,7 +349,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     return former;
   }
 
-  /** What {@code last_insert_rowid()} answers until the next INSERT. */
+  /** Sets the result of {@code last_insert_rowid()} until the next INSERT. */
   @Override
   public void setLastInsertRowid(long rowid) throws SQLException {
     if (lastInsertRowid() != rowid) {
@@ -359,7 +365,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     prime(rowid, 1);
   }
 
-  /** SQLite counts the rows of a DELETE, and sets the rowid with an INSERT. */
+  /**
+   * Sets {@code last_insert_rowid()} with a dummy INSERT and {@code changes()} with a dummy DELETE.
+   */
   private void prime(long rowid, long changes) throws SQLException {
     if (changes > 1) {
       long first = rowid >= 1 && rowid < changes ? rowid + 1 : 1;
@@ -399,13 +407,13 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Makes the connection read schema and statistics from the file again, and compile all statements
-   * anew, as one that has just been opened. Not inside a transaction.
+   * Reloads the schema and statistics and discards all compiled statements, as if the connection
+   * had just been opened. Must be called outside a transaction.
    *
-   * <p>After definitions the two could differ, and with them the plans: DROP INDEX deletes the
-   * statistics of an index, but the connection keeps the size of the table that it learnt from
-   * them; an ANALYZE that is rolled back leaves its statistics loaded; and ANALYZE visits tables in
-   * the order of a hash table, which depends on the tables that were there before.
+   * <p>After DDL, a long-lived connection could otherwise plan differently from a new one. DROP
+   * INDEX leaves the table size learnt from the index's statistics, a rolled-back ANALYZE leaves
+   * its statistics loaded, and ANALYZE visits tables in a hash order that depends on earlier
+   * tables.
    */
   public void forgetSchema() throws SQLException {
     statements.clear();
@@ -415,7 +423,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     committedSchema = schemaVersion();
   }
 
-  /** Whether a statement may write a virtual table, itself or by triggers; it may be wrong. */
+  /**
+   * Whether a statement or its triggers may write a virtual table; false if it does not compile.
+   */
   public boolean mayWriteVirtualTable(String sql) throws SQLException {
     try {
       return Program.explain(connection, sql).writesVirtualTable();
@@ -438,20 +448,20 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * As long as it is requested, statements that take long end with SQLITE_INTERRUPT. For any
-   * thread.
+   * While set, aborts long-running statements with SQLITE_INTERRUPT. May be called from any thread.
    *
-   * <p>Not by {@code sqlite3_interrupt}, which holds until no statement is active: an R*Tree keeps
-   * one so until the end of a transaction that has written to it, and so even ROLLBACK would fail.
+   * <p>This avoids {@code sqlite3_interrupt}, which lasts until no statement is active. An R*Tree
+   * keeps a statement active until the writing transaction ends, so even ROLLBACK would fail.
    */
   public void requestStop(boolean requested) {
     operations.requestStop(requested);
   }
 
   /**
-   * Ends statements with SQLITE_INTERRUPT once their time is over. Never for an entry of the log.
+   * Aborts statements with SQLITE_INTERRUPT on timeout. Must not be used while applying a log
+   * entry.
    *
-   * @param isOver null for no limit
+   * @param isOver reports the timeout; null for no limit
    */
   public void limitTime(BooleanSupplier isOver) {
     operations.setTimeLimit(isOver);
@@ -462,10 +472,10 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Begins to count anew what statements take while {@link #countOperations} says so. The one that
-   * reaches the limit ends with SQLITE_INTERRUPT, and with it the transaction.
+   * Resets the operation count and sets its limit; see {@link #countOperations}. A statement that
+   * reaches the limit fails with SQLITE_INTERRUPT, which also ends the transaction.
    *
-   * @param operationsMax of SQLite's machine
+   * @param operationsMax the limit in SQLite VM operations
    */
   public void limitOperations(long operationsMax) {
     operations.begin(operationsMax);
@@ -476,7 +486,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     operations.setCounting(counted);
   }
 
-  /** What was counted since {@link #limitOperations}, to the thousand. */
+  /** Returns the VM operations counted since {@link #limitOperations}, in steps of 1,000. */
   public long operations() {
     return operations.operations();
   }
@@ -487,15 +497,15 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Makes the connection compile all statements anew, and open virtual tables again. Not inside a
-   * transaction. SQLite counts a compiled statement's operations from its last run on, so that only
-   * a new one has the same count on all nodes.
+   * Discards all compiled statements and reopens virtual tables. Must be called outside a
+   * transaction. SQLite carries a statement's operation count over from earlier runs, so only a
+   * fresh statement counts the same on every node.
    */
   public void forgetStatements() throws SQLException {
     forgetSchema();
   }
 
-  /** Gives back all cached statements and the connection; idempotent. */
+  /** Closes the cached statements and the connection. Idempotent. */
   @Override
   public void close() throws SQLException {
     if (closed) {

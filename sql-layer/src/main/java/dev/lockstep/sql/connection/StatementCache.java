@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Open statements of one connection by their text, the least recently used closed first.
+ * An LRU cache of one connection's prepared statements, keyed by SQL text.
  *
  * <p>No statement is kept across a change of the schema or the statistics. SQLite would prepare it
  * again by itself, but before 3.54 it then misses parameters that decide the plan, and gives wrong
@@ -23,7 +23,8 @@ final class StatementCache implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StatementCache.class);
 
   /**
-   * Not PRAGMAs, of which some act when they are prepared, not when executed; nor DDL, seen once.
+   * The first keywords of cacheable statements. Some PRAGMAs act at prepare time, and DDL runs only
+   * once.
    */
   private static final Set<String> KEPT =
       Set.of(

@@ -7,17 +7,17 @@ import org.sqlite.core.CoreStatement;
 import org.sqlite.core.DB;
 
 /**
- * Steps through the rows of a prepared statement as SQLite's own interface does. A {@code
- * ResultSet} asks for the names of all columns each time, which costs as much as a query by key.
+ * Steps through a prepared statement with SQLite's low-level API. This avoids {@code ResultSet},
+ * which fetches all column names on every execution, at the cost of a lookup by key.
  */
 public final class Stepping {
   private Stepping() {}
 
   /**
-   * Runs the statement up to its first row; {@link #reset} must follow unless this fails.
+   * Runs the statement to its first row. Unless this call fails, {@link #reset} must follow.
    *
-   * @param parameters one for each of the statement's: Long, Double, String, byte[] or null
-   * @return whether it stands on a row
+   * @param parameters one value per parameter: Long, Double, String, byte[] or null
+   * @return whether there is a row
    */
   public static boolean start(PreparedStatement statement, Object... parameters)
       throws SQLException {
@@ -34,7 +34,7 @@ public final class Stepping {
     }
   }
 
-  /** Goes on from a row; returns whether it stands on another one. */
+  /** Advances to the next row and returns whether there is one. */
   public static boolean next(PreparedStatement statement) throws SQLException {
     CoreStatement core = (CoreStatement) statement;
     int code = core.pointer.safeRunInt(DB::step);
@@ -44,22 +44,22 @@ public final class Stepping {
     return code == Codes.SQLITE_ROW;
   }
 
-  /** Ends the run, wherever it stands. Idempotent. */
+  /** Resets the statement, discarding any remaining rows. Idempotent. */
   public static void reset(PreparedStatement statement) throws SQLException {
     if (!ReusableStatement.isFinalized(statement)) {
       ((CoreStatement) statement).pointer.safeRunInt(DB::reset);
     }
   }
 
-  /** Of the statement as it has run last; 0 if it returns no rows. */
+  /** Returns the number of result columns as of the last execution; 0 if there is no result set. */
   public static int columnCount(PreparedStatement statement) throws SQLException {
     return ((CoreStatement) statement).pointer.safeRunInt(DB::column_count);
   }
 
   /**
-   * Of the row on which it stands, as a parameter would have it.
+   * Returns a value of the current row as Long, Double, String, byte[] or null.
    *
-   * @param column from 0
+   * @param column the 0-based column index
    */
   public static Object value(PreparedStatement statement, int column) throws SQLException {
     return ((CoreStatement) statement)
@@ -83,7 +83,7 @@ public final class Stepping {
     }
   }
 
-  /** The same, but {@link #reset} must follow. */
+  /** Like {@link #queryLong}, but the caller must call {@link #reset}. */
   static long startLong(PreparedStatement statement) throws SQLException {
     if (!start(statement)) {
       throw new SQLException("a query for one number has found no row");

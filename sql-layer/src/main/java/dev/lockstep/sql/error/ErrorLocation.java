@@ -3,14 +3,14 @@ package dev.lockstep.sql.error;
 import java.util.List;
 
 /**
- * Where in a statement SQLite found an error, and what may have been meant.
+ * The position of an error in a statement, with spelling suggestions.
  *
- * @param start the first character of what is wrong, from 0; -1 if it is not known for certain
- * @param end the place after the last; equal to {@code start} at the end of the statement
- * @param meant names that exist and are spelt alike, the nearest ones; may be empty
+ * @param start the 0-based offset of the offending text, or -1 if uncertain
+ * @param end the offset after that text; equals {@code start} at the end of the statement
+ * @param meant the most similar existing names; may be empty
  */
 public record ErrorLocation(int start, int end, List<String> meant) {
-  /** Nothing can be said. */
+  /** No position and no suggestions. */
   public static final ErrorLocation UNKNOWN = new ErrorLocation(-1, -1, List.of());
 
   /** Longer texts are cut in messages. */
@@ -25,10 +25,10 @@ public record ErrorLocation(int start, int end, List<String> meant) {
   }
 
   /**
-   * What is added to SQLite's message: empty if nothing is known.
+   * Returns the suffix for SQLite's error message; empty if nothing is known.
    *
-   * @param text what the client sent
-   * @param base where the statement begins in it
+   * @param text the SQL that the client sent
+   * @param base the statement's offset in {@code text}
    */
   String describe(String text, int base) {
     StringBuilder out = new StringBuilder();

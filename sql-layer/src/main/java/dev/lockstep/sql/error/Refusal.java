@@ -12,7 +12,7 @@ public final class Refusal {
 
   static final String CANCELLED = SqlState.QUERY_CANCELED.code();
 
-  /** Nothing was done, and it may work a moment later. */
+  /** The statement was not executed and may succeed if retried shortly. */
   public static final String BUSY = SqlState.INSUFFICIENT_RESOURCES.code();
 
   private static final int SQLITE_ERROR = 1;

@@ -10,7 +10,7 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
 /**
- * Tells apart what a statement did wrong (alike on every node) from what went wrong on a node.
+ * Distinguishes statement errors, which are identical on every node, from faults of a single node.
  *
  * <p>Source: sqlite.org/rescode.html. A code counts as the statement's only if the statement and
  * the database's content alone decide it.
@@ -19,12 +19,12 @@ public final class SqlErrors {
   private static final int PRIMARY_CODE_MASK = 0xff;
 
   /**
-   * What {@code JavaFunction}s fail with where the heap has no room: SQLite hands on texts only,
-   * and nobody else can make this one up.
+   * The error message of a {@code JavaFunction} that ran out of heap. SQLite passes on only the
+   * message, and the random part keeps users from forging it.
    */
   public static final String NO_HEAP = "no room in the heap: " + UUID.randomUUID();
 
-  /** The same for a function that has noticed an interruption before SQLite has. */
+  /** The unforgeable error message of a function that notices an interrupt before SQLite does. */
   public static final String INTERRUPTED = "interrupted: " + UUID.randomUUID();
 
   /** SQLite's words for SQLITE_TOOBIG, which a function in Java cannot return as a code. */
@@ -36,7 +36,7 @@ public final class SqlErrors {
     }
   }
 
-  /** SQLite says SQLITE_ERROR to all of these; only its words tell them apart. First fit wins. */
+  /** Maps SQLITE_ERROR messages to SQLSTATEs. The first match wins. */
   private static final List<Wording> WORDINGS =
       List.of(
           new Wording("near \"", "syntax error", SqlState.SYNTAX_ERROR.code()),
@@ -158,12 +158,15 @@ public final class SqlErrors {
     return isTooBig(failure.getErrorCode(), String.valueOf(failure.getMessage()));
   }
 
-  /** The same of a {@link SqlError}. */
+  /** Whether the code and message of a {@link SqlError} report an oversized text, blob or row. */
   public static boolean isTooBig(int vendorCode, String message) {
     return vendorCode == SQLiteErrorCode.SQLITE_TOOBIG.code || message.contains(TOO_BIG);
   }
 
-  /** What GRANT and its kin violate is a constraint of the table that keeps users. */
+  /**
+   * Turns a constraint violation in the internal user table into an error for GRANT, CREATE USER
+   * and the like.
+   */
   private static SqlError ofAccess(SQLiteErrorCode code, String message) {
     int vendorCode = code.code & PRIMARY_CODE_MASK;
     return switch (code) {
@@ -182,7 +185,7 @@ public final class SqlErrors {
     };
   }
 
-  /** Whether the disk did not read or write. */
+  /** Whether the failure is a disk I/O error. */
   public static boolean isInputOutput(SQLException failure) {
     return failure instanceof SQLiteException sqlite
         && kind(sqlite.getResultCode()) == SqlFailure.Kind.FAULT
@@ -191,8 +194,7 @@ public final class SqlErrors {
   }
 
   /**
-   * Whether SQLite found no memory for what it was to do, or sqlite-jdbc none in Java's heap for a
-   * value, which it tells without a code.
+   * Whether SQLite ran out of native memory, or sqlite-jdbc out of heap (reported without a code).
    */
   public static boolean isNoMemory(Throwable failure) {
     if (failure instanceof SQLiteException sqlite) {
@@ -221,14 +223,14 @@ public final class SqlErrors {
 
   private static SqlFailure.Kind kind(SQLiteErrorCode code) {
     return switch (code) {
-      // What users can cause by content alone: FTS5's own check reports CORRUPT_VTAB, and an index
-      // on an expression that changed its value reports CORRUPT_INDEX. If it is the disk's fault
-      // after all, this node's answer differs from the others' and its digest gives it away.
+      // Data alone can cause these: FTS5's integrity check reports CORRUPT_VTAB, and an index on an
+      // expression whose value changed reports CORRUPT_INDEX. If the disk is at fault after all,
+      // this node's digest will differ from the others'.
       case SQLITE_CORRUPT_VTAB, SQLITE_CORRUPT_INDEX -> SqlFailure.Kind.STATEMENT;
       // An R*Tree table that a statement writes while the same statement reads it.
       case SQLITE_LOCKED_VTAB -> SqlFailure.Kind.STATEMENT;
       case SQLITE_ERROR_RETRY, SQLITE_ERROR_SNAPSHOT -> SqlFailure.Kind.FAULT;
-      // The WAL's index cannot grow: SQLite says so when there is no room for it.
+      // SQLite reports this code when the disk has no room to grow the WAL index.
       case SQLITE_IOERR_SHMSIZE -> SqlFailure.Kind.DISK_FULL;
       default -> primaryKind(code);
     };

@@ -3,25 +3,28 @@ package dev.lockstep.sql.error;
 import java.util.Objects;
 
 /**
- * What a failed execution means for the node.
+ * A classified execution failure.
  *
- * @param kind who is at fault
- * @param error the error's text and codes: a command's result for {@link Kind#STATEMENT}, else only
- *     for status and log
+ * @param kind the cause
+ * @param error the message and codes: the command's result for {@link Kind#STATEMENT}, otherwise
+ *     only for status and logging
  */
 public record SqlFailure(Kind kind, SqlError error) {
-  /** Who is at fault. */
+  /** The cause of a failure. */
   public enum Kind {
-    /** The statement: every node that executes it on the same content gets the same error. */
+    /** A statement error: every node with the same data gets the same error. */
     STATEMENT,
     /** The node's disk has no room; SQLite may have rolled back the whole transaction. */
     DISK_FULL,
     /**
-     * {@code interrupt()} or a time limit ended it; SQLite may have rolled back the whole
+     * The statement was interrupted or timed out; SQLite may have rolled back the whole
      * transaction.
      */
     INTERRUPTED,
-    /** The node: I/O, corruption, no memory, misuse, a lock that nobody may hold. Not a result. */
+    /**
+     * A node fault, never a replicated result: I/O, corruption, lack of memory, misuse or an
+     * unexpected lock.
+     */
     FAULT
   }
 

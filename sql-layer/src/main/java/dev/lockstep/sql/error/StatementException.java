@@ -2,7 +2,7 @@ package dev.lockstep.sql.error;
 
 import dev.lockstep.sql.text.StatementSplitter;
 
-/** A statement that is wrong or refused: its answer is the error, and nothing was executed. */
+/** Thrown when a statement is invalid or refused before anything is executed. */
 public final class StatementException extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -14,15 +14,12 @@ public final class StatementException extends Exception {
     this(error, null);
   }
 
-  /**
-   * @param probe see {@link #probe}
-   */
   StatementException(SqlError error, String probe) {
     this(error, probe, ErrorLocation.UNKNOWN);
   }
 
   /**
-   * @param place where in the statement; in the message only after {@link #located}
+   * Creates an exception with a position, which appears in the message only after {@link #located}.
    */
   public StatementException(SqlError error, String probe, ErrorLocation place) {
     super(error.message() + " [" + error.sqlState() + "]");
@@ -32,10 +29,10 @@ public final class StatementException extends Exception {
   }
 
   /**
-   * The same with the place in its message, behind SQLite's own words.
+   * Returns a copy with the error position appended to the message.
    *
-   * @param text what the client sent
-   * @param statement the statement's index in it
+   * @param text the SQL that the client sent
+   * @param statement the failed statement's index in {@code text}
    */
   public StatementException located(String text, int statement) {
     if (!place.isKnown() && place.meant().isEmpty()) {
@@ -59,7 +56,7 @@ public final class StatementException extends Exception {
     this(new SqlError(sqlState, vendorCode, message));
   }
 
-  /** Whether the text was given up before it was known what it is: later it may be right. */
+  /** Whether analysis was cancelled or the node was busy, so that a retry may succeed. */
   public boolean isGivenUp() {
     return error.sqlState().equals(Refusal.BUSY) || error.sqlState().equals(Refusal.CANCELLED);
   }
@@ -68,7 +65,9 @@ public final class StatementException extends Exception {
     return new StatementException(error, null, place);
   }
 
-  /** The same where the text is not the one that the client sent. */
+  /**
+   * Returns a copy without the position, for errors in SQL other than the client's original text.
+   */
   public StatementException withoutPlace() {
     return new StatementException(error, probe, new ErrorLocation(-1, -1, place.meant()));
   }
@@ -78,9 +77,8 @@ public final class StatementException extends Exception {
   }
 
   /**
-   * A query that fails with the same error as long as the schema lacks, or has, what the error
-   * tells of. Null if the error has nothing to do with the schema, or is that of a statement after
-   * a definition in the same text.
+   * Returns a query that reproduces this error for as long as its cause in the schema persists.
+   * Null if the error is unrelated to the schema, or follows DDL in the same text.
    */
   public String probe() {
     return probe;

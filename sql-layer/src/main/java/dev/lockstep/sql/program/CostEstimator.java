@@ -17,7 +17,9 @@ import java.util.Set;
  * <p>Source: sqlite.org/opcode.html.
  */
 final class CostEstimator {
-  /** Operations that a program without loops over tables may run at worst, and count as short. */
+  /**
+   * The highest worst-case operation count at which a program without table scans counts as short.
+   */
   private static final double SHORT_OPERATIONS_MAX = 1_000_000;
 
   /** Functions whose result is small, whatever their arguments are. */
@@ -81,7 +83,7 @@ final class CostEstimator {
       // A full-text table takes commands such as 'rebuild' as inserts, and may read a view for
       // them.
       case "VUpdate" -> walksRows = true;
-      // Only a recursive query takes rows from its queue like this.
+      // Only a recursive query reads its queue with Rewind followed by NullRow.
       case "NullRow" -> recursive |= previous.equals("Rewind");
       case "Column" -> readColumn(p1, p2);
       case "Copy" -> computedValues += loaded.add(List.of(p1)) ? 0 : row.getInt(5) + 1;
@@ -113,7 +115,7 @@ final class CostEstimator {
     }
   }
 
-  /** The function is described as {@code name(arguments)}. */
+  /** Counts a call, given as {@code name(arguments)}, if its result may be large. */
   private void call(String function) {
     if (!SMALL_RESULTS.contains(SqlNames.lower(function.substring(0, function.indexOf('('))))) {
       computedValues++;
@@ -121,7 +123,9 @@ final class CostEstimator {
   }
 
   /**
-   * @param smallRoots tables that have a few small rows at most: sequences and {@code
+   * Returns the estimated cost.
+   *
+   * @param smallRoots the root pages of tables with only a few small rows: sequences and {@code
    *     sqlite_sequence}
    */
   StatementCost cost(Set<Integer> smallRoots, PairwiseCalls calls) {
@@ -133,8 +137,8 @@ final class CostEstimator {
     if (recursive) {
       return StatementCost.Loops.RECURSIVE;
     }
-    // A transient table is filled by the program itself, so it has fewer rows than that has
-    // operations. Loops over such tables may be nested, and each trigger may fire others.
+    // The program fills a transient table itself, so its operation count bounds the table's rows.
+    // Loops over such tables may be nested, and each trigger may fire others.
     double worst = Math.pow(operations, transientLoops) * Math.pow(2, subprogramCalls);
     // Several scans may be nested, and then even small tables take long.
     boolean scansLittle = smallRoots.containsAll(scannedRoots) && fullScans <= 1;

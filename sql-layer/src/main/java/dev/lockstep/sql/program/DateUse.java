@@ -2,10 +2,13 @@ package dev.lockstep.sql.program;
 
 /** How far a statement may depend on the client's time zone, also in its triggers and defaults. */
 public enum DateUse {
-  /** It calls no function of date and time. */
+  /** The statement calls no date or time function. */
   NONE,
-  /** It calls one, and has no word for a time zone: only a parameter or a row can bring it. */
+  /**
+   * The statement calls a date function; a time zone modifier could only come from a parameter or
+   * row.
+   */
   POSSIBLE,
-  /** It calls one, and has the word {@code localtime} or {@code utc}. */
+  /** The statement calls a date function and contains {@code localtime} or {@code utc}. */
   NAMED
 }

@@ -4,28 +4,31 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Calls of a statement that compare all of one value with all of another, such as {@code instr} and
- * {@code LIKE}. SQLite looks between two operations of its machine whether it shall end, and a call
- * is one operation: with two values of many MB it can take hours, and nobody can end it.
+ * A statement's calls to functions such as {@code instr} and {@code LIKE}, whose time grows with
+ * the product of two argument lengths. SQLite cannot interrupt a call, and with two values of many
+ * megabytes a call can take hours.
  */
 public record PairwiseCalls(Set<Call> calls) {
-  /** A value of this source may be long. */
+  /** The source bit for a value that comes from a row and may therefore be long. */
   static final long OF_A_ROW = 1L << 63;
 
   static final long ANY_PARAMETER = Long.MAX_VALUE;
 
-  /** Parameters from this one on share a bit. */
+  /** All parameters from this index on share one source bit. */
   private static final int LAST_BIT = 62;
 
-  /** With a value that is not longer, a call takes no longer than others on long values. */
+  /**
+   * If either argument is at most this long, the call is no slower than other functions on long
+   * values.
+   */
   private static final int SHORT = 1_000;
 
   /**
-   * One of them.
+   * One pairwise call.
    *
-   * @param first where its first value comes from: {@link #OF_A_ROW}, a bit for each {@link
+   * @param first the sources of the first argument: {@link #OF_A_ROW}, a bit per {@link
    *     #parameter}, or 0 for a short constant
-   * @param second the same of the other one
+   * @param second the sources of the second argument
    */
   public record Call(long first, long second) {}
 
@@ -33,7 +36,7 @@ public record PairwiseCalls(Set<Call> calls) {
     calls = Set.copyOf(calls);
   }
 
-  /** Null stands for no calls. */
+  /** Returns the union of two sets of calls, where null means no calls. */
   static PairwiseCalls union(PairwiseCalls one, PairwiseCalls other) {
     if (one == null || other == null) {
       return one == null ? other : one;
@@ -43,9 +46,7 @@ public record PairwiseCalls(Set<Call> calls) {
     return new PairwiseCalls(all);
   }
 
-  /**
-   * @param number from 1
-   */
+  /** Returns the source bit of a 1-based parameter number. */
   static long parameter(int number) {
     return 1L << Math.min(number - 1, LAST_BIT);
   }

@@ -23,7 +23,7 @@ import java.util.Set;
  * class's rules are the check when SQLite is upgraded.
  */
 public final class Program {
-  /** Stands before a statement that is only to be compiled. */
+  /** The prefix that makes SQLite list a statement's program instead of running it. */
   public static final String EXPLAIN = "EXPLAIN ";
 
   private static final int MAIN = 0;
@@ -100,7 +100,7 @@ public final class Program {
           return true;
         }
       } catch (SQLException e) {
-        // An EXPLAIN cannot be explained, and a query that is wrong says so when it runs.
+        // An EXPLAIN cannot be explained, and an invalid query reports its error when it runs.
         if (SqlErrors.classify(e).kind() != SqlFailure.Kind.STATEMENT) {
           throw e;
         }
@@ -146,7 +146,7 @@ public final class Program {
     }
   }
 
-  /** A cursor, which in the program of a trigger may have the number of another before. */
+  /** Records an opened cursor. Trigger programs may reuse earlier cursor numbers. */
   private void open(int cursor, int root, ResultSet row, boolean write) throws SQLException {
     int database = row.getInt(5);
     schemaCursors.remove(cursor);
@@ -172,7 +172,7 @@ public final class Program {
     }
   }
 
-  /** {@code name(n)}. */
+  /** Records a called function, which EXPLAIN describes as {@code name(n)}. */
   private void addFunction(String description) {
     if (description != null) {
       int parenthesis = description.indexOf('(');
@@ -185,22 +185,22 @@ public final class Program {
     return writes;
   }
 
-  /** The b-trees of the database that it reads or writes, by their root pages. */
+  /** Returns the root pages of the main database's b-trees that the program reads or writes. */
   public Set<Integer> roots() {
     return roots;
   }
 
-  /** Of these, the ones that it opens for reading, or more. */
+  /** Returns the root pages that the program opens for reading. */
   public Set<Integer> readRoots() {
     return readRoots;
   }
 
-  /** Of these, the ones that it writes. */
+  /** Returns the root pages that the program writes. */
   public Set<Integer> writtenRoots() {
     return writtenRoots;
   }
 
-  /** The b-trees of the schema {@code lockstep}. */
+  /** Returns the root pages that the program opens in the {@code lockstep} schema. */
   public Set<Integer> attachedRoots() {
     return attachedRoots;
   }
@@ -209,7 +209,7 @@ public final class Program {
     return writesAttached;
   }
 
-  /** Addresses of the virtual tables that it writes. */
+  /** Returns the memory addresses of the virtual tables that the program writes. */
   public Set<String> writtenVirtualTables() {
     return writtenVirtualTables;
   }
@@ -222,7 +222,7 @@ public final class Program {
     return rollsBack;
   }
 
-  /** Whether it reads where in the file tables begin. */
+  /** Whether the program reads {@code sqlite_schema.rootpage}. */
   public boolean readsRootPages() {
     return readsRootPages;
   }
@@ -231,7 +231,7 @@ public final class Program {
     return writesVirtualTable;
   }
 
-  /** Addresses of the virtual tables that it reads. */
+  /** Returns the memory addresses of the virtual tables that the program reads. */
   public Set<String> virtualTables() {
     return virtualTables;
   }
@@ -250,7 +250,7 @@ public final class Program {
     return estimator.cost(smallRoots, pairwiseCalls());
   }
 
-  /** Null if it makes none. */
+  /** Returns the program's pairwise calls, or null if there are none. */
   PairwiseCalls pairwiseCalls() {
     return values.pairwiseCalls();
   }
@@ -259,7 +259,7 @@ public final class Program {
     return functions.contains(function);
   }
 
-  /** Whether it may depend on the client's time zone. */
+  /** Returns how the program may depend on the client's time zone. */
   public DateUse dates() {
     for (DateFunction function : DateFunction.values()) {
       if (calls(function.sqlName())) {

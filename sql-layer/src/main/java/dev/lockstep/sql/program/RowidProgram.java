@@ -13,11 +13,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How a compiled statement, with its triggers and foreign-key actions, gives rows their rowids:
- * read from EXPLAIN, see {@link Program} for what that relies on.
+ * Describes how a compiled statement, including triggers and foreign key actions, assigns rowids.
+ * Based on EXPLAIN; see {@link Program} for the caveats.
  */
 public final class RowidProgram {
-  /** Where AUTOINCREMENT keeps the greatest rowids; its own writes to it show no name. */
+  /**
+   * The table of AUTOINCREMENT counters. SQLite's own writes to it carry no table name in EXPLAIN.
+   */
   public static final String SEQUENCES = "sqlite_sequence";
 
   private static final int MAIN = 0;
@@ -35,7 +37,7 @@ public final class RowidProgram {
   /** OPFLAG_ISNOOP of Delete. */
   private static final int NO_OPERATION = 0x40;
 
-  /** OPFLAG_PREFORMAT of Insert: a row as it is in another table, maybe with its rowid. */
+  /** OPFLAG_PREFORMAT of Insert: the row is copied from another table, possibly with its rowid. */
   private static final int COPIES = 0x80;
 
   private final Map<Integer, Target> targets = new HashMap<>();
@@ -48,7 +50,7 @@ public final class RowidProgram {
   private boolean changesRowids;
   private boolean aborts;
 
-  /** A place of the main program, or of that of a trigger, where SQLite picks a rowid. */
+  /** An instruction that generates a rowid, in the main program or a trigger. */
   private static final class Draw {
     private final Target target;
     private final int address;
@@ -62,7 +64,7 @@ public final class RowidProgram {
     }
   }
 
-  /** What is done to one table; an index is a target without a name. */
+  /** The statement's effects on one table. The target of an index has no name. */
   public static final class Target {
     private String name;
     private int puts;
@@ -77,7 +79,9 @@ public final class RowidProgram {
       return name;
     }
 
-    /** Whether a rowid may be picked after the statement has put the greatest one there. */
+    /**
+     * Whether SQLite may generate a rowid after the same statement has stored the maximum rowid.
+     */
     public boolean picksAfterPut() {
       return picks > 0 && !oncePicked;
     }
@@ -87,7 +91,7 @@ public final class RowidProgram {
       return removes;
     }
 
-    /** Whether a rowid may be another than the one after the greatest. */
+    /** Whether a rowid may be given explicitly instead of being the highest rowid plus one. */
     public boolean chosen() {
       return chosen;
     }
@@ -206,19 +210,19 @@ public final class RowidProgram {
     return targets.values();
   }
 
-  /** Whether a table of a module is written, which keeps its rows in tables of its own. */
+  /** Whether the program writes a virtual table, whose rows are stored in shadow tables. */
   public boolean writesVirtualTable() {
     return writesVirtualTable;
   }
 
-  /** Whether an UPDATE may set a rowid, or a statement what AUTOINCREMENT goes on from. */
+  /** Whether the statement may update a rowid or explicitly write an AUTOINCREMENT counter. */
   public boolean changesRowids() {
     return changesRowids;
   }
 
   /**
-   * Whether SQLite is prepared to undo the statement alone. Else it undoes the transaction when
-   * AUTOINCREMENT finds no further rowid.
+   * Whether SQLite can roll back this statement alone. If not, running out of AUTOINCREMENT values
+   * rolls back the whole transaction.
    */
   public boolean aborts() {
     return aborts;

@@ -3,18 +3,16 @@ package dev.lockstep.sql.program;
 import java.util.List;
 
 /**
- * Where a statement could put a row with the greatest rowid, after which SQLite would pick rowids
- * by chance, or none with AUTOINCREMENT. Valid for one state of the schema.
+ * Describes where a statement could store the maximum rowid, after which SQLite picks rowids at
+ * random or, with AUTOINCREMENT, fails. Valid for one schema version.
  *
- * @param analyzed false if only its text was looked at, where no trigger does more than that says;
- *     then there are no places yet for an INSERT of one row
- * @param places the tables where it could
- * @param insertTells whether a statement that changed one row cannot have done it unless {@code
- *     last_insert_rowid()} is the greatest rowid
- * @param keeps whether such a row would still be there when the statement has ended
- * @param watched the tables where a rowid could be picked after that, while the statement runs
- * @param chosen whether a rowid of these may come from anywhere but the one before
- * @param dissolves whether the statement could undo the transaction when it finds no further rowid
+ * @param analyzed false if judged from the text alone; a single-row INSERT then has no places yet
+ * @param places the tables that could receive the maximum rowid
+ * @param insertTells whether checking {@code last_insert_rowid()} suffices when one row was changed
+ * @param keeps whether a row with the maximum rowid would still exist when the statement ends
+ * @param watched the tables in which the same statement could go on to generate a rowid
+ * @param chosen whether rowids in the watched tables may be given explicitly
+ * @param dissolves whether running out of rowids could roll back the whole transaction
  */
 public record RowidRisk(
     boolean analyzed,
@@ -35,14 +33,14 @@ public record RowidRisk(
   }
 
   /**
-   * A table.
+   * A table that could receive the maximum rowid.
    *
-   * @param name its name
-   * @param shown the name that users know it by
-   * @param rowid a name of its rowid
+   * @param name the table's real name
+   * @param shown the name to use in messages
+   * @param rowid an SQL expression for the rowid
    */
   public record Place(String name, String shown, String rowid) {
-    /** A value of this is read as it is by AUTOINCREMENT: as the nearest integer. */
+    /** The AUTOINCREMENT counters, converted to integers as SQLite converts them. */
     public static final Place SEQUENCE =
         new Place(RowidProgram.SEQUENCES, RowidProgram.SEQUENCES, "CAST(seq AS INTEGER)");
 
@@ -60,7 +58,7 @@ public record RowidRisk(
     return !watched.isEmpty();
   }
 
-  /** Whether the end of the statement does not show, or is too late to show, what happened. */
+  /** Whether a check after the statement would miss the maximum rowid or come too late. */
   public boolean isHidden() {
     return isDoubtful() && (!keeps || dissolves);
   }

@@ -4,13 +4,13 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.text.SqlTokens;
 
-/** Sees what the most frequent forms of statements do without compiling them. */
+/** Recognizes the most common statement forms without compiling them. */
 public final class SimpleStatements {
   private SimpleStatements() {}
 
   /**
-   * Whether it is {@code INSERT INTO t VALUES (…)}, of a single row, without REPLACE, and not into
-   * what AUTOINCREMENT goes on from; false if not sure.
+   * Whether the statement is a single-row {@code INSERT … VALUES} without REPLACE, into a table
+   * other than {@code sqlite_sequence}. False when in doubt.
    */
   public static boolean insertsOneRow(String sql) {
     SqlTokens tokens = new SqlTokens(sql);

@@ -1,19 +1,19 @@
 package dev.lockstep.sql.program;
 
 /**
- * What a statement may take, as far as its compiled program tells without running it. The leader
- * decides by this whether it runs a write before the log has it.
+ * A statement's cost, estimated from its compiled program. The leader uses the estimate to decide
+ * whether to try a write before appending it to the log.
  *
- * @param loops how its time can grow
- * @param largeValues how many stored rows and computed texts or blobs it may hold at once; 0 if it
- *     handles nothing but its parameters
- * @param pairwiseCalls its calls in which nobody can interrupt it; null if there are none
+ * @param loops how the running time can grow
+ * @param largeValues how many stored rows and computed texts or blobs the statement may hold at
+ *     once; 0 if it handles only its parameters
+ * @param pairwiseCalls the slow calls that cannot be interrupted, or null
  */
 public record StatementCost(Loops loops, int largeValues, PairwiseCalls pairwiseCalls) {
-  /** Of a statement that takes next to nothing. */
+  /** A negligible cost. */
   public static final StatementCost NONE = new StatementCost(Loops.NONE, 0, null);
 
-  /** Of a statement without a program to look at, such as ANALYZE. */
+  /** The cost of a statement that has no program to inspect, such as ANALYZE. */
   public static final StatementCost UNKNOWN = new StatementCost(Loops.OVER_ROWS, 0, null);
 
   /** The cost of this statement if it also runs the other one. */
@@ -26,11 +26,11 @@ public record StatementCost(Loops loops, int largeValues, PairwiseCalls pairwise
 
   /** The loops of a program, from harmless to dangerous. */
   public enum Loops {
-    /** It touches a few rows, however large the tables are. */
+    /** The statement touches only a few rows, however large the tables are. */
     NONE,
-    /** It ends, but its time depends on the data. */
+    /** The statement terminates, but its running time depends on the data. */
     OVER_ROWS,
-    /** It has a recursive query, which may never end. */
+    /** The statement has a recursive query, which may never terminate. */
     RECURSIVE
   }
 }

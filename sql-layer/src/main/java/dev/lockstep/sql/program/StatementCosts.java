@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Gives programs their {@link StatementCost}, with what the schema says of its sequences. */
+/** Estimates the {@link StatementCost} of programs, taking the schema's sequences into account. */
 public final class StatementCosts {
   private final Connection connection;
 

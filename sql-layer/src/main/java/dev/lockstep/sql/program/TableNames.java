@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The names of tables by the root pages of theirs and their indexes. */
+/** Maps the root pages of tables and indexes to table names. */
 public final class TableNames {
   private TableNames() {}
 
   /**
-   * The names in alphabetical order, without Lockstep's own tables.
+   * Returns the table names in alphabetical order, without Lockstep's internal tables.
    *
-   * @param virtual names that are added, of tables without a page
+   * @param virtual names of virtual tables to include, which have no root page
    */
   public static List<String> of(
       Connection connection, Set<Integer> roots, Collection<String> virtual) throws SQLException {

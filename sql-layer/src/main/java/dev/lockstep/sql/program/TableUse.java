@@ -23,7 +23,7 @@ import java.util.Set;
  *     another unique key, REPLACE and upserts run other cascades and triggers
  */
 public record TableUse(Set<String> reads, Set<String> writes, boolean addsUniqueKey) {
-  /** Of a statement that may read and change anything. */
+  /** The value for a statement that may read and change anything. */
   public static final TableUse UNKNOWN = new TableUse(null, null, false);
 
   /** Longer statements are not analysed. */

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Follows through a compiled program where the values come from that {@link PairwiseCalls} are made
- * with: the statement's parameters, or rows. What it does not know it takes for a value of a row.
+ * Traces the arguments of {@link PairwiseCalls} through a compiled program back to parameters or
+ * rows. A value of unknown origin is assumed to come from a row.
  *
  * <p>Source: sqlite.org/opcode.html.
  */
@@ -114,7 +114,7 @@ final class ValueFlow {
     return operation;
   }
 
-  /** Null if there are none, whatever the parameters are. */
+  /** Returns the calls that could have two long arguments, or null if there are none. */
   PairwiseCalls pairwiseCalls() {
     if (!callsPairwise) {
       return null;
@@ -124,7 +124,7 @@ final class ValueFlow {
       sources.clear();
       branching.clear();
       follow(program, new HashSet<>());
-      // Constants may stand behind what uses them: the second time they are known.
+      // Constants may be listed after their use, so a second pass is needed.
       follow(program, calls);
     }
     calls.removeIf(call -> call.first() == 0 || call.second() == 0);

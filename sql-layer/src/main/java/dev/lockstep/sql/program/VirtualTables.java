@@ -20,7 +20,7 @@ import java.util.Set;
  * connection.
  */
 public final class VirtualTables {
-  /** PRAGMAs, also as tables, that answer the same on all nodes that have the same content. */
+  /** PRAGMAs, also in table-valued form, whose results depend only on the replicated data. */
   public static final Set<String> PRAGMAS_OF_THE_CONTENT =
       Set.of(
           "application_id",
@@ -35,15 +35,18 @@ public final class VirtualTables {
           "user_version");
 
   /**
-   * Stands before the names of tables that SQLite itself has. Of an ordinary table with such a name
-   * another schema knows nothing, and TEMP has no tables here.
+   * The qualifier for SQLite's built-in virtual tables. TEMP is always empty, so no user table can
+   * shadow them.
    */
   public static final String BUILT_IN = "temp.";
 
-  /** A table that tells of the pages of the file; also a module, of which any name can be made. */
+  /**
+   * The virtual table that describes the file's pages. As a module, it can also back tables of any
+   * name.
+   */
   private static final String PAGES = "dbstat";
 
-  /** The database's own, in one order. */
+  /** The query tail that lists the database's virtual tables in a stable order. */
   private static final String VIRTUAL_TABLES =
       " FROM sqlite_schema WHERE type = 'table' AND rootpage = 0 ORDER BY rowid";
 
@@ -56,7 +59,7 @@ public final class VirtualTables {
     this.connection = connection;
   }
 
-  /** The name of a table that the program reads and whose rows tell of this node, or null. */
+  /** Returns the name of a table with node-local content that the program reads, or null. */
   public String ofTheNode(Program program) throws SQLException {
     if (program.virtualTables().isEmpty()) {
       return null;
@@ -74,8 +77,8 @@ public final class VirtualTables {
   }
 
   /**
-   * Whether it reads the one PRAGMA that writes although it is a table: however its name is
-   * written, the program has its address.
+   * Whether the program reads {@code pragma_optimize}, the only table-valued PRAGMA that writes.
+   * Compares addresses, so the spelling of the name does not matter.
    */
   public boolean writesByReading(Program program) throws SQLException {
     if (program.virtualTables().isEmpty()) {
@@ -103,7 +106,7 @@ public final class VirtualTables {
     return found;
   }
 
-  /** Whether it reads the rank of a row in a full-text search, or the rows in its order. */
+  /** Whether the program reads or orders by the rank of a full-text search. */
   public boolean readsRank(Program program) throws SQLException {
     if (program.virtualTables().isEmpty()) {
       return false;
@@ -148,7 +151,7 @@ public final class VirtualTables {
     return found;
   }
 
-  /** What stands behind USING in {@code CREATE VIRTUAL TABLE name USING module(…)}. */
+  /** Returns the module name in {@code CREATE VIRTUAL TABLE name USING module(…)}. */
   private static String module(String definition) {
     StatementShape shape = StatementShape.of(definition);
     int using = 0;
@@ -172,7 +175,9 @@ public final class VirtualTables {
     return found;
   }
 
-  /** Null for what is no table here: not every PRAGMA is one. Statements cannot read it either. */
+  /**
+   * Returns the query's program, or null if it does not compile: not every PRAGMA has a table form.
+   */
   private Program explainIfPossible(String sql) throws SQLException {
     try {
       return Program.explain(connection, sql);

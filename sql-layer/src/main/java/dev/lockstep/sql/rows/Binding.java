@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Makes the ranges of a {@link Scan} from the values of parameters and of cells. */
+/**
+ * Evaluates a {@link Scan} into key ranges, given parameter values and any looked-up column values.
+ */
 final class Binding {
-  /** More rows of parameters than this give one range for each scan, their hull. */
+  /** For batches larger than this, each scan's ranges are merged into one enclosing range. */
   static final int ROWS_MAX = 128;
 
-  /** Of one scan with one row of parameters; beyond it, lists of values give way to their hull. */
+  /** The most ranges per scan and parameter row. Beyond this, a value list becomes one interval. */
   private static final int RANGES_MAX = 256;
 
   private static final List<Object> NO_CELL = List.of(SqliteValues.UNKNOWN);
@@ -48,9 +50,7 @@ final class Binding {
     }
   }
 
-  /**
-   * The reads of a scan for one row of parameters, with the values of those cells that are known.
-   */
+  /** Returns the ranges that a scan reads for one parameter row, using the known column values. */
   static List<KeyRange> bind(Scan scan, Object[] parameters, Map<Term.Cell, List<Object>> cells) {
     List<KeyRange> ranges = new ArrayList<>();
     new Binding(scan, parameters, cells).addTo(ranges, true);
@@ -125,7 +125,10 @@ final class Binding {
         high != null && between.highExcluded());
   }
 
-  /** Null if there are no values, or one is unknown. */
+  /**
+   * Returns the smallest interval containing the values, or null if there are none or any is
+   * unknown.
+   */
   private static Interval hull(Set<Object> values) {
     Interval hull = null;
     for (Object value : values) {

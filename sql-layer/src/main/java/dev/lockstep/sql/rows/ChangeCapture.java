@@ -25,14 +25,14 @@ import org.sqlite.SQLiteUpdateListener;
  */
 public final class ChangeCapture {
   /**
-   * What a write has done.
+   * The effects of a write.
    *
-   * @param reads what its outcome depends on, with the rows that it has changed
-   * @param changes the changed rows before and after; beyond 128 rows, and where the hook is blind,
-   *     the coarse form
-   * @param tableEnds for each table in which SQLite has chosen a rowid that is a declared column,
-   *     the rowids from that one on
-   * @param rowCount the changed rows, with those of triggers and cascades
+   * @param reads the ranges that its outcome depends on, including the changed rows
+   * @param changes the changed rows before and after; the predicted (coarse) ranges if there are
+   *     more than 128 rows or the update hook misses them
+   * @param tableEnds for each table where SQLite generated an INTEGER PRIMARY KEY, the rowids from
+   *     that key upwards
+   * @param rowCount the number of changed rows, including those of triggers and cascades
    */
   public record Effects(
       List<KeyRange> reads, List<KeyRange> changes, List<KeyRange> tableEnds, long rowCount) {}
@@ -42,7 +42,7 @@ public final class ChangeCapture {
   private final List<ChangedTable> tables = new ArrayList<>();
   private boolean hooked;
 
-  /** Null while nothing is captured. */
+  /** The ranges of the statement being captured, or null. */
   private StatementRanges statement;
 
   private List<List<KeyRange>> readsByScan;
@@ -53,7 +53,7 @@ public final class ChangeCapture {
     this.writer = writer;
   }
 
-  /** To be called before the statement is prepared and run, with all rows of its batch. */
+  /** Starts a capture for a whole batch. Call before the statement is prepared and run. */
   public void begin(StatementRanges ranges, List<Object[]> parameterRows) throws SQLException {
     abort();
     List<Object[]> rows = StatementRanges.orNone(parameterRows);
@@ -87,7 +87,9 @@ public final class ChangeCapture {
     }
   }
 
-  /** To be called when the statement has succeeded and is still in place. */
+  /**
+   * Reads the changed rows' new values. Call after the statement succeeds and before any rollback.
+   */
   public void afterRun() throws SQLException {
     removeHook();
     rowCount = writer.totalChanges() - totalChangesBefore;
@@ -96,16 +98,19 @@ public final class ChangeCapture {
     }
   }
 
-  /** After {@link #afterRun}: whether the changes are more exact if the statement is undone. */
+  /**
+   * Whether rolling the statement back would give more precise changes. Valid after {@link
+   * #afterRun}.
+   */
   public boolean wantsUndo() {
     return tables.stream().anyMatch(ChangedTable::needsOldValues);
   }
 
   /**
-   * Ends the capture.
+   * Ends the capture and returns the effects.
    *
-   * @param undone whether the statement was rolled back, and nothing else; if not, old values are
-   *     taken from the coarse form
+   * @param undone whether exactly this statement was rolled back; if not, old values are
+   *     approximated from the predicted ranges
    */
   public Effects finish(boolean undone) throws SQLException {
     try {

@@ -12,22 +12,27 @@ import org.sqlite.SQLiteUpdateListener.Type;
 
 /** What {@link ChangeCapture} learns of one table during one statement. */
 final class ChangedTable {
-  /** With more changed rows than this, the coarse form is used. */
+  /**
+   * Beyond this many changed rows, the predicted (coarse) ranges are used instead of single rows.
+   */
   private static final int ROWS_MAX = 128;
 
-  /** A row that the hook has named. Its points are null if it has none, or they were not read. */
+  /**
+   * A row reported by the update hook. Its indexed values before and after are null if absent or
+   * unread.
+   */
   private static final class Row {
     boolean inserted;
     boolean deleted;
 
-    /** Whether the hook named it first for an update or a delete. */
+    /** Whether the row existed before the statement, that is, its first event was not an insert. */
     boolean existed;
 
     Interval[] before;
     Interval[] after;
   }
 
-  /** A write with its coarse form. */
+  /** A write and the ranges predicted for it before execution. */
   private record Coarse(RowWrite write, List<KeyRange> ranges, boolean choosesRowid) {}
 
   private final Table table;
@@ -37,7 +42,9 @@ final class ChangedTable {
   /** The columns that updates set. */
   private final long updated;
 
-  /** Whether the coarse form names each row by all its indexed values, so that no row is read. */
+  /**
+   * Whether the predicted ranges give all indexed values of each row, so that no row must be read.
+   */
   private final boolean coarseIsExact;
 
   private boolean choosesRowid;
@@ -63,7 +70,10 @@ final class ChangedTable {
             && first.stream().allMatch(this::isExact);
   }
 
-  /** A rowid that is no column does not matter to anybody who has a unique key. */
+  /**
+   * Whether the range fixes every indexed value. The rowid may be missing if SQLite generates it,
+   * or if it is undeclared and a unique key identifies the row.
+   */
   private boolean isExact(KeyRange range) {
     for (int axis = 0; axis < table.axes.size(); axis++) {
       Interval interval = range.interval(axis);
@@ -143,7 +153,9 @@ final class ChangedTable {
         : Lookups.point(table, table.pointQuery(), new Object[] {rowid}, connection);
   }
 
-  /** The checks of a unique key that have passed were those for the keys of the new rows. */
+  /**
+   * Narrows the reads of a successful uniqueness check to the keys of the rows actually written.
+   */
   List<KeyRange> narrow(Scan scan, List<KeyRange> reads) {
     boolean allKnown =
         knowsRows()
@@ -195,7 +207,8 @@ final class ChangedTable {
       } else {
         changes.add(range);
       }
-      // The other writes have read their rows, but REPLACE may store one without a look.
+      // Other writes have already read their rows, but REPLACE may overwrite a row without reading
+      // it.
       if (coarse.write().kind() == Kind.INSERT && !coarse.choosesRowid() && range.isOneRow()) {
         reads.add(range);
       }
@@ -220,7 +233,7 @@ final class ChangedTable {
     }
   }
 
-  /** Where a row was whose old values were not read. */
+  /** Returns intervals that enclose a row's old indexed values when these were not read. */
   private Interval[] presumedBefore(Long rowid, Row row) {
     if (row.after != null && !row.inserted) {
       Interval[] before = row.after.clone();

@@ -48,7 +48,7 @@ final class ControlFlow {
     code.forEach(this::addEdges);
   }
 
-  /** The instructions with this opcode and this P1, in the program of another one. */
+  /** Returns the instructions with this opcode and P1 in the same program as {@code beside}. */
   List<Instruction> all(String opcode, int p1, Instruction beside) {
     return byOperand.getOrDefault(new Operand(beside.start(), opcode, p1), List.of());
   }
@@ -97,7 +97,7 @@ final class ControlFlow {
     }
   }
 
-  /** For each path to an instruction, the last one on it that passes the test. */
+  /** Returns, for each path leading to {@code op}, the last instruction that satisfies the test. */
   List<Instruction> reaching(Instruction op, Predicate<Instruction> test) {
     List<Instruction> found = new ArrayList<>();
     search++;

@@ -92,7 +92,7 @@ final class DataFlow {
     return made && found.get(0).p3() == register ? found.get(0) : null;
   }
 
-  /** The values of one field of a record, which may be null. */
+  /** Returns the possible values of a record's field; unknown if {@code record} is null. */
   List<Term> field(Instruction record, int field) throws SQLException {
     return record == null || field >= record.p2()
         ? List.of(Term.UNKNOWN)
@@ -100,9 +100,9 @@ final class DataFlow {
   }
 
   /**
-   * All that a register may hold before an instruction; never empty.
+   * Returns the values that a register may hold before an instruction; never empty.
    *
-   * @param affinity that the instruction applies to it
+   * @param affinity the affinity that the instruction applies to the value
    */
   List<Term> values(int register, Instruction op, char affinity) throws SQLException {
     if (nesting == NESTING_MAX) {
@@ -198,7 +198,9 @@ final class DataFlow {
       follow(register, op, prepend(affinity(affinities, register - op.p1()), later));
     }
 
-    /** The least or greatest of some values is one of them. */
+    /**
+     * Follows min() and max(), whose result is one of their inputs. Other aggregates are unknown.
+     */
     private void aggregate(Instruction op, int register, String later) {
       if (!op.calls("min") && !op.calls("max")) {
         add(Term.UNKNOWN, "");
@@ -221,7 +223,10 @@ final class DataFlow {
       }
     }
 
-    /** EXPLAIN lists subprograms in the order of their first calls, and names none. */
+    /**
+     * Follows a trigger argument to its call. EXPLAIN lists subprograms unnamed, in order of first
+     * call.
+     */
     private void argument(Instruction op, String later) {
       if (calls.size() == subprograms.size()) {
         Instruction call = calls.get(subprograms.indexOf(op.start()));
@@ -276,7 +281,7 @@ final class DataFlow {
         : Term.UNKNOWN;
   }
 
-  /** Whether it is one value throughout an execution. */
+  /** Whether the terms denote a single value that is constant during an execution. */
   static boolean isConstant(List<Term> terms) {
     Term origin = terms.isEmpty() ? null : terms.get(0).origin();
     return terms.size() == 1
@@ -292,7 +297,7 @@ final class DataFlow {
       case "Int64" -> new Term.Literal(op.p4() == null ? bits : Long.parseLong(op.p4()));
       case "Real" ->
           op.p4() == null ? new Term.Literal(Double.longBitsToDouble(bits)) : Term.UNKNOWN;
-      // With P3 it is a bound of LIKE, which is a text in one pass and a blob in the other.
+      // A string with P3 set is a LIKE bound, which is text in one pass and a blob in the other.
       default -> op.p3() == 0 && op.p4() != null ? new Term.Literal(op.p4()) : Term.UNKNOWN;
     };
   }

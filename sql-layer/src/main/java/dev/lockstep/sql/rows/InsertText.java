@@ -14,14 +14,14 @@ final class InsertText {
       Set.of("select", "union", "intersect", "except", "rowid", "oid", "_rowid_");
 
   /**
-   * One value of a row.
+   * One value in a VALUES row.
    *
-   * @param token the number of its first token
-   * @param sequence whose next number it is; else null
+   * @param token the index of its first token
+   * @param sequence the sequence name if the value is a {@code nextval()} call, otherwise null
    */
   record Value(int token, boolean isNull, String sequence) {}
 
-  /** The text before and behind a new parameter, and the number of that parameter from 0. */
+  /** The SQL before and after an inserted parameter, and that parameter's 0-based index. */
   record Gap(String before, String behind, int parameter) {}
 
   private final String sql;
@@ -29,15 +29,15 @@ final class InsertText {
 
   String table;
 
-  /** The columns that it names; null if it names none. */
+  /** The INSERT's column list, or null if it has none. */
   List<String> columns;
 
   final List<List<Value>> rows = new ArrayList<>();
 
-  /** Whether it says what happens to a row that is in the way. */
+  /** Whether the statement has conflict handling: REPLACE, INSERT OR or ON CONFLICT. */
   boolean resolvesConflicts;
 
-  /** The tokens that end its columns and its last row; the latter may end DEFAULT VALUES. */
+  /** The indexes of the tokens that end the column list and the last row (or DEFAULT VALUES). */
   private int endOfColumns;
 
   private int endOfRows;
@@ -48,7 +48,8 @@ final class InsertText {
   }
 
   /**
-   * Null for other statements, and if it has a subquery, numbers its parameters, or names a rowid.
+   * Parses an INSERT … VALUES. Returns null for other statements, and for those with a subquery,
+   * numbered or named parameters, or a reference to the rowid.
    */
   static InsertText of(String sql) {
     InsertText text = new InsertText(sql);
@@ -94,7 +95,7 @@ final class InsertText {
     return true;
   }
 
-  /** Returns the token that closes the parenthesis. */
+  /** Parses one VALUES row and returns the index of its closing parenthesis. */
   private int parseRow(int parenthesis) {
     List<Value> row = new ArrayList<>();
     int first = parenthesis + 1;
@@ -113,7 +114,7 @@ final class InsertText {
     return i;
   }
 
-  /** The place for the value of one more column, in an INSERT of one row. */
+  /** Adds a column to a single-row INSERT and splits the SQL where the column's value belongs. */
   Gap gapFor(String column) {
     SqlToken end = tokens.get(endOfRows);
     if (columns.isEmpty()) {
@@ -132,7 +133,7 @@ final class InsertText {
         parametersBefore(endOfRows));
   }
 
-  /** The place of a value that is one token. */
+  /** Splits the SQL around a single-token value, so that a parameter can replace the value. */
   Gap gapAt(Value value) {
     return new Gap(
         sql.substring(0, tokens.get(value.token()).start()),

@@ -93,7 +93,10 @@ record Instruction(
     return traits.indexOf(trait) >= 0;
   }
 
-  /** Whether it opens a b-tree of a database: P2 is the root page, and P3 the database. */
+  /**
+   * Whether this instruction opens a stored b-tree, with the root page in P2 and the database in
+   * P3.
+   */
   boolean opensTree() {
     return is("OpenRead") || is("OpenWrite") || is("ReopenIdx");
   }
@@ -104,12 +107,12 @@ record Instruction(
         && p4.startsWith(function + "(");
   }
 
-  /** The place to which it may jump. */
+  /** Returns the jump target as an index into the whole listing. */
   int target() {
     return start + p2;
   }
 
-  /** Whether it may give the register another value. */
+  /** Whether this instruction may change the register. */
   boolean writes(int register) {
     return switch (opcode) {
       case "Null" -> register >= p2 && register <= Math.max(p2, p3);
@@ -124,7 +127,9 @@ record Instruction(
     };
   }
 
-  /** Whether it may compute something from a register that holds a column of a new row. */
+  /**
+   * Whether this instruction may use the register as input. Meant for registers holding a new row.
+   */
   boolean reads(int register) {
     return switch (opcode) {
       case "Copy" -> isAmong(register, p1, p3 + 1);

@@ -8,7 +8,7 @@ import java.util.Objects;
  * SqliteValues#UNKNOWN}. Where an interval is expected, null stands for all values.
  */
 record Interval(Object low, boolean lowExcluded, Object high, boolean highExcluded) {
-  /** Null if the value is not known. */
+  /** Returns the interval of a single value, or null (all values) if the value is unknown. */
   static Interval point(Object value) {
     return value == SqliteValues.UNKNOWN ? null : new Interval(value, false, value, false);
   }

@@ -22,10 +22,13 @@ public final class KeyRange {
 
   private final String table;
 
-  /** Null, like the intervals, if the range has all rows. */
+  /**
+   * The table's layout, or null if the range covers all rows, in which case the intervals are null
+   * too.
+   */
   private final Table layout;
 
-  /** For each of the layout's axes; null where any value is inside. */
+  /** One interval per axis of the layout; a null element is unconstrained. */
   private final Interval[] intervals;
 
   private final long columns;
@@ -39,7 +42,7 @@ public final class KeyRange {
     this.open = open;
   }
 
-  /** Keeps the array, which nobody may change afterwards. */
+  /** Creates a range without copying the array, which must not be modified afterwards. */
   static KeyRange of(Table table, Interval[] intervals, long columns, boolean open) {
     for (Interval interval : intervals) {
       if (interval != null) {
@@ -54,12 +57,12 @@ public final class KeyRange {
     return new KeyRange(SqlNames.lower(table), null, null, Table.ALL, false);
   }
 
-  /** No column of any row: it names a table, and overlaps no range of that table. */
+  /** Returns an empty range that names the table but overlaps none of the table's ranges. */
   public static KeyRange nothingOf(String table) {
     return new KeyRange(SqlNames.lower(table), null, null, 0, false);
   }
 
-  /** In lower case; null for {@link #EVERYTHING}. */
+  /** Returns the table name in lower case, or null for {@link #EVERYTHING}. */
   public String table() {
     return table;
   }
@@ -92,7 +95,7 @@ public final class KeyRange {
     return open;
   }
 
-  /** Whether it has a value for each column of a unique key, and so at most one row. */
+  /** Whether this range fixes every column of a unique key, and so contains at most one row. */
   public boolean isOneRow() {
     return layout != null && layout.namesOneRow(intervals);
   }
@@ -108,7 +111,9 @@ public final class KeyRange {
     return Long.hashCode(hash);
   }
 
-  /** False if both name their rows by keys, but by keys without a common column. */
+  /**
+   * Returns false only if both ranges constrain columns, but have no constrained column in common.
+   */
   public boolean isComparableWith(KeyRange other) {
     if (layout == null || other.layout == null || !layout.hasAxesOf(other.layout)) {
       return true;
@@ -133,7 +138,7 @@ public final class KeyRange {
     return false;
   }
 
-  /** The same columns in all rows. */
+  /** Returns a range with the same columns that covers all rows of the table. */
   public KeyRange toTable() {
     return layout == null && !open ? this : new KeyRange(table, null, null, columns, false);
   }
@@ -153,7 +158,9 @@ public final class KeyRange {
     return of(layout, wider, columns, open);
   }
 
-  /** For people: {@code person [7]} by its rowid, {@code person (mail) [a]}, or the table. */
+  /**
+   * Describes the range for users: {@code person [7]}, {@code person (mail) [a]} or just the table.
+   */
   public String describe() {
     if (table == null) {
       return "the database";
@@ -188,7 +195,7 @@ public final class KeyRange {
         on);
   }
 
-  /** Null where any value is inside. */
+  /** Returns the interval on an axis, or null if the axis is unconstrained. */
   Interval interval(int axis) {
     return layout == null ? null : intervals[axis];
   }

@@ -7,14 +7,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An INSERT of one row that leaves its INTEGER PRIMARY KEY to SQLite, said again with the key as
- * one more parameter. So open transactions can have different keys. Immutable.
+ * A single-row INSERT whose generated INTEGER PRIMARY KEY is turned into an extra parameter, so
+ * that concurrent transactions can be given distinct keys. Immutable.
  */
 public final class KeyedInsert {
-  /** Of a batch; a larger one would take much memory, and leaves its keys to SQLite. */
+  /**
+   * The largest batch to assign keys to. Larger batches leave their keys to SQLite, to save memory.
+   */
   public static final int ROWS_MAX = 1_000;
 
-  /** What {@link #atLeast} has in place of the parameter of {@link #exact}. */
+  /**
+   * Matches the subquery that {@link #atLeast} has in place of the key parameter of {@link #exact}.
+   */
   private static final Pattern AT_LEAST =
       Pattern.compile(
           "\\(SELECT k FROM \\(SELECT \\? AS k\\) WHERE k > (max\\()?"
@@ -51,9 +55,9 @@ public final class KeyedInsert {
   }
 
   /**
-   * Null if the key must be left to SQLite.
+   * Returns the rewritten INSERT, or null if its key cannot be made a parameter.
    *
-   * @param columns those for which the statement has values
+   * @param columns the columns for which the statement supplies values
    */
   static KeyedInsert of(
       InsertText insert, List<String> columns, Table table, boolean autoincrement) {
@@ -76,19 +80,19 @@ public final class KeyedInsert {
     return key.find() ? key.replaceFirst("?") : null;
   }
 
-  /** In lower case. */
+  /** Returns the table name in lower case. */
   public String table() {
     return table;
   }
 
-  /** A query for the key behind which SQLite would go on. */
+  /** Returns a query for the highest key so far, after which SQLite would continue numbering. */
   public String greatestKey() {
     return greatestKey;
   }
 
   /**
-   * Whether {@link #exact} may be used. An upsert or REPLACE would overwrite the row of somebody
-   * else who has got the same key. {@link #atLeast} never takes the key of a stored row.
+   * Whether {@link #exact} may be used. An upsert or REPLACE would overwrite another writer's row
+   * with the same key. {@link #atLeast} never reuses the key of a stored row.
    */
   public boolean allowsExact() {
     return !resolvesConflicts;
@@ -104,7 +108,7 @@ public final class KeyedInsert {
     return atLeast;
   }
 
-  /** Rows of parameters for either, with keys from the first one on. */
+  /** Returns the parameter rows with consecutive keys inserted, starting at {@code first}. */
   public List<Object[]> withKeys(List<Object[]> rows, long first) {
     List<Object[]> keyed = new ArrayList<>(rows.size());
     for (Object[] row : rows) {

@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Resolves open ranges for one row of parameters: where a key comes from the rows of another scan,
- * as in a join or a cascade, it reads these rows. It also finds where a LIMIT ends a range.
+ * Narrows a statement's ranges for one parameter row by querying the database. Where a key comes
+ * from another scan, as in a join or cascade, that scan's rows are read. Also finds where a LIMIT
+ * ends a range.
  */
 final class Lookups {
-  /** A source with more rows leaves the ranges that depend on it open. */
+  /** The most source rows to look up. With more, the dependent ranges stay unresolved. */
   private static final int ROWS_MAX = 64;
 
   /** A greater LIMIT is not worth a second pass over the rows. */
@@ -84,7 +85,7 @@ final class Lookups {
     return KeyRange.of(table, box, scan.columns, false);
   }
 
-  /** Null if the values cannot be told. */
+  /** Reads the values that a cell can have; returns null if they cannot be determined. */
   private List<Object> lookUp(Term.Cell cell) throws SQLException {
     List<Scan> sources = statement.sourcesOf(cell);
     List<Object> values = new ArrayList<>();
@@ -117,9 +118,9 @@ final class Lookups {
   }
 
   /**
-   * An expression of the first rows in a range.
+   * Evaluates an expression for the first {@code rowsMax} rows of a range.
    *
-   * @param table null if the range has all rows
+   * @param table null if the range covers all rows
    */
   static List<Object> select(
       String expression,
@@ -179,9 +180,9 @@ final class Lookups {
   }
 
   /**
-   * The point of a row on all axes; null if there is no such row.
+   * Reads a row's indexed values as one point per axis; returns null if there is no such row.
    *
-   * @param sql from {@link Table#pointQuery}
+   * @param sql a query from {@link Table#pointQuery}
    */
   static Interval[] point(Table table, String sql, Object[] key, ScriptConnection connection)
       throws SQLException {

@@ -71,7 +71,7 @@ final class RangeFinder {
     return new StatementRanges(List.copyOf(scans.scans.values()), writes, sources(), updated);
   }
 
-  /** Of the cursor P1; null unless it is a b-tree of the user's. */
+  /** Returns the b-tree of cursor P1, or null unless it belongs to a user table. */
   private Tree treeOf(Instruction op) throws SQLException {
     Tree tree = data.tree(op.p1(), op);
     return tree == null || tree.table().name.equals(StatementRanges.COUNTERS) ? null : tree;
@@ -125,7 +125,10 @@ final class RangeFinder {
     }
   }
 
-  /** REPLACE may remove only the index entries of a row whose rowid is in the way. */
+  /**
+   * Records the implicit delete when REPLACE overwrites a rowid and removes only the old index
+   * entries.
+   */
   private void overwrite(Instruction seek, Tree tree) {
     if (tree != null && seek.target() > seek.at()) {
       List<Instruction> ifFound = code.subList(seek.at(), seek.target());
@@ -137,15 +140,16 @@ final class RangeFinder {
     }
   }
 
-  /** Adds a change of the rows of some scans. */
+  /** Records a write to the rows that the given scans find. */
   private void change(Kind kind, List<Scan> found, Instruction op, long columns, boolean hooked) {
     if (found.isEmpty()) {
       throw new NotUnderstoodException(op);
     }
     for (Scan scan : found) {
       Table table = scan.table;
-      // A change is known by the indexed values of its row, so it depends on earlier changes of
-      // them. If it moves the row, then whoever finds it there depends on all earlier changes.
+      // A change is identified by its row's indexed values, so it depends on earlier changes to
+      // those values. If it changes an indexed value, readers that find the row under the new value
+      // depend on all earlier changes.
       scan.columns |=
           (columns & table.indexed & ~Table.EXISTS) == 0 ? columns | table.indexed : Table.ALL;
       scan.columns |= (columns & table.checked) == 0 ? 0 : table.checked;
@@ -203,7 +207,7 @@ final class RangeFinder {
     writes.add(new RowWrite(Kind.INSERT, row, hooked, newRowids));
   }
 
-  /** Whether it stores the row on which its cursor stands again, under the same key. */
+  /** Whether the instruction writes the cursor's current row back under the same key. */
   private boolean keepsKey(Instruction store, Tree tree, Instruction record) {
     if (tree.isKeyedByRowid()) {
       // SQLite checks the type of a rowid that an UPDATE sets.

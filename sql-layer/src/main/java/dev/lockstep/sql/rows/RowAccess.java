@@ -3,21 +3,25 @@ package dev.lockstep.sql.rows;
 import java.util.Map;
 
 /**
- * The keys and sequence numbers that an INSERT … VALUES takes. A fact about one schema.
+ * The generated keys and sequence values that an INSERT … VALUES needs. Valid for one schema
+ * version.
  *
- * @param keyedInsert the statement with its key as a parameter; null if it allows none
- * @param numbers how many numbers an execution takes of each sequence, as far as its text and the
- *     defaults of its table tell; it may take more
+ * @param keyedInsert the statement with its key as a parameter, or null if that is not possible
+ * @param numbers the values used per execution, by sequence, as far as the text and column defaults
+ *     show; an execution may use more
  */
 public record RowAccess(KeyedInsert keyedInsert, Map<String, Long> numbers, boolean returnsRows) {
-  /** Of a statement that was not looked at. */
+  /** The value for a statement that was not analysed. */
   public static final RowAccess UNKNOWN = new RowAccess(null, Map.of(), true);
 
   public RowAccess {
     numbers = Map.copyOf(numbers);
   }
 
-  /** The statement for a transaction, which needs exactly the key that was drawn; or null. */
+  /**
+   * Returns the keyed insert if it can store exactly a preassigned key, as transactions need; else
+   * null.
+   */
   public KeyedInsert exactInsert() {
     return keyedInsert != null && keyedInsert.allowsExact() ? keyedInsert : null;
   }

@@ -12,7 +12,7 @@ import java.util.Map;
 
 /** Finds the {@link RowAccess} of a statement in its text and in the definition of its table. */
 public final class RowAccesses {
-  /** Longer texts are not looked at. */
+  /** Longer statements are not analysed. */
   public static final int CHARACTERS_MAX = 8_192;
 
   private static final String DEFINITION_WITHOUT_TRIGGERS =
@@ -22,9 +22,7 @@ public final class RowAccesses {
 
   private RowAccesses() {}
 
-  /**
-   * @param sql one statement that compiles
-   */
+  /** Analyses a single statement that is known to compile. */
   public static RowAccess of(String sql, boolean returnsRows, Schema schema) throws SQLException {
     InsertText insert = InsertText.of(sql);
     List<Row> found =

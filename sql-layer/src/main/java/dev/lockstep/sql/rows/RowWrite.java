@@ -3,11 +3,11 @@ package dev.lockstep.sql.rows;
 import java.util.List;
 
 /**
- * One place in a statement that changes rows.
+ * One operation of a statement that changes rows.
  *
- * @param rows the coarse form: contains each changed row before and after the change
- * @param hooked whether SQLite's update hook names these rows
- * @param newRowids of an insert, the rowids that SQLite may choose
+ * @param rows a prediction that encloses each changed row, before and after the change
+ * @param hooked whether SQLite's update hook reports these rows
+ * @param newRowids for an insert, the rowids that SQLite may generate
  */
 record RowWrite(Kind kind, Scan rows, boolean hooked, List<Term.NewRowid> newRowids) {
   /**

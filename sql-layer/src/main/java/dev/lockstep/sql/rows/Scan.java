@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * finds or writes. Filled by {@link RangeFinder}, and not changed afterwards.
  */
 final class Scan {
-  /** What a scan tells of one axis. */
+  /** A scan's constraint on one axis (an indexed column). */
   sealed interface Condition {
     int axis();
 
@@ -21,7 +21,7 @@ final class Scan {
     }
   }
 
-  /** The value is one of these. */
+  /** The column equals one of the terms. */
   record Equal(int axis, List<Term> terms) implements Condition {}
 
   /** The value lies between bounds; a side without terms has no bound. */
@@ -36,19 +36,19 @@ final class Scan {
   final List<Condition> conditions = new ArrayList<>();
   long columns;
 
-  /** Null if it may read all rows of its range. */
+  /** The scan's row limit, or null if it may read its whole range. */
   Limit limit;
 
   /** Whether a key with a NULL finds nothing, as in the check of a unique key. */
   boolean skipsNull;
 
-  /** Whether it is the check of a unique key, and the statement fails if it finds a row. */
+  /** Whether this scan is a uniqueness check, which fails the statement if it finds a row. */
   boolean checksUniqueness;
 
-  /** Whether part of its key is an expression of an index, for which ranges have no axis. */
+  /** Whether the scan's key includes an indexed expression, which key ranges cannot represent. */
   boolean open;
 
-  /** Whether looking at its rows before the statement runs tells what the statement will find. */
+  /** Whether reading this scan's rows in advance gives the rows that the statement will find. */
   boolean canBeLookedUp = true;
 
   Scan(Table table, long columns) {
@@ -62,7 +62,7 @@ final class Scan {
         .flatMap(List::stream);
   }
 
-  /** The cells from which its key comes. */
+  /** Returns the columns of previously found rows that supply this scan's key. */
   List<Term.Cell> cells() {
     return terms()
         .map(Term::origin)
@@ -77,7 +77,7 @@ final class Scan {
         .allMatch(terms -> terms.isEmpty() || DataFlow.isConstant(terms));
   }
 
-  /** The columns that its conditions are about. */
+  /** Returns the bit set of the columns that the conditions constrain. */
   long constrained() {
     long constrained = 0;
     for (Condition condition : conditions) {

@@ -30,7 +30,7 @@ final class ScanFinder {
   /** Whether the text has an ORDER BY. If not, the plan decides which rows a LIMIT lets through. */
   private final boolean ordered;
 
-  /** By the place of their seek. */
+  /** The scans, keyed by the index of their seek instruction. */
   final Map<Integer, Scan> scans = new LinkedHashMap<>();
 
   /** The seeks that only fetch a row again, each with the seeks that have found it before. */
@@ -59,7 +59,7 @@ final class ScanFinder {
     }
   }
 
-  /** The scans to which the row belongs on which a cursor stands. */
+  /** Returns the scans that may have found the cursor's current row. */
   List<Scan> scansAt(int cursor, Instruction op) {
     return data.seeks(cursor, op).stream()
         .flatMap(seek -> scansOf(seek.at()).stream())
@@ -92,8 +92,8 @@ final class ScanFinder {
   }
 
   /**
-   * Replaces each cell that an equality with constants fixes, as the key of a deleted parent in its
-   * cascade, by these constants.
+   * Replaces references to columns known to equal a constant with that constant, such as a deleted
+   * parent's key in a cascade.
    *
    * @param updated the columns that the statement sets, by table
    */
@@ -143,7 +143,9 @@ final class ScanFinder {
             .allMatch(c -> c instanceof Equal equal && DataFlow.isConstant(equal.terms()));
   }
 
-  /** A search for one key. Returns false if it finds no rows of its own. */
+  /**
+   * Analyses a lookup of one key. Returns false if the lookup only refetches a row found earlier.
+   */
   private boolean lookup(Instruction seek, Tree tree, Scan scan) throws SQLException {
     List<List<Term>> key = key(seek, tree);
     if (tree.holdsRows() && isRefetch(seek, tree, key)) {
@@ -158,7 +160,7 @@ final class ScanFinder {
       Field field = tree.isKeyedByRowid() ? ROWID : tree.fields().get(i);
       List<Term> terms = key.get(i);
       if (inserts && field.column() == Table.ROWID) {
-        // No row is in the way of a rowid that SQLite chooses.
+        // A rowid that SQLite generates cannot conflict with an existing row.
         terms = terms.stream().filter(term -> !(term instanceof Term.NewRowid)).toList();
       }
       addEqual(scan, field, terms);
@@ -215,7 +217,7 @@ final class ScanFinder {
     return data.tree(seek.p1(), seek).table();
   }
 
-  /** Whether the code for a row that is in the way ends with an error and does nothing else. */
+  /** Whether finding a conflicting row does nothing but abort the statement. */
   private boolean failsOnRow(Instruction seek) {
     Instruction last = code.get(Math.max(seek.target() - 1, seek.at()));
     return last.is("Halt")
@@ -241,7 +243,9 @@ final class ScanFinder {
     return seek.is("Rewind") || seek.opcode().startsWith("SeekG");
   }
 
-  /** A loop over rowids ends where its first two instructions compare the rowid and leave. */
+  /**
+   * Finds the bounds of a rowid loop. The end bound is tested by the loop's first two instructions.
+   */
   private void rowidRange(Instruction seek, Scan scan) throws SQLException {
     List<Term> first =
         seek.opcode().startsWith("Seek")

@@ -168,7 +168,10 @@ public final class Schema {
         new Tree(table, holdsRows, fields, unique ? keyFields : 0, implied));
   }
 
-  /** Never empty, so that it also tells that the index is partial or has expressions. */
+  /**
+   * Returns the bit set of columns named in an index definition. The set is never empty, so it also
+   * marks the index as partial or expression-based.
+   */
   private static long columnsNamedIn(String definition, Table table) {
     long named = Table.EXISTS;
     for (SqlToken token : SqlTokens.of(definition)) {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * another result, the answer is {@link #UNKNOWN}, which constrains nothing.
  */
 final class SqliteValues {
-  /** A value that cannot be told. As an upper bound it is greater than all values. */
+  /** A value that cannot be determined. As an upper bound, it is greater than all values. */
   static final Object UNKNOWN = new Object();
 
   // SQLite's letters for affinities. In lower case they stand for a CAST.
@@ -62,7 +62,10 @@ final class SqliteValues {
     return value;
   }
 
-  /** The one form of all values that are equal under a collation, for {@link #compare}. */
+  /**
+   * Normalizes a value for {@link #compare}, so that values equal under the collation become
+   * identical.
+   */
   static Object canonical(Object value, String collation) {
     if (value == null || value instanceof Long) {
       return value;

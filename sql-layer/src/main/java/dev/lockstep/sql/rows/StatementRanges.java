@@ -25,11 +25,11 @@ import org.slf4j.LoggerFactory;
  * <p>Rows of parameters are those of a batch; values are Long, Double, String, byte[] or null.
  */
 public final class StatementRanges {
-  /** Of a statement that may read and change anything. */
+  /** The ranges of a statement that may read and change anything. */
   public static final StatementRanges OPAQUE =
       new StatementRanges(List.of(), List.of(), Map.of(), Map.of());
 
-  /** The table of AUTOINCREMENT. A counter there goes with the table that it counts for. */
+  /** SQLite's table of AUTOINCREMENT counters. Each counter is treated as part of its own table. */
   static final String COUNTERS = "sqlite_sequence";
 
   private static final Logger LOG = LoggerFactory.getLogger(StatementRanges.class);
@@ -42,7 +42,7 @@ public final class StatementRanges {
   final List<Scan> scans;
   final List<RowWrite> writes;
 
-  /** By the place of a seek, the scans to look up for the values of its cells. */
+  /** The scans to look up for a seek's column values, keyed by the seek's instruction index. */
   private final Map<Integer, List<Scan>> sources;
 
   /** For each table, the columns that the statement's updates set. */
@@ -97,13 +97,15 @@ public final class StatementRanges {
     } catch (NotUnderstoodException e) {
       return wholeTables(code, schema);
     } catch (RuntimeException e) {
-      // Ranges are advice: the statement can run without narrow ones.
+      // Ranges are advisory, so the statement can still run with whole-table ranges.
       LOG.warn("Cannot find the key ranges of a statement, which counts as using whole tables", e);
       return wholeTables(code, schema);
     }
   }
 
-  /** For {@link KeyedInsert#atLeast}, which was analysed as {@link KeyedInsert#exact}. */
+  /**
+   * Removes the key's upper bound, since {@link KeyedInsert#atLeast} is analysed in its exact form.
+   */
   private void allowGreaterRowid() {
     for (RowWrite write : writes) {
       if (!write.newRowids().isEmpty()
@@ -179,15 +181,17 @@ public final class StatementRanges {
   }
 
   /**
-   * Whether it depends on more than rows of ordinary tables, or changes more: the schema, PRAGMAs,
-   * savepoints, stored virtual tables, {@code last_insert_rowid()} and its kin. Its reads and
+   * Whether the statement uses more than rows of ordinary tables: the schema, PRAGMAs, savepoints,
+   * stored virtual tables, or session functions such as {@code last_insert_rowid()}. Its reads and
    * changes are then {@link KeyRange#EVERYTHING}.
    */
   public boolean isOpaque() {
     return this == OPAQUE;
   }
 
-  /** What it reads, as far as that is known without the database. Open parts are unconstrained. */
+  /**
+   * Returns the read set derived from the parameters alone. Unresolved key parts are unconstrained.
+   */
   public List<KeyRange> reads(List<Object[]> parameterRows) {
     if (isOpaque()) {
       return List.of(KeyRange.EVERYTHING);
@@ -200,10 +204,10 @@ public final class StatementRanges {
   }
 
   /**
-   * What it reads in the state that a connection has before it runs. Open ranges of joins,
-   * correlated subqueries and cascades are resolved where their keys come from few rows, and the
-   * range of {@code ORDER BY … LIMIT} ends with its last row. This prepares other statements on the
-   * connection, but only if {@link #needsLookups}.
+   * Returns the read set, narrowed by querying the state before the statement runs. Ranges of
+   * joins, correlated subqueries and cascades are resolved if their keys come from few rows, and
+   * the range of {@code ORDER BY … LIMIT} ends at its last row. Prepares statements on the
+   * connection only if {@link #needsLookups}.
    */
   public List<KeyRange> reads(List<Object[]> parameterRows, ScriptConnection on)
       throws SQLException {
@@ -216,12 +220,12 @@ public final class StatementRanges {
         .toList();
   }
 
-  /** Whether a connection can tell more of its reads than the parameters do. */
+  /** Whether querying the database could narrow the read set. */
   public boolean needsLookups() {
     return !resolvable.isEmpty();
   }
 
-  /** The reads of each of its scans. */
+  /** Returns the read ranges of each scan. */
   List<List<KeyRange>> readsByScan(List<Object[]> parameterRows, ScriptConnection on)
       throws SQLException {
     boolean resolves = needsLookups() && parameterRows.size() <= Binding.ROWS_MAX;
@@ -244,7 +248,10 @@ public final class StatementRanges {
     return reads;
   }
 
-  /** What it may change, known without running it; empty for a query. */
+  /**
+   * Returns the ranges that the statement may change, predicted without running it; empty for a
+   * query.
+   */
   public List<KeyRange> coarseChanges(List<Object[]> parameterRows) {
     if (isOpaque()) {
       return List.of(KeyRange.EVERYTHING);
@@ -256,19 +263,19 @@ public final class StatementRanges {
     return changes;
   }
 
-  /** Whether it may read or change a table, given in lower case. */
+  /** Whether the statement may read or change the table with this lower-case name. */
   public boolean touches(String table) {
     return isOpaque()
         || scans.stream().anyMatch(scan -> scan.table.name.equals(table))
         || writes.stream().anyMatch(write -> write.table().name.equals(table));
   }
 
-  /** The tables in which SQLite may choose a rowid for it, with some parameters. */
+  /** Returns the tables in which the statement may generate a rowid, for any parameter values. */
   public Set<String> appendedTables() {
     return appendedTables;
   }
 
-  /** The same with these parameters: a rowid that is given, and not NULL, is not chosen. */
+  /** Returns the tables in which the statement may generate a rowid with these parameters. */
   public Set<String> appendedTables(List<Object[]> parameterRows) {
     Set<String> tables = new LinkedHashSet<>(0);
     for (RowWrite write : writes) {
@@ -280,11 +287,12 @@ public final class StatementRanges {
   }
 
   /**
-   * For a query of one table, the ranges of some of that table's rows, with all columns.
+   * For a single-table query, returns one all-columns range for each row with one of the given
+   * keys.
    *
-   * @param columns that the keys have, in SQL; null for the rowid, or for the primary key if the
-   *     table has no rowids
-   * @param keys those of no row are left out
+   * @param columns the key columns as SQL; null for the rowid, or the primary key if there is no
+   *     rowid
+   * @param keys the key values; keys that match no row are skipped
    */
   public List<KeyRange> rows(List<String> columns, List<Object[]> keys, ScriptConnection on)
       throws SQLException {
@@ -306,7 +314,7 @@ public final class StatementRanges {
     return rows;
   }
 
-  /** A measure of the memory that it takes: the number of its terms. */
+  /** Returns the number of terms, as a measure of this object's memory use. */
   public int size() {
     return Stream.concat(scans.stream(), writes.stream().map(RowWrite::rows))
         .mapToInt(scan -> 1 + (int) scan.terms().count())
@@ -326,7 +334,9 @@ public final class StatementRanges {
     return updated.getOrDefault(table, 0L);
   }
 
-  /** A statement without parameters runs once. */
+  /**
+   * Returns the parameter rows, or one empty row, because a statement without parameters runs once.
+   */
   static List<Object[]> orNone(List<Object[]> parameterRows) {
     return parameterRows.isEmpty() ? NO_PARAMETERS : parameterRows;
   }

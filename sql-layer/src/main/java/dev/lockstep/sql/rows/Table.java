@@ -11,10 +11,10 @@ import java.util.List;
  * <p>A set of columns is a {@code long}. In very wide tables several columns share a bit.
  */
 final class Table {
-  /** In place of a column's number: the rowid, also if it is a declared column. */
+  /** The pseudo column number of the rowid, used even when a declared column aliases the rowid. */
   static final int ROWID = -1;
 
-  /** In place of a column's number: an expression in an index. */
+  /** The pseudo column number of an indexed expression. */
   static final int EXPRESSION = -2;
 
   /** The pseudo-column "the row exists". */
@@ -28,7 +28,7 @@ final class Table {
   final String name;
   final List<String> columns = new ArrayList<>();
 
-  /** The rowid comes first, if there is one. */
+  /** The indexed columns, starting with the rowid if the table has one. */
   final List<Axis> axes = new ArrayList<>();
 
   /** The axes of each unique key; the rowid or the primary key of WITHOUT ROWID comes first. */
@@ -58,7 +58,7 @@ final class Table {
     this.name = name;
   }
 
-  /** The set of one column. It is empty for the rowid, whose change is a delete and an insert. */
+  /** Returns a column's bit, or 0 for the rowid, whose change counts as a delete and an insert. */
   static long bit(int column) {
     return column < 0 ? 0 : 1L << (column % (Long.SIZE - 1));
   }
@@ -71,12 +71,12 @@ final class Table {
     return column == ROWID ? rowidName : columns.get(column);
   }
 
-  /** False if other columns have taken all names of its rowid. */
+  /** Whether SQL can address the rows: false if columns shadow every name of the rowid. */
   boolean canBeSelected() {
     return !hasRowid || rowidName != null;
   }
 
-  /** An axis in SQL. */
+  /** Returns the SQL expression for an axis, including its collation. */
   String expression(int axis) {
     String column = quoted(nameOf(axes.get(axis).column()));
     return isRowid(axis) ? column : column + " COLLATE " + quoted(axes.get(axis).collation());
@@ -92,7 +92,7 @@ final class Table {
     return query;
   }
 
-  /** The same by another key. */
+  /** Returns a query for the indexed values of the row identified by the given key columns. */
   String pointQuery(List<String> key) {
     List<String> names = axes.stream().map(axis -> quoted(nameOf(axis.column()))).toList();
     return "SELECT %s FROM main.%s WHERE %s IS ?"
@@ -108,7 +108,7 @@ final class Table {
     return (bit(axes.get(axis).column()) & set) != 0;
   }
 
-  /** False if an index was created or dropped between the two. */
+  /** Whether both layouts have the same axes. Creating or dropping an index can change them. */
   boolean hasAxesOf(Table other) {
     return this == other || axes.equals(other.axes);
   }
@@ -118,7 +118,9 @@ final class Table {
     return keyNamedBy(intervals) != null;
   }
 
-  /** The axes of the first such key; null if there is none. */
+  /**
+   * Returns the axes of the first unique key that the intervals fix to non-null values, or null.
+   */
   int[] keyNamedBy(Interval[] intervals) {
     for (int[] key : uniqueKeys) {
       boolean named = true;

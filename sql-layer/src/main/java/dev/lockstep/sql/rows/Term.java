@@ -40,7 +40,7 @@ sealed interface Term {
     }
   }
 
-  /** A column of a row that the instruction at this place has found. */
+  /** A column of a row found by the seek instruction at index {@code seek}. */
   record Cell(int seek, int column) implements Term {
     @Override
     public Object value(Object[] parameters, Object cell) {

@@ -1,17 +1,17 @@
 package dev.lockstep.sql.statement;
 
 /**
- * What a statement about users and rights comes to, beside the SQL that stores it.
+ * Describes a statement that changes users or privileges.
  *
- * @param summary the statement for logs, without its password
- * @param user whom CREATE, ALTER and DROP are about; null for GRANT, REVOKE and ALTER DATABASE
- * @param password what the statement's one parameter is to be made of, which is no password any
- *     more; null if it has no parameter
- * @param passwordOnly whether nothing but the password is changed, which users may do themselves
+ * @param summary the statement without its password, for logging
+ * @param user the target of CREATE, ALTER or DROP; null for GRANT, REVOKE and ALTER DATABASE
+ * @param password the password from which the statement's only parameter is derived; null if there
+ *     is no parameter
+ * @param passwordOnly whether only the password changes, which users may do for themselves
  */
 public record AccessChange(String summary, String user, String password, boolean passwordOnly) {
 
-  /** Without the password, whoever prints it. */
+  /** Returns the summary, so that the password is never printed. */
   @Override
   public String toString() {
     return summary;

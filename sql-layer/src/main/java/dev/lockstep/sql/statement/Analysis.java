@@ -4,15 +4,15 @@ import dev.lockstep.sql.mode.SqlMode;
 import java.util.List;
 
 /**
- * What the statements of one text do, in their order.
+ * The analysis of all statements in an SQL text.
  *
- * @param statements at least one, unless the text holds nothing but comments and blanks
- * @param schemaVersion of the committed schema under which this is true, or {@link #NO_VERSION}
+ * @param statements the statements in order; empty if the text has only comments and whitespace
+ * @param schemaVersion the committed schema version that was analysed, or {@link #NO_VERSION}
  * @param schemaDigest see {@link SqlMode#schemaDigest}; 0 unless the text writes in the standard
  *     mode or switches to it
  */
 public record Analysis(List<AnalyzedStatement> statements, int schemaVersion, int schemaDigest) {
-  /** Of an analysis under a schema that is not committed. */
+  /** The schema version of an analysis made against an uncommitted schema. */
   public static final int NO_VERSION = -1;
 
   public Analysis(List<AnalyzedStatement> statements) {
@@ -27,7 +27,7 @@ public record Analysis(List<AnalyzedStatement> statements, int schemaVersion, in
     statements = List.copyOf(statements);
   }
 
-  /** Whether any of them changes the replicated state. */
+  /** Whether any statement changes the replicated state. */
   public boolean writes() {
     for (AnalyzedStatement statement : statements) {
       if (statement.writes()) {

@@ -10,29 +10,27 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * One statement and what SQLite says it does. Immutable; a fact about the schema it was analysed
- * with.
+ * The immutable analysis of one statement, valid for the schema that it was analysed against.
  *
- * @param sql the statement's text, alone
- * @param kind what it is
+ * @param sql the text of this statement only
+ * @param kind the statement's category
  * @param writes whether it changes the replicated state and so must go through the log; false for
  *     transaction and savepoint control
- * @param returnsRows whether it has result columns, RETURNING included
- * @param parameterCount the greatest parameter number
- * @param usesLastInsertRowid whether it calls {@code last_insert_rowid()}, also in a trigger
- * @param usesChanges whether it calls {@code changes()} or {@code total_changes()}, also in a
- *     trigger
- * @param dates whether it may depend on the time zone of its client
+ * @param returnsRows whether it has result columns, including from RETURNING
+ * @param parameterCount the highest parameter number
+ * @param usesLastInsertRowid whether it or a trigger calls {@code last_insert_rowid()}
+ * @param usesChanges whether it or a trigger calls {@code changes()} or {@code total_changes()}
+ * @param dates how it may depend on the client's time zone
  * @param nodeValues the node-local values that it reads; none if it {@code writes}
- * @param columns its result columns; empty if it returns no rows, and for PRAGMAs
- * @param returnsGeneratedKeys whether the rows are keys asked for by {@link #withGeneratedKeys}
- * @param insertTarget for an INSERT or REPLACE without RETURNING its table, else null
- * @param systemRead what it reads in the schema {@code lockstep}; null for other statements
- * @param explanation what it tells, if it is EXPLAIN LOCKSTEP; else null
- * @param access what it changes of users and rights; null for other statements
- * @param lock the rows that it locks, if it is a query with FOR UPDATE; else null
- * @param cost what it may take
- * @param mode what the SQL mode adds
+ * @param columns the result columns; empty if it returns no rows, and for PRAGMAs
+ * @param returnsGeneratedKeys whether the rows are keys requested by {@link #withGeneratedKeys}
+ * @param insertTarget the table of an INSERT or REPLACE without RETURNING, or null
+ * @param systemRead its use of the {@code lockstep} schema, or null
+ * @param explanation the result of EXPLAIN LOCKSTEP, or null
+ * @param access the change to users or privileges, or null
+ * @param lock the row lock requested by FOR UPDATE, or null
+ * @param cost the estimated cost
+ * @param mode the conversions and warnings added by the SQL mode
  */
 public record AnalyzedStatement(
     String sql,
@@ -61,7 +59,9 @@ public record AnalyzedStatement(
     cost = cost == null ? StatementCost.UNKNOWN : cost;
   }
 
-  /** A statement that is about the database. */
+  /**
+   * Creates an ordinary statement, without system tables, explanation, access change or row lock.
+   */
   public AnalyzedStatement(
       String sql,
       StatementKind kind,
@@ -119,7 +119,7 @@ public record AnalyzedStatement(
         effects);
   }
 
-  /** The same with this cost. */
+  /** Returns a copy with the given cost. */
   public AnalyzedStatement withCost(StatementCost newCost) {
     return new AnalyzedStatement(
         sql,
@@ -142,7 +142,7 @@ public record AnalyzedStatement(
         mode);
   }
 
-  /** The same as a query that locks its rows. */
+  /** Returns a copy with the given row lock. */
   public AnalyzedStatement withLock(RowLock rows) {
     return new AnalyzedStatement(
         sql,
@@ -165,7 +165,7 @@ public record AnalyzedStatement(
         mode);
   }
 
-  /** The same as a query that reads system tables. */
+  /** Returns a copy marked as reading system tables. */
   public AnalyzedStatement withSystemRead(SystemRead read) {
     return new AnalyzedStatement(
         sql,
@@ -189,9 +189,9 @@ public record AnalyzedStatement(
   }
 
   /**
-   * The rows of an explanation: a query without parameters.
+   * Creates the parameterless query for EXPLAIN LOCKSTEP.
    *
-   * @param sql gives the rows
+   * @param sql a query that returns the explanation's rows
    */
   public static AnalyzedStatement explaining(String sql, Explanation explanation) {
     return new AnalyzedStatement(
@@ -215,7 +215,7 @@ public record AnalyzedStatement(
         ModeEffects.NONE);
   }
 
-  /** One of the statements that SQLite needs for a definition that it has no word for. */
+  /** Creates one of the follow-up statements that translated DDL expands to. */
   public static AnalyzedStatement ofDefinition(String sql) {
     return new AnalyzedStatement(
         sql,
@@ -232,7 +232,7 @@ public record AnalyzedStatement(
         null);
   }
 
-  /** A statement about users and rights, by the SQL that stores it. */
+  /** Creates a statement on users or privileges from the SQL that stores the change. */
   public static AnalyzedStatement changingAccess(String sql, AccessChange change) {
     return new AnalyzedStatement(
         sql,
@@ -255,20 +255,19 @@ public record AnalyzedStatement(
         ModeEffects.NONE);
   }
 
-  /** Whether its answer may differ between nodes with the same content. */
+  /** Whether the result may differ between nodes with the same data. */
   public boolean ofTheNode() {
     return nodeValues != NodeValues.NONE;
   }
 
-  /** Whether it takes or releases named locks: the only queries that write. */
+  /** Whether the statement acquires or releases named locks. No other query counts as a write. */
   public boolean usesNamedLocks() {
     return kind == StatementKind.QUERY && writes;
   }
 
   /**
-   * The statement that also returns the keys of the rows it inserts. Itself if it is not an INSERT,
-   * has a RETURNING clause of its own, or inserts into a view or virtual table and no columns were
-   * named.
+   * Returns a copy that also returns the inserted rows' keys. Returns this statement if it is not
+   * an INSERT, already has RETURNING, or targets a view or virtual table and no columns are named.
    *
    * @param names the columns wanted, letter case ignored; empty for the key
    * @throws StatementException 42703 if the table has no such column
@@ -299,8 +298,8 @@ public record AnalyzedStatement(
   }
 
   /**
-   * In backticks: SQLite takes an unknown name in double quotes for a string. With a label, because
-   * SQLite would call the rowid "rowid" whatever name was used for it.
+   * Returns the RETURNING list. Uses backticks, since SQLite treats an unknown double-quoted name
+   * as a string, and aliases, since SQLite would label every name of the rowid "rowid".
    */
   private static String names(List<ColumnInfo> columns) {
     return columns.stream()

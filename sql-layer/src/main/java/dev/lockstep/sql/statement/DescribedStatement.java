@@ -6,8 +6,8 @@ import java.util.Objects;
 /**
  * A statement with the types of its result columns and parameters.
  *
- * @param statement what SQLite says of it
- * @param types as many as it has columns and parameters
+ * @param statement the analysed statement
+ * @param types one type per column and parameter
  */
 public record DescribedStatement(AnalyzedStatement statement, StatementTypes types) {
   public DescribedStatement {

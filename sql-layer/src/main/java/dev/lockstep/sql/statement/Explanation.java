@@ -5,14 +5,13 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What is known of the statement behind EXPLAIN LOCKSTEP.
+ * The result of EXPLAIN LOCKSTEP.
  *
- * @param typed the statement's text
- * @param statement what it is; null if it is wrong or refused
- * @param refusal why it is refused; null if it is not
- * @param reads names of the tables that it reads, those of views, triggers and foreign keys
- *     included
- * @param writes names of the tables that it writes
+ * @param typed the explained statement as the client wrote it
+ * @param statement its analysis, or null if it is invalid or refused
+ * @param refusal the error, or null if the statement is accepted
+ * @param reads the tables read, including through views, triggers and foreign keys
+ * @param writes the tables written
  */
 public record Explanation(
     String typed,

@@ -29,7 +29,7 @@ public record InsertTarget(String table, List<ColumnInfo> columns, List<ColumnIn
     keyColumns = List.copyOf(keyColumns);
   }
 
-  /** The columns of these names, or the key if there are none. */
+  /** Returns the named columns, or the key columns if {@code names} is empty. */
   List<ColumnInfo> select(List<String> names) throws StatementException {
     if (names.isEmpty()) {
       return keyColumns;
@@ -69,7 +69,7 @@ public record InsertTarget(String table, List<ColumnInfo> columns, List<ColumnIn
     return read(connection, shape.text(name));
   }
 
-  /** The same of any table; null if SQLite knows none of this name. */
+  /** Reads the columns and key of the named table; returns null if there is no such table. */
   public static InsertTarget ofTable(Connection connection, String name) throws SQLException {
     return read(connection, name);
   }

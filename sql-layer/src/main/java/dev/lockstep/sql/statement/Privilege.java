@@ -3,17 +3,20 @@ package dev.lockstep.sql.statement;
 import dev.lockstep.sql.text.SqlNames;
 
 /**
- * What a user may be allowed to do. Sets of them are numbers, as stored in {@code
- * sqlite_lockstep_access}: the bits never change their meaning.
+ * A privilege that a user can hold. Sets of privileges are bit masks stored in {@code
+ * sqlite_lockstep_access}, so the bits must never change.
  */
 public enum Privilege {
   SELECT(1),
   INSERT(2),
   UPDATE(4),
   DELETE(8),
-  /** To define tables, views, triggers and indexes, and so to read and write everything. */
+  /**
+   * Allows defining tables, views, triggers and indexes, and therefore reading and writing
+   * everything.
+   */
   CREATE(16),
-  /** To do everything, the administration of users and the cluster too. */
+  /** Allows everything, including the administration of users and the cluster. */
   SUPERUSER(32);
 
   /** What can be granted on a table. */
@@ -44,7 +47,7 @@ public enum Privilege {
     return text.toString();
   }
 
-  /** The bit of a word, or 0 if it is no right on a table. */
+  /** Returns the bit of the named table privilege, or 0 for any other word. */
   public static int onTable(String word) {
     return switch (SqlNames.upper(word)) {
       case "SELECT" -> SELECT.bit;

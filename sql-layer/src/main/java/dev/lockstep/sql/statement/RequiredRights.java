@@ -3,10 +3,10 @@ package dev.lockstep.sql.statement;
 import java.util.Map;
 
 /**
- * What must be allowed to whoever runs a statement.
+ * The privileges needed to run a statement.
  *
- * @param tables sets of {@link Privilege}s by the names of tables and views, in lower case
- * @param database privileges on everything; 0 for none
+ * @param tables {@link Privilege} bit masks by lower-case table or view name
+ * @param database the mask of database-wide privileges; 0 for none
  */
 public record RequiredRights(Map<String, Integer> tables, int database) {
   public static final RequiredRights NOTHING = new RequiredRights(Map.of(), 0);

@@ -11,17 +11,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What {@code SELECT … FOR UPDATE} asks for beside its rows: that no other transaction that asks
- * for the same has one of them, or has changed it. The query stands here in pieces, between which
- * its rows are told apart.
+ * The row locks requested by {@code SELECT … FOR UPDATE}. The query is kept in pieces, so that key
+ * columns and key filters can be spliced in.
  *
- * @param whenTaken what to do about rows that others have
- * @param keys of the tables whose rows are meant
- * @param items from the beginning to the end of the select list
- * @param source FROM with all that belongs to it
- * @param condition what stands behind WHERE; empty if there is none
- * @param rest ORDER BY and LIMIT, or nothing
- * @param write the UPDATE or DELETE around the query; null if the query stands alone
+ * @param whenTaken how to treat rows locked by other transactions
+ * @param keys the row keys of the tables to lock
+ * @param items the query up to the end of its select list
+ * @param source the FROM clause
+ * @param condition the WHERE condition, or empty
+ * @param rest the ORDER BY and LIMIT clauses, or empty
+ * @param write the enclosing UPDATE or DELETE, or null
  */
 public record RowLock(
     WhenTaken whenTaken,
@@ -32,7 +31,7 @@ public record RowLock(
     String rest,
     LockingWrite write) {
 
-  /** What to do about rows that others have. */
+  /** How to treat rows locked by other transactions. */
   public enum WhenTaken {
     WAIT,
     FAIL,
@@ -40,11 +39,11 @@ public record RowLock(
   }
 
   /**
-   * Tells the rows of a table apart.
+   * Identifies the rows of a table.
    *
-   * @param table in lower case
-   * @param expression a number or text that each row has for itself
-   * @param unqualified the same for a query of this table alone, whatever it calls it
+   * @param table the table name in lower case
+   * @param expression an SQL expression that yields a unique number or text per row
+   * @param unqualified the expression without table qualifiers, for single-table queries
    */
   public record Key(String table, String expression, String unqualified) {
     private static final Pattern COLUMN = Pattern.compile("(?:`[^`]*+`)++");
@@ -55,7 +54,10 @@ public record RowLock(
       return COLUMN.matcher(unqualified).results().map(MatchResult::group).toList();
     }
 
-    /** The values of these columns. The expression is one column, or a list of their literals. */
+    /**
+     * Splits a key value into its column values. A key is either one column or a list of SQL
+     * literals.
+     */
     public Object[] columnValues(Object value) {
       return unqualified.startsWith("`")
           ? new Object[] {value}
@@ -86,19 +88,19 @@ public record RowLock(
   }
 
   /**
-   * The query without the rows that others have.
+   * Returns the query, excluding rows locked by other transactions.
    *
-   * @param taken keys by table
+   * @param taken the keys of the locked rows, by table
    */
   public String query(Map<String, ? extends Collection<?>> taken) {
     return from(items, "NOT IN", taken);
   }
 
   /**
-   * The query of no other rows than those that it has found, so that it shows the same when others
-   * add rows; null if it would show something else that way.
+   * Returns the query restricted to the rows already found, so that concurrent inserts do not
+   * affect it. Returns null if the restriction could change the result.
    *
-   * @param found keys for each table
+   * @param found the keys of the rows, by table
    */
   public String queryOf(Map<String, ? extends Collection<?>> found) {
     return countsRows(items + " " + rest) ? null : from(items, "IN", found);
@@ -118,15 +120,15 @@ public record RowLock(
     return false;
   }
 
-  /** The same with the keys as further columns at the end. */
+  /** Like {@link #query}, with the row keys appended as extra columns. */
   public String withKeys(Map<String, ? extends Collection<?>> taken) {
     return from(itemsAndKeys(), "NOT IN", taken);
   }
 
   /**
-   * The query of no other rows than these, with the keys as further columns at the end.
+   * Returns the query restricted to the given rows, with their keys appended as extra columns.
    *
-   * @param rows keys by table. They become literals, so they may come from a client
+   * @param rows keys by table; they are escaped as literals, so they may come from a client
    */
   public String withKeysAmong(Map<String, ? extends Collection<?>> rows) {
     return from(itemsAndKeys(), "IN", rows);
@@ -145,7 +147,7 @@ public record RowLock(
     for (Key key : keys) {
       Collection<?> rows = byTable.get(key.table());
       if (rows != null) {
-        // An outer join has rows without one.
+        // An outer join can produce rows whose key is NULL.
         where
             .append(where.isEmpty() ? "" : " AND ")
             .append("(%s IS NULL OR %s %s (".formatted(key.expression(), key.expression(), in))

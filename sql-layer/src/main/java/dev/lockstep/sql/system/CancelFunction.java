@@ -5,15 +5,17 @@ import java.sql.SQLException;
 import org.sqlite.Function;
 
 /**
- * {@code lockstep_cancel(connection_id)} and {@code lockstep_terminate(connection_id)}, for
- * operators: like PostgreSQL's {@code pg_cancel_backend} and {@code pg_terminate_backend}. They are
- * there where the schema {@code lockstep} is, and nowhere else, so that no replica ever runs them.
+ * Implements {@code lockstep_cancel(connection_id)} and {@code lockstep_terminate(connection_id)},
+ * like PostgreSQL's {@code pg_cancel_backend} and {@code pg_terminate_backend}. They exist only on
+ * connections with the {@code lockstep} schema, so replicated statements never run them.
  */
 public final class CancelFunction extends Function {
   public static final String CANCEL = "lockstep_cancel";
   public static final String TERMINATE = "lockstep_terminate";
 
-  /** SQLITE_DIRECTONLY: not in views and triggers, whose author is not who runs them. */
+  /**
+   * SQLITE_DIRECTONLY: forbids calls from views and triggers, which another user may have written.
+   */
   private static final int DIRECT_ONLY = 0x80000;
 
   /** SQLite's code of TEXT (sqlite.org/c3ref/c_blob.html). */

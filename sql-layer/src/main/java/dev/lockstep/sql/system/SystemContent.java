@@ -3,13 +3,11 @@ package dev.lockstep.sql.system;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Knows what is in the system tables. */
+/** Supplies the rows of the system tables. */
 public interface SystemContent {
-  /** Takes rows. */
+  /** Receives the rows of a system table. */
   interface Rows {
-    /**
-     * @param values in the order of the table's columns: null, numbers, strings
-     */
+    /** Adds a row of nulls, numbers and strings, in the order of the table's columns. */
     void add(Object... values) throws SQLException;
   }
 
@@ -21,11 +19,11 @@ public interface SystemContent {
   void read(SystemTable table, Connection connection, Rows rows) throws SQLException;
 
   /**
-   * Ends what a client does, on whichever node; see {@link CancelFunction}. May block for a moment.
+   * Cancels a client's work on any node; see {@link CancelFunction}. May block briefly.
    *
-   * @param connection as {@code lockstep.connections} names it
-   * @param whole whether to end the connection, and not only what it is running
-   * @return whether there is such a connection
+   * @param connection an ID from {@code lockstep.connections}
+   * @param whole whether to close the connection as well
+   * @return whether the connection exists
    */
   default boolean end(String connection, boolean whole) {
     return false;

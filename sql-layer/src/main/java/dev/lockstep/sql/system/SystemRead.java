@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a statement reads in the schema {@code lockstep}.
+ * A statement's use of the {@code lockstep} schema.
  *
- * @param tables the system tables that its program opens; none if it reads their definitions alone
- * @param content names of the tables of the database that it reads besides
- * @param forAdministrators whether only they may do it, whatever the tables: it calls one of the
- *     functions that end what others do, or reads a table of SQLite's that may tell of any rows
+ * @param tables the system tables opened; empty if only their definitions are read
+ * @param content the names of the ordinary tables that are also read
+ * @param forAdministrators whether only administrators may run the statement, because it cancels
+ *     other clients' work or reads an SQLite table that could reveal any row
  */
 public record SystemRead(Set<SystemTable> tables, List<String> content, boolean forAdministrators) {
   public SystemRead {

@@ -8,12 +8,12 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * A database in memory, attached to a connection as {@code lockstep}, with the system tables. Given
- * back with the connection, which is of no use for anything else any more: names without a schema
- * would be looked for here, too.
+ * An in-memory database of system tables, attached to a connection as {@code lockstep} until the
+ * connection closes. The connection must not be reused, because unqualified names would resolve to
+ * system tables too.
  */
 public final class SystemSchema {
-  /** The mode lifts what a read-only connection hands down to what is attached to it. */
+  /** {@code mode=memory} overrides the read-only mode that an attached database would inherit. */
   private static final String ATTACH =
       "ATTACH 'file:lockstep?mode=memory' AS " + SystemTable.SCHEMA;
 
@@ -25,9 +25,9 @@ public final class SystemSchema {
   }
 
   /**
-   * Attaches it, with empty tables. The connection may be inside a snapshot.
+   * Attaches the schema with empty tables. The connection may be inside a snapshot.
    *
-   * @param content asked by the functions; null if nothing is executed
+   * @param content serves the cancel functions; null if statements are only compiled
    */
   public static SystemSchema attach(Connection connection, SystemContent content)
       throws SQLException {
@@ -41,7 +41,7 @@ public final class SystemSchema {
     return new SystemSchema(connection);
   }
 
-  /** Fills a table, if it is not yet. */
+  /** Fills a system table unless it is already filled. */
   public void fill(SystemTable table, SystemContent content) throws SQLException {
     if (!filled.add(table)) {
       return;

@@ -40,7 +40,7 @@ public enum SystemTable {
           + " sqlstate TEXT, plan TEXT",
       11);
 
-  /** The schema that they are in. */
+  /** The name of the schema that holds the system tables. */
   public static final String SCHEMA = "lockstep";
 
   private final String columns;
@@ -56,12 +56,11 @@ public enum SystemTable {
     return SqlNames.lower(name());
   }
 
-  /** Whether every user may read it: the others tell what other users do. */
+  /** Whether every user may read this table. The non-public tables reveal other users' activity. */
   public boolean isPublic() {
     return this == NODES || this == DATABASES || this == USERS || this == GRANTS;
   }
 
-  /** The values of a row. */
   public int columnCount() {
     return columnCount;
   }

@@ -7,12 +7,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Finds names that a misspelt one may have been meant to be. */
+/** Suggests corrections for a misspelt name. */
 public final class NearestNames {
-  /** More names than these are no help. */
+  /** If more names than this are equally close, none is suggested. */
   private static final int NAMES_MAX = 3;
 
-  /** Longer names are not compared, which takes time by the product of the lengths. */
+  /** Longer names are skipped, because computing the edit distance takes quadratic time. */
   private static final int CHARS_MAX = 128;
 
   private NearestNames() {}
@@ -56,8 +56,8 @@ public final class NearestNames {
   }
 
   /**
-   * The distance of Damerau and Levenshtein, no place being edited twice: letters that were left
-   * out, added, replaced, or swapped with their neighbour. Letters of both cases are alike.
+   * Returns the case-insensitive, restricted Damerau-Levenshtein distance: the number of
+   * insertions, deletions, substitutions and adjacent transpositions.
    */
   public static int distance(String from, String to) {
     String a = from.toLowerCase(Locale.ROOT);

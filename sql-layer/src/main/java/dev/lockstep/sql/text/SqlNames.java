@@ -3,24 +3,23 @@ package dev.lockstep.sql.text;
 import java.util.Comparator;
 
 /**
- * Compares names and keywords as SQLite does: upper and lower case are alike for the letters A to Z
- * alone. {@code Ä} and {@code ä} are two columns, and no letter of another alphabet is part of a
- * keyword.
+ * Compares names and keywords as SQLite does, ignoring case only for ASCII letters. For example,
+ * {@code Ä} and {@code ä} are different columns.
  */
 public final class SqlNames {
-  /** The order of the alphabet, in which names that mean the same are equal. */
+  /** Orders names alphabetically, ignoring ASCII case. */
   public static final Comparator<String> ORDER = Comparator.comparing(SqlNames::lower);
 
   private static final int DISTANCE = 'a' - 'A';
 
   private SqlNames() {}
 
-  /** The name with a to z for A to Z; what SQLite's {@code lower()} makes of it. */
+  /** Converts ASCII letters to lower case, like SQLite's {@code lower()}. */
   public static String lower(String name) {
     return withoutCase(name, 'A', 'Z', DISTANCE);
   }
 
-  /** The name with A to Z for a to z. */
+  /** Converts ASCII letters to upper case. */
   public static String upper(String name) {
     return withoutCase(name, 'a', 'z', -DISTANCE);
   }
@@ -40,16 +39,12 @@ public final class SqlNames {
     return name;
   }
 
-  /** The name in quotes, as a statement takes any name. */
+  /** Returns the name as a double-quoted SQL identifier. */
   public static String quoted(String name) {
     return "\"" + name.replace("\"", "\"\"") + "\"";
   }
 
-  /**
-   * Whether two names mean the same.
-   *
-   * @param other may be null, which no name is
-   */
+  /** Whether two names are equal, ignoring ASCII case. False if {@code other} is null. */
   public static boolean same(String name, String other) {
     return other != null && name.length() == other.length() && lower(name).equals(lower(other));
   }

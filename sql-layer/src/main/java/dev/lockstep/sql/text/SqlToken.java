@@ -1,11 +1,11 @@
 package dev.lockstep.sql.text;
 
 /**
- * A token of a text: neither blank nor comment.
+ * An SQL token. Whitespace and comments are not tokens.
  *
- * @param type what it is
- * @param start the first character's place in the text
- * @param end the place after the last character
+ * @param type the token's category
+ * @param start the offset of the first character
+ * @param end the offset after the last character
  */
 public record SqlToken(Type type, int start, int end) {
   public enum Type {

@@ -25,7 +25,7 @@ public final class SqlTokens {
    * As {@link #of}, but {@code ::type} is two symbols and a word. SQLite sees a parameter there.
    */
   public static List<SqlToken> withCasts(String text) {
-    // Tokens are only places, so they also fit the original text.
+    // Tokens hold only offsets, so they are valid for the original text too.
     return of(text.replace("::", "~~"));
   }
 
@@ -116,7 +116,7 @@ public final class SqlTokens {
     }
   }
 
-  /** A digit, then everything that SQLite takes into the number or calls an illegal one. */
+  /** Consumes a number, including trailing characters that make it an illegal token in SQLite. */
   private void scanNumber() {
     while (position < text.length()) {
       char c = text.charAt(position);
@@ -152,8 +152,8 @@ public final class SqlTokens {
   }
 
   /**
-   * {@code $name(anything)}, which SQLite takes into the variable's name; without the end, up to
-   * the next blank, it refuses the whole as one token.
+   * Consumes the Tcl-style suffix of {@code $name(anything)}. Without a closing parenthesis, the
+   * token ends at the next whitespace and SQLite rejects it.
    */
   private void scanTclIndex() {
     while (position < text.length()

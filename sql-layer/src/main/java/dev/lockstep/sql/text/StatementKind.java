@@ -1,6 +1,6 @@
 package dev.lockstep.sql.text;
 
-/** What a statement is, as far as its execution differs. */
+/** The categories of statements that are executed differently. */
 public enum StatementKind {
   /** A SELECT, VALUES or WITH … SELECT. */
   QUERY,
@@ -8,7 +8,7 @@ public enum StatementKind {
   DML,
   /** CREATE, ALTER or DROP. */
   DDL,
-  /** A PRAGMA that only answers. */
+  /** A read-only PRAGMA. */
   PRAGMA_READ,
   /**
    * {@code PRAGMA user_version = n}, {@code application_id = n} or {@code defer_foreign_keys = b}.

@@ -3,13 +3,12 @@ package dev.lockstep.sql.text;
 import java.util.List;
 
 /**
- * What a statement's tokens alone tell: its kind, and where its main verb stands. Whether it is
- * right is for SQLite to say.
+ * A statement's kind and main verb, derived from its tokens without validating it.
  *
  * @param sql one statement, from its first to its last token
- * @param tokens its tokens
- * @param kind what it is, if SQLite accepts it; a PRAGMA's kind is decided by {@code PragmaRules}
- * @param verb the index of INSERT, SELECT … after a WITH clause, else 0
+ * @param tokens the statement's tokens
+ * @param kind the kind, assuming the statement is valid; {@code PragmaRules} decides for a PRAGMA
+ * @param verb the token index of the main verb after a WITH clause, otherwise 0
  */
 public record StatementShape(String sql, List<SqlToken> tokens, StatementKind kind, int verb) {
 

@@ -29,16 +29,16 @@ public final class StatementSplitter {
   }
 
   /**
-   * The statements in order, each from its first to its last token, so without semicolon and
-   * surrounding comments; comments alone are nothing.
+   * Returns the statements in order, without semicolons and surrounding comments. A comment alone
+   * is not a statement.
    */
   public static List<String> split(String text) {
     return new StatementSplitter(text).split();
   }
 
   /**
-   * Length of the part of a text that ends with the last semicolon which ends a statement; 0 if
-   * there is none. What follows may still be continued by whoever types it.
+   * Returns the length of the text through the last statement-ending semicolon, or 0 if there is
+   * none. The remainder may be incomplete input.
    */
   public static int endedLength(String text) {
     StatementSplitter splitter = new StatementSplitter(text);
