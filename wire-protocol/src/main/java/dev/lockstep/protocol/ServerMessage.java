@@ -137,7 +137,16 @@ public sealed interface ServerMessage extends Message {
           in.readLong(),
           Topology.decode(in),
           in.readString(Limits.NAME_BYTES_MAX, "bytes of a proof"),
-          in.remaining() > 0 && in.readBoolean());
+          decodeStandardMode(in));
+    }
+
+    /** Reads the optional last field, which is sent only if it is true. */
+    private static boolean decodeStandardMode(WireReader in) {
+      boolean present = in.remaining() > 0;
+      if (present && !in.readBoolean()) {
+        throw new ProtocolException("the flag of the standard mode must be true or absent");
+      }
+      return present;
     }
   }
 
@@ -242,9 +251,19 @@ public sealed interface ServerMessage extends Message {
           in.readNonNegativeLong("log index"),
           in.readBoolean(),
           decodeResults(in),
-          in.remaining() > 0
-              ? in.readString(Limits.ERROR_MESSAGE_BYTES_MAX, "bytes of a warning")
-              : "");
+          decodeWarning(in));
+    }
+
+    /** Reads the optional last field, which is sent only if it is not empty. */
+    private static String decodeWarning(WireReader in) {
+      if (in.remaining() == 0) {
+        return "";
+      }
+      String warning = in.readString(Limits.ERROR_MESSAGE_BYTES_MAX, "bytes of a warning");
+      if (warning.isEmpty()) {
+        throw new ProtocolException("a warning must not be empty");
+      }
+      return warning;
     }
 
     /**
