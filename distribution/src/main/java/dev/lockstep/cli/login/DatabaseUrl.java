@@ -6,12 +6,14 @@ import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a person gives as the database: the URL that applications use, or less. */
+/** Expands a command-line database address, which may be abbreviated, to a JDBC URL. */
 public final class DatabaseUrl {
   private static final String PREFIX = "jdbc:lockstep:";
   private static final String DEFAULT_DATABASE = "shop";
 
-  /** How every release of a node names its database when it refuses another one with 3D000. */
+  /**
+   * Extracts the real database name from a 3D000 error, whose wording is the same in every release.
+   */
   private static final Pattern ACTUAL_DATABASE =
       Pattern.compile("this cluster keeps \"([\\w.-]+)\"");
 
@@ -38,15 +40,15 @@ public final class DatabaseUrl {
     }
   }
 
-  /** The part before the properties. */
+  /** Returns the address without its query string. */
   private static String place(String given) {
     return given.split("\\?", 2)[0];
   }
 
   /**
-   * @param given {@code HOST:PORT,…}, {@code HOST:PORT,…/DATABASE}, both also with properties
-   *     behind a question mark, or the whole URL
-   * @return the URL for the driver
+   * Returns the JDBC URL for an address.
+   *
+   * @param given {@code HOST:PORT,…[/DATABASE][?PROPERTIES]}, or a complete JDBC URL
    */
   static String of(String given) {
     return of(given, DEFAULT_DATABASE);

@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.util.Properties;
 import picocli.CommandLine.Option;
 
-/** Who connects; a password in the URL could be read by all users of the machine. */
+/**
+ * Command-line login options. They keep the password out of the URL, where other local users could
+ * see it.
+ */
 public final class LoginFlags {
   @Option(names = "--user", paramLabel = "NAME", description = "User to log in as.")
   private String user;

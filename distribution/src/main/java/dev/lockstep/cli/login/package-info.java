@@ -1,2 +1,2 @@
-/** How the commands that speak SQL log in. */
+/** Login options and database addresses for the commands that run SQL. */
 package dev.lockstep.cli.login;

@@ -9,8 +9,8 @@ import java.nio.channels.FileChannel;
 import java.util.function.BooleanSupplier;
 
 /**
- * A part of a file as a stream, which ends with an error when nobody needs it any more. Need not be
- * closed: the channel is its owner's. For one thread.
+ * An input stream over a byte range of a file, which fails once the upload is cancelled. It does
+ * not own the channel and need not be closed. Not thread-safe.
  */
 final class FileWindow extends InputStream {
   private final FileChannel file;

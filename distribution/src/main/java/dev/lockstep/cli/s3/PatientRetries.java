@@ -17,9 +17,9 @@ import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.retries.api.TokenAcquisitionFailedException;
 
 /**
- * Asks a store again for minutes, with growing pauses, when it is away or has too much to do: a
- * backup of hours is not to end for that. One that has never answered may have another address, and
- * gets seconds. Safe for use by several threads.
+ * Retries for minutes, with exponential backoff, when the store is unreachable or throttling, so
+ * that a brief outage does not abort a long backup. A store that has never responded may be
+ * misconfigured and is retried only for seconds. Thread-safe.
  */
 final class PatientRetries implements RetryStrategy {
   private static final Logger LOG = LoggerFactory.getLogger(PatientRetries.class);
@@ -31,7 +31,7 @@ final class PatientRetries implements RetryStrategy {
   private final String place;
   private final LongSupplier nanoTime;
 
-  /** Knows which failures pass. */
+  /** The SDK's standard strategy, which decides which failures are retryable. */
   private final RetryStrategy rules =
       AwsRetryStrategy.standardRetryStrategy().toBuilder()
           .maxAttempts(Integer.MAX_VALUE)
@@ -40,7 +40,7 @@ final class PatientRetries implements RetryStrategy {
           .circuitBreakerEnabled(false)
           .build();
 
-  // Guarded by this object.
+  // Whether the store has ever responded. Guarded by {@code this}.
   private boolean answered;
   private boolean fails;
   private long failsSinceNanos;
@@ -97,7 +97,8 @@ final class PatientRetries implements RetryStrategy {
   }
 
   /**
-   * The rules have them already; the library would put a strategy of its own in this one's place.
+   * Returns false: the delegate already has the defaults, and the SDK would otherwise replace this
+   * strategy.
    */
   @Override
   public boolean useClientDefaults() {

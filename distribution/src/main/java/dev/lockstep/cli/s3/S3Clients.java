@@ -20,8 +20,8 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.S3Configuration;
 
 /**
- * Makes clients that many stores understand: without the newer checksums and encodings of requests,
- * which some refuse. What a location does not say comes from the environment or a profile.
+ * Creates clients that work with many S3-compatible stores, by avoiding newer checksums and request
+ * encodings. Settings missing from the location come from the environment or a profile.
  */
 final class S3Clients {
   private static final Logger LOG = LoggerFactory.getLogger(S3Clients.class);
@@ -31,8 +31,10 @@ final class S3Clients {
   private S3Clients() {}
 
   /**
-   * @param patient whether to go on for minutes where the store does not answer
-   * @throws IOException if the file with the store's authority cannot be read
+   * Creates a client for the location.
+   *
+   * @param patient whether to retry for minutes when the store does not respond
+   * @throws IOException if the CA bundle cannot be read
    */
   static S3Client open(StoreLocation location, boolean patient) throws IOException {
     PatientRetries retries = patient ? new PatientRetries(location.toString()) : null;
@@ -43,7 +45,7 @@ final class S3Clients {
     if (client.serviceClientConfiguration().endpointOverride().isEmpty()) {
       return client;
     }
-    // Others than Amazon seldom have a host name for each bucket, and no other regions to look in.
+    // Non-Amazon stores rarely have per-bucket host names, and have no other regions to search.
     client.close();
     return client(
         location, region, !Boolean.FALSE.equals(location.pathStyle()), false, retries, trust);

@@ -13,21 +13,21 @@ import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 
 /**
- * Gets one object from a bucket into a file. Where a connection breaks, the next one goes on: a
- * restore reads for hours. For one thread.
+ * Downloads one object to a file, resuming after a broken connection, since a restore can take
+ * hours. Not thread-safe.
  */
 final class S3Download {
   private static final Logger LOG = LoggerFactory.getLogger(S3Download.class);
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /** Connections in a row that may bring nothing. */
+  /** The most consecutive attempts without progress. */
   private static final int FRUITLESS_MAX = 3;
 
   private final S3Client s3;
   private final String bucket;
   private final String key;
 
-  /** What the object was when its first bytes came. */
+  /** The object's size and ETag, from the first response. */
   private long bytes = -1;
 
   private String tag;
@@ -38,7 +38,7 @@ final class S3Download {
     this.key = key;
   }
 
-  /** Writes over the file. */
+  /** Downloads the object, overwriting the file. */
   void get(Path path) throws IOException {
     try (FileChannel file =
         FileChannel.open(
@@ -77,7 +77,7 @@ final class S3Download {
     }
   }
 
-  /** Returns at the end, which may be that of the connection; what the disk says is an error. */
+  /** Copies until the stream ends or the connection breaks. Only file errors are thrown. */
   private void copy(ResponseInputStream<?> content, FileChannel file) throws IOException {
     byte[] buffer = new byte[BUFFER_BYTES];
     while (true) {

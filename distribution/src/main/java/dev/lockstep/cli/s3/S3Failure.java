@@ -7,14 +7,14 @@ import javax.net.ssl.SSLHandshakeException;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 
-/** What a store's refusal means, and what to do, in words without secrets. */
+/** Turns S3 errors into messages that suggest a remedy and contain no secrets. */
 final class S3Failure {
   private static final int REDIRECTED = 301;
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
   private static final int NO_ROOM = 507;
 
-  /** Not in a host's name, such as lessons.example.com or sso.example.com. */
+  /** Matches messages about an expired SSO login, but not host names such as sso.example.com. */
   private static final Pattern LOGIN_HAS_ENDED =
       Pattern.compile("(?<![\\w.-])(SSO|sso|Sso)(?![\\w.-]*\\w)|Token is expired");
 
@@ -26,7 +26,7 @@ final class S3Failure {
         : withoutAnswer(what, failure);
   }
 
-  /** The same, when something was to be put there. */
+  /** Explains a failed upload. */
   static String explainPut(StoreLocation what, SdkException failure) {
     if (failure instanceof AwsServiceException answer
         && answer.statusCode() == NOT_FOUND

@@ -3,7 +3,7 @@ package dev.lockstep.cli.s3;
 import dev.lockstep.server.store.ObjectStore;
 import dev.lockstep.server.store.StoreLocation;
 
-/** Has the server find {@link S3Store}. */
+/** The service provider through which the server finds {@link S3Store}. */
 public final class S3Provider implements ObjectStore.Provider {
   @Override
   public ObjectStore open(StoreLocation location, boolean patient) {

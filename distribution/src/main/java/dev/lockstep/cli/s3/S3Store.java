@@ -14,7 +14,7 @@ final class S3Store implements ObjectStore {
   private final StoreLocation location;
   private final boolean patient;
 
-  /** What stands before the names: empty, or ends in a slash. */
+  /** The key prefix of all objects: empty, or ending in a slash. */
   private final String prefix;
 
   // Guarded by this object.
@@ -39,7 +39,7 @@ final class S3Store implements ObjectStore {
                 .stream()
                 .map(S3Object::key)
                 .map(key -> key.substring(prefix.length()))
-                // Some programs mark directories so.
+                // Skip the directory markers that some tools create.
                 .filter(name -> !name.isEmpty() && !name.endsWith("/"))
                 .sorted()
                 .toList());
@@ -84,7 +84,10 @@ final class S3Store implements ObjectStore {
     }
   }
 
-  /** Made by whoever needs it first: the environment may have to be asked for long. */
+  /**
+   * Returns the client, creating it lazily because resolving settings from the environment can be
+   * slow.
+   */
   private synchronized S3Client client() throws IOException {
     if (closed) {
       throw new IOException(location + " is not used any more");

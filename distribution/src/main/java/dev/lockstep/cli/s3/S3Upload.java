@@ -21,16 +21,18 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 
 /**
- * Puts one file into a bucket: small ones by one request, others in parts, which become visible
- * together. Each request has the MD5 of its content, which every store compares.
+ * Uploads one file, in a single request if it is small and otherwise as an atomic multipart upload.
+ * Each request carries an MD5 checksum, which the store verifies.
  */
 final class S3Upload {
   private static final Logger LOG = LoggerFactory.getLogger(S3Upload.class);
 
-  /** One request takes 5 GiB at most; if it fails, all of it is sent again. */
+  /**
+   * The minimum part size. A request may carry up to 5 GiB, but a failed request is resent in full.
+   */
   static final long PART_BYTES = 32L << 20;
 
-  /** What S3 allows. */
+  /** S3's limit on the number of parts. */
   private static final long PARTS_MAX = 10_000;
 
   private final S3Client s3;
@@ -38,9 +40,7 @@ final class S3Upload {
   private final String key;
   private final BooleanSupplier givenUp;
 
-  /**
-   * @param givenUp whether the rest need not be sent any more
-   */
+  /** Creates an upload, which is aborted once {@code givenUp} returns true. */
   S3Upload(S3Client s3, String bucket, String key, BooleanSupplier givenUp) {
     this.s3 = s3;
     this.bucket = bucket;
@@ -97,7 +97,10 @@ final class S3Upload {
     return CompletedPart.builder().partNumber(number).eTag(tag).build();
   }
 
-  /** Parts that a killed process has left are invisible, and cost as much as others. */
+  /**
+   * Aborts this key's multipart uploads left by a killed process, whose parts are invisible but
+   * billed.
+   */
   private void abortFormer() {
     try {
       for (MultipartUpload former :

@@ -11,19 +11,24 @@ import java.security.cert.CertificateFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Whom a store's certificate may come from, if that is none of the authorities that Java knows. */
+/**
+ * Loads custom certificate authorities for a store that Java's default trust store does not cover.
+ */
 final class StoreAuthority {
-  /** As Amazon's own tools have it; the library that we use does not look at it. */
+  /** The environment variable that Amazon's tools use for a CA bundle. The Java SDK ignores it. */
   static final String VARIABLE = "AWS_CA_BUNDLE";
 
-  /** The same among Java's properties, where the library has all its settings, too. */
+  /**
+   * The system property equivalent to {@link #VARIABLE}, in the style of the SDK's other settings.
+   */
   static final String PROPERTY = "aws.caBundle";
 
   private StoreAuthority() {}
 
   /**
-   * @return null if none is named: Java's own count
-   * @throws IOException if the file cannot be used; the message names it
+   * Returns trust managers for the configured CA bundle, or null to use Java's defaults.
+   *
+   * @throws IOException if the file cannot be used; the message names the file
    */
   static TrustManager[] trust() throws IOException {
     String file = System.getProperty(PROPERTY, System.getenv(VARIABLE));

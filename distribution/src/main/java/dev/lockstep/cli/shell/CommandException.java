@@ -1,6 +1,6 @@
 package dev.lockstep.cli.shell;
 
-/** A command of the shell cannot do what it was told; the message says why. */
+/** Thrown when a backslash command fails; the message is shown to the user. */
 class CommandException extends Exception {
   private static final long serialVersionUID = 1L;
 

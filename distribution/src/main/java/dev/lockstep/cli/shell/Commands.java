@@ -17,9 +17,9 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The commands that begin with a backslash, as in PostgreSQL's shell where it has the same. */
+/** The shell's backslash commands, named like their psql equivalents. */
 final class Commands {
-  /** What a user can type. */
+  /** The available commands, with their help texts. */
   enum Name {
     HELP("\\?", "", "this help"),
     QUIT("\\q", "", "quit; so does Ctrl-D"),
@@ -59,9 +59,9 @@ final class Commands {
   }
 
   /**
-   * Runs a line.
+   * Runs a backslash command.
    *
-   * @throws CommandException if it is no command, or cannot do what it was told
+   * @throws CommandException if the command is unknown or fails
    */
   void run(String line) throws SQLException, CommandException {
     String[] words = line.split("\\s+", 2);
@@ -94,7 +94,7 @@ final class Commands {
     }
   }
 
-  /** Whoever asks for the nodes may have none that leads. */
+  /** Lists the nodes through a connection to any node, since the cluster may have no leader. */
   private void nodes() throws SQLException {
     try (Connection any = shell.connectToAny()) {
       shell.queryOn(
@@ -105,7 +105,7 @@ final class Commands {
     }
   }
 
-  /** What a user of other shells types to leave or to get help; null if it is anything else. */
+  /** Maps "exit", "quit" and "help" to their backslash commands; returns null for other input. */
   static String ofWord(String typed) {
     return switch (typed.strip().replaceFirst("\\s*;$", "").toLowerCase(Locale.ROOT)) {
       case "exit", "quit" -> Name.QUIT.text;
@@ -233,7 +233,7 @@ final class Commands {
     }
   }
 
-  /** A name as it is stored, of one as SQL writes it. */
+  /** Removes the double quotes from an SQL identifier. */
   static String unquoted(String name) {
     return name.length() >= 2 && name.startsWith("\"") && name.endsWith("\"")
         ? name.substring(1, name.length() - 1).replace("\"\"", "\"")

@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Rows as of RFC 4180, but that lines end as those of the system's other files. */
+/** Prints rows as RFC 4180 CSV, but with the platform's line separator. */
 final class CsvPrinter implements RowPrinter {
-  /** Spreadsheets take texts for formulas that begin so, also with letters of full width. */
+  /**
+   * Leading characters, including full-width forms, that make spreadsheets treat text as a formula.
+   */
   private static final String FORMULA_BEGINS = "=+-@\t\r＝＋－＠";
 
   private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9.,]+");
@@ -16,8 +18,10 @@ final class CsvPrinter implements RowPrinter {
   private final boolean forSpreadsheets;
 
   /**
-   * @param forSpreadsheets whether the file says that it is in UTF-8, and an apostrophe stands
-   *     before texts that would be formulas
+   * Creates a printer.
+   *
+   * @param forSpreadsheets whether to write a byte order mark and prefix formula-like text with an
+   *     apostrophe
    */
   CsvPrinter(PrintWriter out, boolean forSpreadsheets) {
     this.out = out;
@@ -37,7 +41,7 @@ final class CsvPrinter implements RowPrinter {
     out.println(values.stream().map(this::cell).collect(Collectors.joining(",")));
   }
 
-  /** NULL is nothing between two commas; the empty text has quotes. */
+  /** Formats one field. NULL is an empty field, whereas the empty string is quoted. */
   private String cell(Object value) {
     if (value == null) {
       return "";

@@ -18,13 +18,13 @@ import org.jline.reader.impl.history.DefaultHistory;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
-/** SQL typed by a person: an error is told, and the next statement may come. */
+/** The interactive SQL prompt, which prints errors and then continues. */
 final class InteractiveShell {
   private static final Path HISTORY = Path.of(System.getProperty("user.home"), ".lockstep_history");
 
   private InteractiveShell() {}
 
-  /** Goes on until the user leaves. */
+  /** Reads and runs statements until the user quits. */
   static void run(String url, Properties properties, OutputFormat format, String name)
       throws SQLException, IOException {
     try (Terminal terminal = TerminalBuilder.builder().system(true).build();
@@ -42,7 +42,7 @@ final class InteractiveShell {
               .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
               .option(LineReader.Option.CASE_INSENSITIVE, true)
               .build();
-      // While a statement runs; the editor has a handler of its own.
+      // Handles Ctrl-C while a statement runs; the line editor has its own handler.
       terminal.handle(Terminal.Signal.INT, signal -> shell.cancel());
       terminal.writer().println("Connected to " + name + ". \\? lists commands, \\q leaves.");
       while (runNext(shell, reader, terminal.writer(), name)) {
@@ -91,9 +91,10 @@ final class InteractiveShell {
   }
 
   /**
-   * Makes the file of former statements, which stay in it for years: nobody else may read them.
+   * Creates the history file if missing, readable only by its owner, since statements stay there
+   * for years.
    *
-   * @return false if there is no place for it: users that services run as often have no home
+   * @return false if the file cannot be created, as for service accounts without a home directory
    */
   static boolean isKept(Path history) {
     try {
@@ -109,7 +110,7 @@ final class InteractiveShell {
     }
   }
 
-  /** Forgets statements that set a password. */
+  /** A history that omits statements containing the word "password". */
   private static final class History extends DefaultHistory {
     private static final Pattern SECRET = Pattern.compile("(?is).*\\bpassword\\b.*");
 

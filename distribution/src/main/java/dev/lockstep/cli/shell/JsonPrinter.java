@@ -4,7 +4,9 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An array of objects. Numbers and booleans are such, blobs texts in hexadecimal. */
+/**
+ * Prints rows as a JSON array of objects. Numbers and booleans are unquoted; blobs are hex strings.
+ */
 final class JsonPrinter implements RowPrinter {
   private final PrintWriter out;
   private List<String> names = List.of();

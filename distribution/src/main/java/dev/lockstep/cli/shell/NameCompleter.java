@@ -20,8 +20,8 @@ import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
 
 /**
- * Completes keywords, and the names of tables and columns. These are read by a connection of its
- * own, so that Tab adds nothing to a transaction that is open, and again when they are old.
+ * Completes keywords, table names and column names. Names are cached briefly, and read on a
+ * separate connection so that completion does not affect an open transaction.
  */
 final class NameCompleter implements Completer, AutoCloseable {
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -38,7 +38,7 @@ final class NameCompleter implements Completer, AutoCloseable {
                + "UNION,UNIQUE,UPDATE,USING,VALUES,VIEW,WHEN,WHERE,WITH")
               .split(","));
 
-  /** Behind these stands a table. */
+  /** Matches input after which a table name is expected. */
   private static final Pattern BEFORE_TABLE =
       Pattern.compile("(?is).*(\\b(from|join|into|update|table|references)|\\\\d[tv]?)\\s+$");
 
@@ -74,7 +74,7 @@ final class NameCompleter implements Completer, AutoCloseable {
     suggest(before, word, line.line()).forEach(name -> candidates.add(new Candidate(name)));
   }
 
-  /** What could stand there; the editor takes what begins with the word. */
+  /** Returns the candidates for the cursor position; the line editor filters them by prefix. */
   Collection<String> suggest(String before, String word, String statement) {
     int dot = word.indexOf('.');
     if (dot > 0) {
@@ -92,7 +92,7 @@ final class NameCompleter implements Completer, AutoCloseable {
     return names;
   }
 
-  /** Of a table, or of the one that the statement gives this other name. */
+  /** Returns the columns of the table with this name or alias. */
   private Set<String> columnsOf(String name, String statement) {
     if (columns.containsKey(name)) {
       return columns.get(name);
@@ -128,7 +128,7 @@ final class NameCompleter implements Completer, AutoCloseable {
       columns.clear();
       columns.putAll(found);
     } catch (SQLException e) {
-      // Keywords, and the names that were known: a cluster without a leader must not stop typing.
+      // Keep the cached names: an unavailable cluster must not interrupt typing.
     }
     known = true;
     read = System.nanoTime();

@@ -1,34 +1,34 @@
 package dev.lockstep.cli.shell;
 
 /**
- * Follows a text line by line and tells where a statement may end, so that a long one is not read
- * anew with each of its lines. Knows literals, quoted names, comments, and that a trigger ends at
- * {@code ; END ;}.
+ * Scans SQL line by line for possible statement ends, so that a long statement is not reparsed
+ * after every line. Recognizes literals, quoted names, comments, and the {@code ; END ;} of
+ * triggers.
  */
 final class OpenText {
   private static final String TRIGGER_END = "END";
 
-  /** What closes the literal, name or block comment in progress; 0 outside of them. */
+  /** The character that closes the current literal, quoted name or comment; 0 outside these. */
   private char closing;
 
-  /** The beginning of what stands behind the last semicolon, without blanks and comments. */
+  /** The first few characters since the last semicolon, without whitespace and comments. */
   private final StringBuilder piece = new StringBuilder();
 
   private boolean begun;
   private boolean trigger;
 
-  /** Whether nothing has begun but comments that are closed. */
+  /** Whether only whitespace and complete comments have been read. */
   boolean isBetweenStatements() {
     return closing == 0 && !begun;
   }
 
-  /** A semicolon that might have ended the statement did not: only a trigger has such ones. */
+  /** Notes that the last semicolon did not end the statement, which must therefore be a trigger. */
   void goesOn() {
     trigger = true;
   }
 
   /**
-   * Reads on.
+   * Scans more input.
    *
    * @param text whole lines
    * @return whether the statement may have ended

@@ -9,9 +9,9 @@ enum OutputFormat {
   TABLE,
   /** For people, where rows are wide: a line for each value. */
   RECORD,
-  /** RFC 4180 with a first line of names; NULL is nothing, the empty text is "". */
+  /** RFC 4180 with a header line. NULL is an empty field, and the empty string is "". */
   CSV,
-  /** The same for spreadsheets: their readers find no formula in it, and the right letters. */
+  /** CSV for spreadsheets, with a byte order mark and with formulas escaped. */
   SPREADSHEET,
   /** An array of objects, one in each line. */
   JSON;
@@ -26,13 +26,13 @@ enum OutputFormat {
     };
   }
 
-  /** As it is typed. */
+  /** Returns the format's name as users type it. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Whether a person reads it, who wants to know how many rows there were. */
+  /** Whether the format is human-readable and so is followed by a row count. */
   boolean isForPeople() {
     return this == TABLE || this == RECORD;
   }

@@ -5,10 +5,7 @@ import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A bar on one line of a terminal, for imports that take long: nothing is shown of one that is done
- * at once.
- */
+/** A one-line terminal progress bar for imports. It appears only after the first second. */
 final class Progress implements Import.Progress {
   private static final long FIRST_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -19,8 +16,10 @@ final class Progress implements Import.Progress {
   private long next;
 
   /**
-   * @param terminal where it is shown; null for nowhere
-   * @param nanoTime now
+   * Creates a progress bar.
+   *
+   * @param terminal the output, or null to show nothing
+   * @param nanoTime the start time
    */
   Progress(PrintWriter terminal, long nanoTime) {
     this.terminal = terminal;
@@ -47,7 +46,7 @@ final class Progress implements Import.Progress {
     }
   }
 
-  /** Takes it away. */
+  /** Erases the progress bar. */
   void end() {
     if (terminal != null) {
       terminal.print("\r\033[K");

@@ -3,7 +3,7 @@ package dev.lockstep.cli.shell;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** A line for each value. */
+/** Prints each value of a row on its own line. */
 final class RecordPrinter implements RowPrinter {
   private final PrintWriter out;
   private List<String> names = List.of();

@@ -4,16 +4,16 @@ import java.util.List;
 
 /** Prints one result. Values are null, Number, Boolean, byte[] or String. */
 interface RowPrinter {
-  /** Comes first, once. */
+  /** Receives the column names. Called once, before any row. */
   void columns(List<String> names);
 
   void row(List<Object> values);
 
-  /** Whether readers tell numbers and booleans from texts. */
+  /** Whether the format distinguishes numbers and booleans from strings. */
   default boolean isTyped() {
     return false;
   }
 
-  /** Comes last, also if there was no row; not if the result was cut off by an error. */
+  /** Finishes the output. Called even for an empty result, but not after an error. */
   void end();
 }

@@ -17,10 +17,10 @@ import java.util.List;
  */
 final class ScriptReader implements Closeable {
   /**
-   * What is to be run.
+   * A statement or backslash command.
    *
-   * @param text a statement without its semicolon, or a command
-   * @param line where it begins, from 1
+   * @param text the text, without a statement's semicolon
+   * @param line the 1-based line on which it starts
    */
   record Item(String text, int line) {
     boolean isCommand() {
@@ -31,7 +31,7 @@ final class ScriptReader implements Closeable {
   private final BufferedReader reader;
   private final Deque<Item> ready = new ArrayDeque<>();
 
-  /** What was read and belongs to no whole statement yet. */
+  /** Buffered input that does not yet form a complete statement. */
   private final StringBuilder open = new StringBuilder();
 
   private OpenText state = new OpenText();
@@ -42,7 +42,7 @@ final class ScriptReader implements Closeable {
     this.reader = new BufferedReader(reader);
   }
 
-  /** The next one, or null at the end. The last statement needs no semicolon. */
+  /** Returns the next item, or null at the end of input. The last statement needs no semicolon. */
   Item next() throws IOException {
     while (ready.isEmpty()) {
       String read = readLine();
@@ -83,7 +83,7 @@ final class ScriptReader implements Closeable {
     }
   }
 
-  /** Makes the statements ready that stand in the first characters. */
+  /** Moves the statements in the first {@code length} buffered characters to the ready queue. */
   private void take(int length) {
     String text = open.substring(0, length);
     List<String> statements = StatementSplitter.split(text);

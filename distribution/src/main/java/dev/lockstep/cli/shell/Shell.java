@@ -21,12 +21,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * A connection, and what its user has chosen. For one thread, but for {@link #cancel}.
+ * A shell session: a connection and the user's settings. Not thread-safe, except for {@link
+ * #cancel}.
  *
- * <p>The loss of a leader is the driver's business: it is a slow statement here.
+ * <p>The driver handles failover, which the shell sees only as a slow statement.
  */
 final class Shell implements AutoCloseable {
-  /** Longer than an election takes. */
+  /** The delay before telling the user that connecting is slow; longer than an election takes. */
   static final int NOTICE_SECONDS = 3;
 
   private static final String CANCELLED = "57014";
@@ -43,7 +44,7 @@ final class Shell implements AutoCloseable {
   private boolean timing;
   private boolean inTransaction;
 
-  /** What {@link #cancel} ends, or null. */
+  /** The running statement, for {@link #cancel}; null if there is none. */
   private volatile Statement running;
 
   private final Object importLock = new Object();
@@ -54,14 +55,14 @@ final class Shell implements AutoCloseable {
    */
   private Thread importing;
 
-  /** Whether the rows that come are not wanted any more: most of the time goes into printing. */
+  /** Set to stop printing rows, which often takes longer than the query. */
   private volatile boolean cancelled;
 
   /**
-   * Connects.
+   * Connects to the database.
    *
-   * @param out for results; errors are thrown
-   * @param terminal for what moves, such as progress; null if nobody looks
+   * @param out receives results; errors are thrown instead
+   * @param terminal receives progress bars; null if the shell is not interactive
    */
   Shell(
       String url, Properties properties, PrintWriter out, OutputFormat format, PrintWriter terminal)
@@ -97,7 +98,10 @@ final class Shell implements AutoCloseable {
     return DriverManager.getConnection(url, properties);
   }
 
-  /** One that reads what any node has, also while none leads; to be closed by the caller. */
+  /**
+   * Opens a read-only connection to any node, which works without a leader. The caller must close
+   * it.
+   */
   Connection connectToAny() throws SQLException {
     Properties reading = new Properties();
     reading.putAll(properties);
@@ -123,12 +127,12 @@ final class Shell implements AutoCloseable {
     timing = chosen;
   }
 
-  /** Whether a BEGIN has no end yet. */
+  /** Whether an explicit transaction is open. */
   boolean inTransaction() {
     return inTransaction;
   }
 
-  /** Runs a statement, or a command, and prints what it gives. */
+  /** Runs a statement or backslash command and prints its result. */
   void run(ScriptReader.Item item) throws SQLException, CommandException {
     if (item.isCommand()) {
       commands.run(item.text());
@@ -141,7 +145,7 @@ final class Shell implements AutoCloseable {
   private void run(String sql) throws SQLException {
     long began = System.nanoTime();
     try (Statement statement = connection.createStatement()) {
-      // As it was typed: braces mean something to JDBC only.
+      // Send the SQL as typed, without interpreting JDBC escapes.
       statement.setEscapeProcessing(false);
       begin(statement);
       boolean hasRows = statement.execute(sql);
@@ -151,7 +155,7 @@ final class Shell implements AutoCloseable {
         out.println(outcome(sql, statement.getLargeUpdateCount()));
       }
     } catch (SQLException e) {
-      // A transaction whose end fails has ended, too.
+      // A failed COMMIT or ROLLBACK still ends the transaction.
       if (!firstWord(sql).equals("BEGIN")) {
         followTransaction(sql);
       }
@@ -173,12 +177,12 @@ final class Shell implements AutoCloseable {
     running = statement;
   }
 
-  /** Runs a query of a command. */
+  /** Runs a query for a backslash command and prints its rows. */
   void query(String sql, Object... parameters) throws SQLException {
     queryOn(connection, sql, parameters);
   }
 
-  /** The same on another connection. */
+  /** Runs a query on the given connection and prints its rows. */
   void queryOn(Connection other, String sql, Object... parameters) throws SQLException {
     try (PreparedStatement statement = other.prepareStatement(sql)) {
       begin(statement);
@@ -191,7 +195,7 @@ final class Shell implements AutoCloseable {
     }
   }
 
-  /** Gives the rows of a query to a printer; their number. */
+  /** Sends a query's rows to the printer and returns the row count. */
   long copy(String sql, RowPrinter printer) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       begin(statement);
@@ -203,7 +207,7 @@ final class Shell implements AutoCloseable {
     }
   }
 
-  /** Imports rows; what was done, in words. */
+  /** Runs an import and returns a summary for the user. */
   String run(Import rows, Import.Progress progress)
       throws SQLException, IOException, ImportException {
     synchronized (importLock) {
@@ -214,7 +218,7 @@ final class Shell implements AutoCloseable {
     } finally {
       synchronized (importLock) {
         importing = null;
-        // What comes next must not find an interrupt that came too late.
+        // Clear a late interrupt, so that it does not affect the next command.
         Thread.interrupted();
       }
     }
@@ -229,7 +233,7 @@ final class Shell implements AutoCloseable {
     }
   }
 
-  /** Gives a result to a printer; the number of its rows. */
+  /** Sends a result set to the printer and returns the row count. */
   private long print(ResultSet rows, RowPrinter printer) throws SQLException {
     ResultSetMetaData columns = rows.getMetaData();
     int width = columns.getColumnCount();
@@ -257,7 +261,7 @@ final class Shell implements AutoCloseable {
     return count;
   }
 
-  /** What is stored, as it is: dates and decimals in the form that they have there. */
+  /** Returns a column's value, with dates, times and booleans as strings in their stored form. */
   private static Object value(ResultSet rows, int column, int type) throws SQLException {
     return switch (type) {
       case Types.DATE, Types.TIME, Types.TIMESTAMP, Types.BOOLEAN -> rows.getString(column);
@@ -265,13 +269,13 @@ final class Shell implements AutoCloseable {
     };
   }
 
-  /** The same, but for booleans and for numbers in columns of dates, which are no texts. */
+  /** Like {@link #value}, but booleans, and numbers stored in date columns, keep their types. */
   private static Object typedValue(ResultSet rows, int column, int type) throws SQLException {
     if (type == Types.BOOLEAN) {
       return rows.getObject(column);
     }
     Object value = value(rows, column, type);
-    // SQLite keeps no text in such a column that could be a number.
+    // Date columns have numeric affinity, so a value that looks like a number is stored as one.
     boolean number =
         (type == Types.DATE || type == Types.TIME || type == Types.TIMESTAMP)
             && value != null
@@ -304,7 +308,7 @@ final class Shell implements AutoCloseable {
     return sql.split("\\W", 2)[0].toUpperCase(Locale.ROOT);
   }
 
-  /** Ends the statement or import that runs, if there is one. From any thread. */
+  /** Cancels the running statement or import, if any. May be called from any thread. */
   void cancel() {
     synchronized (importLock) {
       if (importing != null) {
@@ -317,15 +321,15 @@ final class Shell implements AutoCloseable {
       try {
         present.cancel();
       } catch (SQLException e) {
-        // It goes on, and the user can try again.
+        // The statement keeps running, and the user can cancel again.
       }
     }
   }
 
   /**
-   * Connects again if the connection is lost.
+   * Reconnects if the connection was lost.
    *
-   * @return whether it was
+   * @return whether a new connection was opened
    */
   boolean reconnect() throws SQLException {
     if (!connection.isClosed()) {

@@ -121,12 +121,12 @@ public final class SqlCommand implements Callable<Integer> {
     }
   }
 
-  /** The last part of the URL, without what comes behind it. */
+  /** Returns the URL's last path segment, the database name, for use as the prompt. */
   private static String prompt(String url) {
     return url.replaceFirst("[?;].*", "").replaceFirst(".*/", "");
   }
 
-  /** A user at a prompt types the password; nothing typed is none. */
+  /** Prompts for a password if a user is given without one. Empty input means no password. */
   private static void askForPassword(Properties properties) {
     if (properties.containsKey("user") && !properties.containsKey("password")) {
       char[] password =
@@ -137,14 +137,14 @@ public final class SqlCommand implements Callable<Integer> {
     }
   }
 
-  /** Whether a person sits at both ends. */
+  /** Whether both standard input and standard output are a terminal. */
   private static boolean isTyped() {
     Console console = System.console();
     if (console == null) {
       return false;
     }
     try {
-      // From Java 22 on there is a console in any case, and it can be asked.
+      // From Java 22 on, a Console may exist without a terminal, so ask isTerminal().
       return (boolean) Console.class.getMethod("isTerminal").invoke(console);
     } catch (ReflectiveOperationException e) {
       return true;
@@ -174,7 +174,10 @@ public final class SqlCommand implements Callable<Integer> {
         : exitCode;
   }
 
-  /** What is no UTF-8 ends it: a decoder that is not told so would store other characters. */
+  /**
+   * Runs the script on standard input. Invalid UTF-8 is an error rather than being silently
+   * replaced.
+   */
   private int runInput(Shell shell) throws SQLException, IOException {
     try {
       return run(shell, new InputStreamReader(System.in, StandardCharsets.UTF_8.newDecoder()), "");

@@ -7,10 +7,10 @@ import org.jline.reader.EOFError;
 import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
 
-/** Tells the line editor when a statement is whole, and which word is to be completed. */
+/** Tells the line editor when a statement is complete, and which word to auto-complete. */
 final class StatementParser implements Parser {
 
-  /** The word before the cursor; one that has a dot in it is one word. */
+  /** The input and the word before the cursor. A dotted name counts as one word. */
   private record Line(String line, int cursor, String word) implements CompletingParsedLine {
     @Override
     public int wordCursor() {

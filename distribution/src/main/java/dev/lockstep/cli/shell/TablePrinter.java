@@ -6,8 +6,8 @@ import java.util.List;
 import org.jline.utils.AttributedString;
 
 /**
- * Columns as wide as their values. Rows are kept until it is known how wide: a long result is
- * printed in parts, whose columns may get wider from one to the next.
+ * Prints rows as an aligned table. Rows are buffered to compute column widths; a long result is
+ * printed in chunks, and columns may widen between chunks.
  */
 final class TablePrinter implements RowPrinter {
   private static final int ROWS_KEPT_MAX = 1_000;
@@ -81,7 +81,7 @@ final class TablePrinter implements RowPrinter {
     line.append(right ? blanks + text : text + blanks);
   }
 
-  /** In columns of a terminal: some characters take two, some none. */
+  /** Returns the display width in terminal columns; a character may take zero, one or two. */
   private static int width(String text) {
     return new AttributedString(text).columnLength();
   }

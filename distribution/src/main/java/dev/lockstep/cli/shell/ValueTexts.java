@@ -2,13 +2,16 @@ package dev.lockstep.cli.shell;
 
 import java.util.HexFormat;
 
-/** Values as texts. */
+/** Formats SQL values as text. */
 final class ValueTexts {
   private static final int BLOB_SHOWN_BYTES_MAX = 32;
 
   private ValueTexts() {}
 
-  /** All of the value; blobs in hexadecimal, and infinity as SQLite and JSON's readers take it. */
+  /**
+   * Formats a value in full: blobs in hexadecimal, and infinity as 1e999, which SQLite and JSON
+   * parsers accept.
+   */
   static String whole(Object value) {
     if (value instanceof Double real && real.isInfinite()) {
       return real > 0 ? "1e999" : "-1e999";
@@ -17,8 +20,7 @@ final class ValueTexts {
   }
 
   /**
-   * The value on one line of a terminal, in which nothing can move the cursor or change colours. A
-   * long blob is cut.
+   * Formats a value for one terminal line, escaping control characters and truncating long blobs.
    */
   static String shown(Object value) {
     if (value == null) {

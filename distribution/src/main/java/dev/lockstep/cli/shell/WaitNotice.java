@@ -5,16 +5,16 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A line for whoever waits for a connection: while nobody leads that may take long, and silence
- * looks like a fault of the program. Printed by a thread of its own, which ends with the wait.
+ * Prints a notice from a background thread when connecting takes long, as it can without a leader,
+ * so that the shell does not appear to hang.
  */
 final class WaitNotice implements AutoCloseable {
   private final CountDownLatch over = new CountDownLatch(1);
 
   /**
-   * Begins to wait.
+   * Starts the timer.
    *
-   * @param after time after which the line is printed, if the wait is not over
+   * @param after the delay after which the notice is printed, unless this object is closed first
    */
   WaitNotice(PrintStream err, long after, TimeUnit unit) {
     Thread thread =
@@ -27,7 +27,7 @@ final class WaitNotice implements AutoCloseable {
                           + " ('lockstep status HOST:PORT' shows the state of the nodes)");
                 }
               } catch (InterruptedException e) {
-                // Nobody interrupts this thread but the JVM's end.
+                // This thread is interrupted only at JVM shutdown.
               }
             },
             "lockstep-wait-notice");

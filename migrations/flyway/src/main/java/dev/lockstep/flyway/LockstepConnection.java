@@ -10,7 +10,7 @@ import org.flywaydb.core.internal.database.base.Table;
 final class LockstepConnection extends Connection<LockstepDatabase> {
   private static final String SCHEMA = "main";
 
-  /** A week: longer than any migration of another migrator. */
+  /** The lock timeout: one week, longer than any concurrent migration. */
   private static final int WAIT_SECONDS = 604_800;
 
   LockstepConnection(LockstepDatabase database, java.sql.Connection connection) {
@@ -28,9 +28,8 @@ final class LockstepConnection extends Connection<LockstepDatabase> {
   }
 
   /**
-   * One migrator at a time: it has a named lock, which the cluster keeps as long as this connection
-   * lives, beyond the loss of a leader. Where the application has turned autocommit off, Flyway's
-   * transaction alone must do, which takes turns with the others.
+   * Serializes migrators with a named lock, which survives failover and lasts at most as long as
+   * this connection. If autocommit is off, only Flyway's transaction provides isolation.
    */
   @Override
   public <T> T lock(Table table, Callable<T> callable) {

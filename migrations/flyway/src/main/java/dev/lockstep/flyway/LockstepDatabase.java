@@ -8,7 +8,7 @@ import org.flywaydb.core.internal.database.base.Table;
 import org.flywaydb.core.internal.jdbc.JdbcConnectionFactory;
 import org.flywaydb.core.internal.jdbc.StatementInterceptor;
 
-/** What differs between SQL databases in Flyway's eyes, and the DDL of its history table. */
+/** Describes Lockstep's SQL dialect to Flyway, including the DDL of the schema history table. */
 final class LockstepDatabase extends Database<LockstepConnection> {
   LockstepDatabase(
       Configuration configuration,
@@ -22,7 +22,7 @@ final class LockstepDatabase extends Database<LockstepConnection> {
     return new LockstepConnection(this, connection);
   }
 
-  /** All versions are: what a node does not know, it refuses. */
+  /** Accepts every version: a node itself refuses any statement that it does not support. */
   @Override
   public void ensureSupported(Configuration configuration) {}
 
@@ -91,8 +91,8 @@ final class LockstepDatabase extends Database<LockstepConnection> {
   }
 
   /**
-   * A migration and its row in the history are one transaction; a second connection would wait for
-   * the turn that the first one holds.
+   * A migration and its history row share one transaction; a second connection would block on the
+   * first one's lock.
    */
   @Override
   public boolean useSingleConnection() {

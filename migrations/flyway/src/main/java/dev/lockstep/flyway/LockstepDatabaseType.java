@@ -14,14 +14,14 @@ import org.flywaydb.core.internal.parser.Parser;
 import org.flywaydb.core.internal.parser.ParsingContext;
 
 /**
- * Lockstep as Flyway sees it. Flyway finds this class through its service file and asks it before
- * its own SQLite type, because the priority is higher: the driver gives SQLite as its product, so
- * that tools without a plug-in work too.
+ * Registers Lockstep with Flyway through a service file. Its priority is above that of Flyway's
+ * SQLite type, which also matches: the driver reports SQLite as its product so that tools without a
+ * plug-in work.
  */
 public final class LockstepDatabaseType extends BaseDatabaseType {
   private static final String URL_PREFIX = "jdbc:lockstep:";
 
-  /** What P6Spy, a driver that logs and delegates, makes of our prefix. */
+  /** The URL prefix when the driver is wrapped by the P6Spy logging driver. */
   private static final String P6SPY_URL_PREFIX = "jdbc:p6spy:lockstep:";
 
   private static final String DRIVER = "dev.lockstep.jdbc.Driver";

@@ -8,10 +8,15 @@ import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 
 /** The schema {@code main}: it cannot be created or dropped, only filled and emptied. */
 final class LockstepSchema extends Schema<LockstepDatabase, LockstepTable> {
-  /** SQLite reserves the prefix for itself; Lockstep's own tables carry it too. */
+  /**
+   * Excludes the internal tables of SQLite and Lockstep, which share the {@code sqlite_} prefix.
+   */
   private static final String OF_THE_USER = "name NOT LIKE 'sqlite\\_%' ESCAPE '\\'";
 
-  /** Without the shadow tables of virtual tables, which come and go with these. */
+  /**
+   * Lists user tables, except shadow tables, which are created and dropped with their virtual
+   * tables.
+   */
   private static final String TABLES =
       "SELECT name FROM pragma_table_list WHERE schema = ? AND type IN ('table', 'virtual') AND "
           + OF_THE_USER

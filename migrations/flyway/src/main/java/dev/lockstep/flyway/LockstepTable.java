@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import org.flywaydb.core.internal.database.base.Table;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 
-/** A table, above all Flyway's history. */
+/** A table as Flyway sees it, mainly the schema history table. */
 final class LockstepTable extends Table<LockstepDatabase, LockstepSchema> {
   LockstepTable(
       JdbcTemplate jdbcTemplate, LockstepDatabase database, LockstepSchema schema, String name) {
@@ -26,8 +26,8 @@ final class LockstepTable extends Table<LockstepDatabase, LockstepSchema> {
   }
 
   /**
-   * Nothing to do: {@link LockstepConnection#lock} has taken a named lock, and the transaction that
-   * Flyway has begun takes turns with others.
+   * Does nothing: the named lock from {@link LockstepConnection#lock} and Flyway's transaction
+   * already exclude other migrators.
    */
   @Override
   protected void doLock() {}

@@ -12,8 +12,8 @@ import liquibase.exception.DatabaseException;
 /** All views and tables of the database, with their indexes, keys and triggers. */
 final class AllObjects {
   /**
-   * Virtual tables before others, with the tables behind them; without the tables of SQLite and of
-   * Lockstep, whose names begin alike.
+   * Generates the DROP statements, virtual tables first. Skips shadow tables and the internal
+   * tables of SQLite and Lockstep.
    */
   private static final String DROP_STATEMENTS =
       "SELECT 'DROP ' || iif(type = 'view', 'VIEW', 'TABLE') || ' main.\"'"
@@ -24,8 +24,8 @@ final class AllObjects {
   private AllObjects() {}
 
   /**
-   * Drops them in one transaction; what was not committed on the connection is rolled back. Foreign
-   * keys are looked at when it ends, so that tables can be dropped in any order.
+   * Rolls back pending work, then drops all objects in one transaction. Foreign key checks are
+   * deferred, so that tables can be dropped in any order.
    */
   static void drop(JdbcConnection liquibase) throws DatabaseException {
     Connection connection = liquibase.getUnderlyingConnection();
@@ -46,7 +46,7 @@ final class AllObjects {
         }
         throw e;
       } finally {
-        // A closed one would throw, and hide why it was closed.
+        // A closed connection would throw here and mask the original error.
         if (!connection.isClosed()) {
           connection.setAutoCommit(autoCommit);
         }

@@ -12,12 +12,11 @@ import liquibase.statement.core.AddColumnStatement;
 import liquibase.statement.core.CreateIndexStatement;
 
 /**
- * Adds a column by ALTER TABLE. What Liquibase has for SQLite copies the table instead, whereby the
- * column's default and the table's triggers are lost, and foreign keys of other tables point to a
- * table that is gone.
+ * Adds a column with ALTER TABLE. Liquibase's SQLite generator copies the table instead, which
+ * loses the column's default and the table's triggers, and breaks referencing foreign keys.
  */
 public final class AlterTableAddGenerator extends AddColumnGenerator {
-  /** Before Liquibase's own for SQLite. */
+  /** Takes precedence over Liquibase's built-in generator. */
   @Override
   public int getPriority() {
     return PRIORITY_DATABASE + 1;
@@ -62,12 +61,12 @@ public final class AlterTableAddGenerator extends AddColumnGenerator {
     return sql.toString();
   }
 
-  /** Nothing: it is a part of the column. */
+  /** Adds nothing, because the foreign key is part of the column definition. */
   @Override
   protected void addForeignKeyStatements(
       AddColumnStatement statement, Database database, List<Sql> returnSql) {}
 
-  /** An index, since SQLite adds no constraints to a table. */
+  /** Creates a unique index, because SQLite cannot add a unique constraint to a table. */
   @Override
   protected void addUniqueConstraintStatements(
       AddColumnStatement statement, Database database, List<Sql> returnSql) {

@@ -10,9 +10,8 @@ import liquibase.statement.SqlStatement;
 import liquibase.statement.core.DropColumnStatement;
 
 /**
- * Drops columns by ALTER TABLE. What Liquibase has for SQLite copies the table instead, with the
- * column if it is named by an attribute, and with foreign keys of other tables pointing to a table
- * that is gone.
+ * Drops columns with ALTER TABLE. On SQLite, Liquibase copies the table instead, which keeps a
+ * column given as an attribute and breaks referencing foreign keys.
  */
 @DatabaseChange(
     name = "dropColumn",
@@ -20,7 +19,7 @@ import liquibase.statement.core.DropColumnStatement;
     priority = ChangeMetaData.PRIORITY_DATABASE,
     appliesTo = "column")
 public final class AlterTableDropChange extends DropColumnChange {
-  /** As the one that it stands for: on other databases than SQLite it does the same. */
+  /** Supports the same databases as the built-in change that this class replaces. */
   @Override
   public boolean supports(Database database) {
     return super.supports(database);

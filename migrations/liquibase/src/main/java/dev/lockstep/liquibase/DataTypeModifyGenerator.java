@@ -11,7 +11,7 @@ import liquibase.statement.core.ModifyDataTypeStatement;
 
 /** Changes a column's type, which Lockstep can and SQLite itself cannot. */
 public final class DataTypeModifyGenerator extends ModifyDataTypeGenerator {
-  /** Before Liquibase's own. */
+  /** Takes precedence over Liquibase's built-in generator. */
   @Override
   public int getPriority() {
     return PRIORITY_DATABASE;

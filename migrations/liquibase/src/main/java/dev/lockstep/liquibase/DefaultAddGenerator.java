@@ -8,11 +8,11 @@ import liquibase.sqlgenerator.core.AddDefaultValueGeneratorSQLite;
 import liquibase.statement.core.AddDefaultValueStatement;
 
 /**
- * Gives a column a default by ALTER TABLE. What Liquibase has for SQLite copies the table instead,
- * whereby its triggers are lost, and foreign keys of other tables point to a table that is gone.
+ * Sets a column default with ALTER TABLE. Liquibase's SQLite generator copies the table instead,
+ * which loses its triggers and breaks referencing foreign keys.
  */
 public final class DefaultAddGenerator extends AddDefaultValueGenerator {
-  /** Before Liquibase's own for SQLite. */
+  /** Takes precedence over Liquibase's built-in generator. */
   @Override
   public int getPriority() {
     return PRIORITY_DATABASE + 1;

@@ -10,7 +10,7 @@ import liquibase.statement.core.DropDefaultValueStatement;
 
 /** Drops the default of a column, which Lockstep can and SQLite itself cannot. */
 public final class DefaultDropGenerator extends DropDefaultValueGenerator {
-  /** Before Liquibase's own. */
+  /** Takes precedence over Liquibase's built-in generator. */
   @Override
   public int getPriority() {
     return PRIORITY_DATABASE;

@@ -8,7 +8,7 @@ import liquibase.statement.core.AddForeignKeyConstraintStatement;
 
 /** Adds a foreign key to a table that is there, which Lockstep can and SQLite itself cannot. */
 public final class ForeignKeyAddGenerator extends AddForeignKeyConstraintGenerator {
-  /** Before Liquibase's own. */
+  /** Takes precedence over Liquibase's built-in generator. */
   @Override
   public int getPriority() {
     return PRIORITY_DATABASE;

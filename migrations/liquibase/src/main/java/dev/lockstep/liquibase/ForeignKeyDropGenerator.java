@@ -8,7 +8,7 @@ import liquibase.statement.core.DropForeignKeyConstraintStatement;
 
 /** Drops a foreign key, which Lockstep can and SQLite itself cannot. */
 public final class ForeignKeyDropGenerator extends DropForeignKeyConstraintGenerator {
-  /** Before Liquibase's own. */
+  /** Takes precedence over Liquibase's built-in generator. */
   @Override
   public int getPriority() {
     return PRIORITY_DATABASE;

@@ -9,8 +9,8 @@ import liquibase.sqlgenerator.core.TagDatabaseGenerator;
 import liquibase.statement.core.TagDatabaseStatement;
 
 /**
- * Tags the latest change set. What Liquibase has for SQLite tags all of the latest second, and a
- * rollback to the tag then goes behind the first of them.
+ * Tags only the latest change set. Liquibase's generator tags every change set of the latest
+ * second, so a rollback to the tag would go too far.
  */
 public final class LatestRowTagGenerator extends TagDatabaseGenerator {
   @Override

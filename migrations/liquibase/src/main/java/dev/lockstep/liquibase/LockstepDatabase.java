@@ -17,27 +17,28 @@ import liquibase.structure.DatabaseObject;
 import liquibase.structure.core.Catalog;
 
 /**
- * SQLite as Lockstep has it. Liquibase's own {@link SQLiteDatabase} has catalogs and no schemas,
- * and takes the schema {@code main}, which the driver names, for a catalog other than its own: it
- * would not find its tables again.
+ * Liquibase's database type for Lockstep. {@link SQLiteDatabase} has catalogs but no schemas, so it
+ * would mistake the driver's schema {@code main} for a foreign catalog and not find its tables.
  *
- * <p>Its short name stays {@code sqlite}, so that change sets with {@code dbms="sqlite"} apply. Of
- * those with the same short name, Liquibase asks only the one with the highest priority, this one:
- * so it takes SQLite's own connections as well, and treats them as a {@link SQLiteDatabase} does.
- * Only the generators of SQL are the same for both, since Liquibase remembers them by short name.
+ * <p>The short name stays {@code sqlite}, so that change sets with {@code dbms="sqlite"} apply.
+ * Liquibase uses only the highest-priority type of each short name, so this class also accepts
+ * plain SQLite connections and treats them as its superclass does. Only the SQL generators are
+ * shared, because Liquibase caches them by short name.
  */
 public final class LockstepDatabase extends SQLiteDatabase {
   private static final String URL_PREFIX = "jdbc:lockstep:";
 
-  /** Here, since Liquibase throws its lock services away whenever one of its commands ends. */
+  /**
+   * The change log lock. Kept here because Liquibase discards its lock services after each command.
+   */
   private final NamedLock lock = new NamedLock(this);
 
-  /** For Liquibase, which finds it as a service. */
+  /** Called by Liquibase's service loader. */
   public LockstepDatabase() {
     sequenceNextValueFunction = "nextval('%s')";
   }
 
-  /** The lock of its table of changes, for its own connection. */
+  /** Returns this connection's change log lock. */
   NamedLock lock() {
     return lock;
   }
@@ -69,10 +70,10 @@ public final class LockstepDatabase extends SQLiteDatabase {
   }
 
   /**
-   * Drops everything in one transaction, Liquibase's table of changes included. Liquibase itself
-   * would drop foreign keys one by one, which SQLite cannot.
+   * Drops everything, including the change log table, in one transaction. Liquibase would drop
+   * foreign keys one by one, which SQLite cannot do.
    *
-   * @param schemaToDrop counts for SQLite's own connections only, as does {@code control}
+   * @param schemaToDrop used, like {@code control}, only for plain SQLite connections
    */
   @Override
   public void dropDatabaseObjects(CatalogAndSchema schemaToDrop, SnapshotControl control)
@@ -85,9 +86,9 @@ public final class LockstepDatabase extends SQLiteDatabase {
   }
 
   /**
-   * The change sets that were run. An update that goes by them takes the lock here, if it has not:
-   * up to Liquibase 5.0 one object has the updates of all threads, and in it the note of whether
-   * the lock was taken, so that a thread can take another one's for its own.
+   * Returns the executed change sets, first making sure that a running update holds the lock. Up to
+   * Liquibase 5.0, all threads share one "lock acquired" flag, so a thread may wrongly skip
+   * locking.
    */
   @Override
   public List<RanChangeSet> getRanChangeSetList() throws DatabaseException {
@@ -99,7 +100,7 @@ public final class LockstepDatabase extends SQLiteDatabase {
     return super.getRanChangeSetList();
   }
 
-  /** Releases the lock, which Liquibase may have forgotten for the same reason. */
+  /** Releases the lock, which Liquibase may have failed to do; see {@link #getRanChangeSetList}. */
   @Override
   public void close() throws DatabaseException {
     try {
@@ -111,7 +112,10 @@ public final class LockstepDatabase extends SQLiteDatabase {
     }
   }
 
-  /** Whether it has a connection to Lockstep, not one to SQLite, and not none. */
+  /**
+   * Whether the database is connected to Lockstep, rather than offline or connected to plain
+   * SQLite.
+   */
   static boolean isConnected(Database database) {
     return database instanceof LockstepDatabase
         && database.getConnection() instanceof JdbcConnection

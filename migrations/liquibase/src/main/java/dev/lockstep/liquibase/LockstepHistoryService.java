@@ -7,8 +7,8 @@ import liquibase.database.Database;
 import liquibase.exception.DatabaseException;
 
 /**
- * The table of changes, made and looked at by one migrator at a time: Liquibase does that before it
- * asks for its lock.
+ * Creates and inspects the change log table under the lock. Liquibase itself does so before
+ * locking.
  */
 public final class LockstepHistoryService extends StandardChangeLogHistoryService {
   private boolean initialized;
@@ -53,8 +53,8 @@ public final class LockstepHistoryService extends StandardChangeLogHistoryServic
   }
 
   /**
-   * Without the lock others may write the table at any moment. So the transaction of the read ends
-   * with it: the next read is to show what is there then, and not to fail for it.
+   * Reads the executed change sets. Without the lock, other migrators may write at any time, so the
+   * read transaction is ended at once: the next read then sees fresh data instead of a conflict.
    */
   @Override
   public List<RanChangeSet> getRanChangeSets() throws DatabaseException {

@@ -8,9 +8,8 @@ import liquibase.lockservice.DatabaseChangeLogLock;
 import liquibase.lockservice.LockService;
 
 /**
- * One migrator at a time by a lock of the cluster, which waits in the order of asking and ends with
- * its connection, where Liquibase's row in DATABASECHANGELOGLOCK stays locked when a migrator dies.
- * That table is not made.
+ * Serializes migrators with a fair cluster lock that is released when its connection ends. This
+ * replaces the DATABASECHANGELOGLOCK table, whose row stays locked if a migrator dies.
  */
 public final class LockstepLockService implements LockService {
   private NamedLock lock;
@@ -36,7 +35,7 @@ public final class LockstepLockService implements LockService {
     waitMinutes = minutes;
   }
 
-  /** Without effect: nothing is asked again and again. */
+  /** Does nothing, because this service does not poll. */
   @Override
   public void setChangeLogLockRecheckTime(long seconds) {}
 
@@ -65,7 +64,7 @@ public final class LockstepLockService implements LockService {
     }
   }
 
-  /** Releases it as often as it was taken, by whatever object. */
+  /** Releases all of this connection's holds on the lock, whichever object acquired them. */
   @Override
   public void releaseLock() throws LockException {
     try {
@@ -75,7 +74,10 @@ public final class LockstepLockService implements LockService {
     }
   }
 
-  /** At most one: whose it is and since when is not known, so it is said to be of now. */
+  /**
+   * Returns at most one lock. Its holder and acquisition time are unknown, so the current time is
+   * reported.
+   */
   @Override
   public DatabaseChangeLogLock[] listLocks() throws LockException {
     if (lock.isHeld()) {

@@ -12,14 +12,13 @@ import liquibase.database.jvm.JdbcConnection;
 import liquibase.exception.DatabaseException;
 
 /**
- * The cluster's lock of one table of changes. It belongs to the connection that Liquibase works on,
- * is kept by its driver beyond the loss of a leader, and ends with the connection. It may be taken
- * more than once, and is released as often.
+ * The reentrant cluster lock for one change log table. It is owned by Liquibase's connection,
+ * survives failover, and is released when the connection ends.
  */
 final class NamedLock {
   private final Database database;
 
-  /** Whether it was taken by {@link #hold}. */
+  /** Whether {@link #hold} has acquired the lock. */
   private boolean held;
 
   NamedLock(Database database) {
@@ -27,14 +26,14 @@ final class NamedLock {
   }
 
   /**
-   * Has it until {@link #releaseAll}, however often this is called.
+   * Acquires the lock until {@link #releaseAll}. Idempotent.
    *
-   * @return whether the connection has it now
+   * @return whether the connection now holds the lock
    */
   boolean hold(long waitSeconds) throws DatabaseException {
     if (!held && take(waitSeconds)) {
       held = true;
-      // Whoever had it may have run change sets since the table was read.
+      // The previous holder may have run change sets since the table was read.
       Scope.getCurrentScope()
           .getSingleton(ChangeLogHistoryServiceFactory.class)
           .getChangeLogService(database)
@@ -49,10 +48,10 @@ final class NamedLock {
   }
 
   /**
-   * Takes it; what was not committed on the connection is rolled back.
+   * Rolls back pending work and acquires one hold on the lock.
    *
-   * @param waitSeconds how long to wait while somebody else has it
-   * @return whether it was taken
+   * @param waitSeconds how long to wait for another holder
+   * @return whether the lock was acquired
    */
   boolean take(long waitSeconds) throws DatabaseException {
     return call("SELECT lockstep_lock(?, ?)", name(), waitSeconds);
@@ -63,12 +62,12 @@ final class NamedLock {
     call("SELECT lockstep_unlock(?)", name());
   }
 
-  /** Undoes all of them. */
+  /** Releases all of this connection's holds on the lock. */
   void releaseAll() throws DatabaseException {
     held = false;
     database.setCanCacheLiquibaseTableInfo(false);
     while (call("SELECT lockstep_unlock(?)", name())) {
-      // Once more.
+      // Each call releases one hold.
     }
   }
 
@@ -85,7 +84,10 @@ final class NamedLock {
     return "liquibase:" + database.getDatabaseChangeLogTableName();
   }
 
-  /** A lock is taken and released between transactions, not in one. */
+  /**
+   * Calls a lock function in autocommit mode, since named locks cannot be used inside a
+   * transaction.
+   */
   private boolean call(String sql, Object... parameters) throws DatabaseException {
     Connection connection = ((JdbcConnection) database.getConnection()).getUnderlyingConnection();
     try {
@@ -97,7 +99,7 @@ final class NamedLock {
       try {
         return isOne(connection, sql, parameters);
       } finally {
-        // A closed one would throw, and hide why it was closed.
+        // A closed connection would throw here and mask the original error.
         if (!connection.isClosed()) {
           connection.setAutoCommit(autoCommit);
         }

@@ -8,9 +8,9 @@ import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.sqlgenerator.core.SetNullableGenerator;
 import liquibase.statement.core.SetNullableStatement;
 
-/** Has a column forbid NULL, or allow it again. */
+/** Adds or drops a column's NOT NULL constraint. */
 public final class NullableGenerator extends SetNullableGenerator {
-  /** Before Liquibase's own. */
+  /** Takes precedence over Liquibase's built-in generator. */
   @Override
   public int getPriority() {
     return PRIORITY_DATABASE;

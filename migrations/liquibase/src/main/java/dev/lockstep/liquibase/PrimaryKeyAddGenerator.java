@@ -8,7 +8,7 @@ import liquibase.statement.core.AddPrimaryKeyStatement;
 
 /** Adds a primary key to a table, which Lockstep can and SQLite itself cannot. */
 public final class PrimaryKeyAddGenerator extends AddPrimaryKeyGenerator {
-  /** Before Liquibase's own. */
+  /** Takes precedence over Liquibase's built-in generator. */
   @Override
   public int getPriority() {
     return PRIORITY_DATABASE;

@@ -8,7 +8,7 @@ import liquibase.statement.core.DropPrimaryKeyStatement;
 
 /** Drops a primary key, which Lockstep can and SQLite itself cannot. */
 public final class PrimaryKeyDropGenerator extends DropPrimaryKeyGenerator {
-  /** Before Liquibase's own. */
+  /** Takes precedence over Liquibase's built-in generator. */
   @Override
   public int getPriority() {
     return PRIORITY_DATABASE;

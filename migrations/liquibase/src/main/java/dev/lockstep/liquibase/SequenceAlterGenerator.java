@@ -14,7 +14,7 @@ import liquibase.statement.core.AlterSequenceStatement;
  * reports success.
  */
 public final class SequenceAlterGenerator extends AlterSequenceGenerator {
-  /** Before Liquibase's own. */
+  /** Takes precedence over Liquibase's built-in generator. */
   @Override
   public int getPriority() {
     return PRIORITY_DATABASE;
@@ -35,7 +35,10 @@ public final class SequenceAlterGenerator extends AlterSequenceGenerator {
         statement.getCycle());
   }
 
-  /** Without an increment it only fails if there is no such sequence: nothing else is kept. */
+  /**
+   * Updates the increment, the only stored option. Without one, the SQL only checks that the
+   * sequence exists.
+   */
   @Override
   public Sql[] generateSql(
       AlterSequenceStatement statement, Database database, SqlGeneratorChain chain) {

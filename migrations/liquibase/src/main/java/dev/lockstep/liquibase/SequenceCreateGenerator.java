@@ -16,7 +16,7 @@ import liquibase.statement.core.CreateSequenceStatement;
 public final class SequenceCreateGenerator extends CreateSequenceGenerator {
   private static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);
 
-  /** Before Liquibase's own. */
+  /** Takes precedence over Liquibase's built-in generator. */
   @Override
   public int getPriority() {
     return PRIORITY_DATABASE;
@@ -37,7 +37,7 @@ public final class SequenceCreateGenerator extends CreateSequenceGenerator {
         statement.getCycle());
   }
 
-  /** What a sequence cannot do; each argument is null if the change does not give it. */
+  /** Rejects unsupported sequence options. An argument is null if the change omits it. */
   static ValidationErrors validate(
       String name, BigInteger increment, BigInteger maximum, Boolean cycle) {
     ValidationErrors errors = new ValidationErrors();

@@ -9,7 +9,7 @@ import liquibase.statement.core.DropSequenceStatement;
 
 /** Drops what {@link SequenceCreateGenerator} has created. */
 public final class SequenceDropGenerator extends DropSequenceGenerator {
-  /** Before Liquibase's own. */
+  /** Takes precedence over Liquibase's built-in generator. */
   @Override
   public int getPriority() {
     return PRIORITY_DATABASE;

@@ -14,11 +14,11 @@ import liquibase.statement.AutoIncrementConstraint;
 import liquibase.statement.core.CreateTableStatement;
 
 /**
- * Creates tables whose keys are counted as the change says. Liquibase leaves {@code startWith} out
- * on SQLite, and declares such a key BIGINT, which SQLite does not count.
+ * Creates tables with working auto-increment keys. On SQLite, Liquibase ignores {@code startWith}
+ * and declares the key as BIGINT, which SQLite does not auto-increment.
  */
 public final class TableCreateGenerator extends CreateTableGenerator {
-  /** Before Liquibase's own. */
+  /** Takes precedence over Liquibase's built-in generator. */
   @Override
   public int getPriority() {
     return PRIORITY_DATABASE;
@@ -63,7 +63,7 @@ public final class TableCreateGenerator extends CreateTableGenerator {
     return sql.toArray(Sql[]::new);
   }
 
-  /** SQLite counts on from what stands there. */
+  /** Returns the statement that initializes the table's AUTOINCREMENT counter. */
   private static Sql start(String table, BigInteger first) {
     String name = "'" + table.replace("'", "''") + "'";
     return new UnparsedSql(

@@ -7,8 +7,8 @@ import liquibase.datatype.LiquibaseDataType;
 import liquibase.datatype.core.TimestampType;
 
 /**
- * A column of timestamps that is declared as one. Liquibase's own for SQLite says TEXT, so that the
- * driver would give texts.
+ * Declares timestamp columns as TIMESTAMP. For SQLite, Liquibase uses TEXT, so the driver would
+ * return strings.
  */
 @DataTypeInfo(
     name = "timestamp",

@@ -6,9 +6,9 @@ import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.sqlgenerator.core.AddUniqueConstraintGenerator;
 import liquibase.statement.core.AddUniqueConstraintStatement;
 
-/** Adds a unique constraint, of which Lockstep makes an index and SQLite itself an error. */
+/** Adds a unique constraint, which Lockstep turns into an index and plain SQLite rejects. */
 public final class UniqueAddGenerator extends AddUniqueConstraintGenerator {
-  /** Before Liquibase's own. */
+  /** Takes precedence over Liquibase's built-in generator. */
   @Override
   public int getPriority() {
     return PRIORITY_DATABASE;

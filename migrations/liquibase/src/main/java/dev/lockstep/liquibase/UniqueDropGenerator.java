@@ -8,7 +8,7 @@ import liquibase.statement.core.DropUniqueConstraintStatement;
 
 /** Drops a unique constraint, which Lockstep can and SQLite itself cannot. */
 public final class UniqueDropGenerator extends DropUniqueConstraintGenerator {
-  /** Before Liquibase's own. */
+  /** Takes precedence over Liquibase's built-in generator. */
   @Override
   public int getPriority() {
     return PRIORITY_DATABASE;

@@ -26,23 +26,23 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds out which tables and views a statement itself names, whatever it hides them in: by
- * compiling it on an empty database where each view is a table, and where there are no triggers and
- * no foreign keys. What these do is the affair of whoever defined them, as in PostgreSQL what views
- * do is their owner's. Valid for one state of the schema; for one thread at a time.
+ * Determines the privileges that a statement needs on the tables and views it names directly. The
+ * statement is compiled on an empty schema copy in which views are tables and there are no triggers
+ * or foreign keys: those act with their definer's privileges, like views in PostgreSQL. Valid for
+ * one schema version; not thread-safe.
  */
 final class AccessSchema implements AutoCloseable {
-  /** Readable by everybody: what there is, and the greatest keys so far. */
+  /** Tables that every user may read: the schema and the AUTOINCREMENT counters. */
   private static final Set<String> FREE = Set.of("sqlite_schema", "sqlite_sequence");
 
-  /** Tables that SQLite's modules have without a definition, and that tell of their arguments. */
+  /** Table-valued functions whose rows depend only on their arguments. */
   private static final List<String> HARMLESS = List.of("json_each", "json_tree", "generate_series");
 
-  /** PRAGMAs that tell of rows, and the one that writes. */
+  /** PRAGMAs that reveal row data, plus {@code optimize}, which writes. */
   private static final Set<String> TELLING =
       Set.of("foreign_key_check", "integrity_check", "quick_check", "optimize");
 
-  /** Where the file of the database lies on a node. */
+  /** A query for the path of the node's database file. */
   private static final String FILE = "SELECT file FROM temp.pragma_database_list";
 
   private final Connection source;
@@ -64,9 +64,7 @@ final class AccessSchema implements AutoCloseable {
     namesByRoot.put(1, "sqlite_schema");
   }
 
-  /**
-   * @param source has the schema, and keeps it as long as this is used
-   */
+  /** Copies the schema of {@code source}, which must not change while the result is in use. */
   static AccessSchema of(Connection source) throws SQLException {
     SchemaCopy copy = SchemaCopy.ofTables(source, viewsAsTables(source));
     try {
@@ -94,7 +92,7 @@ final class AccessSchema implements AutoCloseable {
             names.add(SqlNames.quoted(column.getString(1)));
           }
         } catch (SQLException e) {
-          // A view on a table that is gone can be read by nobody.
+          // A view on a dropped table cannot be read, so it is left out.
           if (!SqlErrors.classify(e).isStatementError()) {
             throw e;
           }
@@ -150,7 +148,10 @@ final class AccessSchema implements AutoCloseable {
     };
   }
 
-  /** On a copy of its own: others would take the names of system tables for those of their own. */
+  /**
+   * Handles a query on system tables in a separate schema copy, so that other statements never
+   * resolve names to system tables.
+   */
   private RequiredRights ofSystem(AnalyzedStatement statement) throws SQLException {
     SystemRead read = statement.systemRead();
     if (read.forAdministrators() || !read.tables().stream().allMatch(SystemTable::isPublic)) {
@@ -170,7 +171,7 @@ final class AccessSchema implements AutoCloseable {
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }
-      // A table that the open transaction has made: whoever may do that may do this.
+      // The table may have been created in the open transaction, which required CREATE anyway.
       return RequiredRights.CREATE;
     }
     if (program.usesTemp()) {
@@ -184,12 +185,12 @@ final class AccessSchema implements AutoCloseable {
     boolean alone = program.writtenRoots().size() == 1;
     for (int root : program.writtenRoots()) {
       String name = nameOf(root);
-      // Each INSERT into a table with AUTOINCREMENT writes it.
+      // Every INSERT into an AUTOINCREMENT table also writes sqlite_sequence.
       if (alone || !name.equals("sqlite_sequence")) {
         tables.merge(name, changes, (a, b) -> a | b);
       }
     }
-    // A default's numbers are the affair of whoever declared it, and stand in no statement.
+    // Only explicit nextval() calls count; a call in a column default needs no privilege.
     Set<String> sequences = NextValueFunction.calledBy(shape);
     if (sequences == null || tellsFile(copy.connection(), program)) {
       return RequiredRights.SUPERUSER;
@@ -222,7 +223,10 @@ final class AccessSchema implements AutoCloseable {
     }
   }
 
-  /** What the statement does to its table. Whoever updates and deletes finds out what is there. */
+  /**
+   * Returns the privileges needed on the target table. UPDATE and DELETE reveal data, so they need
+   * SELECT too.
+   */
   private static int changes(StatementShape shape) {
     String verb = shape.word(shape.verb());
     boolean replaces =
@@ -253,7 +257,9 @@ final class AccessSchema implements AutoCloseable {
     return name;
   }
 
-  /** Empty for tables that everybody may read; null if it is not known. */
+  /**
+   * Returns a virtual table's name: empty if every user may read the table, null if it is unknown.
+   */
   private String nameOf(String address) throws SQLException {
     if (namesByAddress == null) {
       namesByAddress = findVirtualTables(copy.connection());
@@ -261,7 +267,10 @@ final class AccessSchema implements AutoCloseable {
     return namesByAddress.get(address);
   }
 
-  /** Whether it reads a path of the node's, which PRAGMA database_list does not tell. */
+  /**
+   * Whether the program reads the database file's path, which Lockstep's PRAGMA database_list
+   * hides.
+   */
   static boolean tellsFile(Connection connection, Program program) throws SQLException {
     return !program.virtualTables().isEmpty()
         && !Collections.disjoint(
@@ -269,8 +278,8 @@ final class AccessSchema implements AutoCloseable {
   }
 
   /**
-   * Tables of SQLite's modules by their addresses: the database's with their names in lower case,
-   * and those that everybody may read, with the empty text.
+   * Maps the memory addresses of virtual tables to lower-case names. Built-in tables that every
+   * user may read map to the empty string.
    */
   static Map<String, String> findVirtualTables(Connection connection) throws SQLException {
     Map<String, String> found = new HashMap<>();

@@ -10,25 +10,25 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Answers about one schema version. When the young half is full, the old half is forgotten and the
- * young one becomes old; an answer found in the old half is young again. So what is in use stays,
- * without a lock for readers.
+ * A two-generation cache of analysis results for one schema version. When the young generation is
+ * full, it replaces the old one; a hit in the old generation is copied to the young one. This keeps
+ * entries that are in use without locking readers.
  *
- * <p>Safe for use by any number of threads.
+ * <p>Thread-safe.
  */
 final class AnalysisCache {
-  /** Limits of each half: answers, and characters of their texts. */
+  /** The limits of each generation, in entries and in characters of SQL. */
   static final int ANSWERS_MAX = 8_192;
 
   static final long CHARACTERS_MAX = 16L << 20;
 
-  /** Of a statement whose rights are kept beside others. */
+  /** Caching the privileges of a longer statement first clears the privilege cache. */
   private static final int REQUIRED_CHARACTERS_MAX = 16 << 10;
 
   private static final int ROW_ACCESSES_MAX = 512;
   private static final int TABLE_USES_MAX = 512;
 
-  /** What one term of a statement's ranges counts for, in characters. */
+  /** The cache weight of one term of a statement's ranges, in characters. */
   private static final int TERM_CHARACTERS = 64;
 
   private static final class Half {
@@ -59,20 +59,21 @@ final class AnalysisCache {
     return descriptions;
   }
 
-  /** What a single statement requires, or null if that is not known. */
+  /** Returns the cached privileges that a statement requires, or null. */
   RequiredRights required(String statement) {
     return required.get(statement);
   }
 
   void putRequired(String statement, RequiredRights rights) {
-    // Found anew in a moment; the texts are those of the answers, mostly.
+    // Clearing is enough: privileges are cheap to recompute, and most keys are shared with cached
+    // analyses.
     if (required.size() >= ANSWERS_MAX || statement.length() > REQUIRED_CHARACTERS_MAX) {
       required.clear();
     }
     required.put(statement, rights);
   }
 
-  /** The keys and numbers that a single statement takes, or null if that is not known. */
+  /** Returns the cached key and sequence usage of a statement, or null. */
   RowAccess rowAccess(String statement) {
     return rowAccesses.get(statement);
   }

@@ -25,11 +25,7 @@ import org.sqlite.SQLiteConnection;
 
 /** A read-only connection that analyses texts. For one thread at a time. */
 final class AnalysisConnection implements AutoCloseable {
-  /**
-   * An answer and the schema that it is about.
-   *
-   * @param schemaVersion of the state that was read
-   */
+  /** An analysis and the schema version that it is valid for. */
   record Result(Analysis analysis, int schemaVersion) {}
 
   /**
@@ -76,12 +72,12 @@ final class AnalysisConnection implements AutoCloseable {
     }
   }
 
-  /** Whose patience counts from now on. */
+  /** Sets the cancellation to poll from now on. */
   void use(Cancellation newPatience) {
     patience.use(newPatience);
   }
 
-  /** Ends the snapshot, also when nobody waits any more. */
+  /** Ends the snapshot, even if the request was cancelled. */
   private void end() throws SQLException {
     patience.use(Cancellation.ENDLESS);
     end.execute();
@@ -121,11 +117,7 @@ final class AnalysisConnection implements AutoCloseable {
     }
   }
 
-  /**
-   * What a statement requires, and the schema that it is about.
-   *
-   * @param schemaVersion of the state that was read
-   */
+  /** A statement's required privileges and the schema version that they are valid for. */
   record Required(RequiredRights rights, int schemaVersion) {}
 
   Required required(AnalyzedStatement statement) throws SQLException {
@@ -141,7 +133,7 @@ final class AnalysisConnection implements AutoCloseable {
     }
   }
 
-  /** The keys and numbers that a statement takes; null if the schema is not the expected one. */
+  /** Returns a statement's key and sequence usage, or null if the schema version differs. */
   RowAccess rowAccess(AnalyzedStatement statement, int schemaVersion) throws SQLException {
     begin.execute();
     try {
@@ -153,7 +145,7 @@ final class AnalysisConnection implements AutoCloseable {
       return RowAccesses.of(statement.sql(), statement.returnsRows(), schema());
     } catch (SQLException e) {
       if (SqlErrors.classify(e).isStatementError()) {
-        // It was analysed under another schema, and says so when it runs.
+        // The statement was analysed under another schema and will report the error when it runs.
         return RowAccess.UNKNOWN;
       }
       throw e;
@@ -206,7 +198,7 @@ final class AnalysisConnection implements AutoCloseable {
     return schema;
   }
 
-  /** Forgets what was of another schema; returns the version of the present one. */
+  /** Returns the current schema version, and discards state cached for any other version. */
   private int readSchema() throws SQLException {
     int version = schemaVersion();
     if (compiler == null || compilerSchemaVersion != version) {

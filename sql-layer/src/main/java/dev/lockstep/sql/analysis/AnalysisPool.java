@@ -14,23 +14,23 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * The connections that analyse texts. Long texts, which take long, never have all of them: there is
- * always one for the short texts of others. Safe for use by any number of threads.
+ * A thread-safe pool of analysis connections. Long SQL texts, which are slow to analyse, may never
+ * occupy all connections, so they cannot starve short ones.
  */
 final class AnalysisPool {
-  /** As many texts are analysed at the same time. */
+  /** The pool size. */
   private static final int CONNECTIONS = 3;
 
-  /** As many of them may be long ones. */
+  /** The most connections that long texts may occupy at once. */
   private static final int LONG_MAX = 2;
 
-  /** A longer text is a long one. */
+  /** Texts with more characters than this count as long. */
   private static final int SHORT_CHARACTERS_MAX = 16 << 10;
 
-  /** How long somebody waits for a connection at most. */
+  /** The timeout for acquiring a connection. */
   private static final long WAIT_NANOS = 10_000_000_000L;
 
-  /** Between two looks whether somebody still waits. */
+  /** How often a waiting thread checks for cancellation. */
   private static final long LOOK_MILLIS = 50;
 
   /** Guards the fields below; never held while analysing. */
@@ -41,7 +41,7 @@ final class AnalysisPool {
   private boolean changing;
   private boolean closed;
 
-  /** What is done with a connection. */
+  /** A task that runs on a pooled connection. */
   interface Work<T> {
     T with(AnalysisConnection connection) throws StatementException, SQLException;
   }
@@ -72,11 +72,11 @@ final class AnalysisPool {
   }
 
   /**
-   * Does the work, as soon as a connection is free.
+   * Runs a task as soon as a connection is free.
    *
-   * @param characters of the text that it is about
-   * @throws StatementException also with 53000 if none becomes free, and with 57014 if the patience
-   *     is over
+   * @param characters the length of the SQL to analyse
+   * @throws StatementException from the task, with 53000 if no connection becomes free, or with
+   *     57014 on cancellation
    */
   <T> T use(int characters, Cancellation patience, Work<T> work)
       throws StatementException, SQLException {
@@ -125,12 +125,12 @@ final class AnalysisPool {
     }
   }
 
-  /** Waits until analyses in progress have ended; new ones wait for {@link #open}. */
+  /** Closes the connections once running analyses finish. New analyses wait for {@link #open}. */
   void closeConnections() throws SQLException {
     closeAll(takeAll());
   }
 
-  /** Lends no more. Idempotent. */
+  /** Closes the pool once running analyses finish. Idempotent. */
   void close() throws SQLException {
     synchronized (lock) {
       if (closed) {
@@ -142,7 +142,7 @@ final class AnalysisPool {
     closeAll(all);
   }
 
-  /** After connections were closed, and no others could be opened. */
+  /** Marks the pool as closed and wakes all waiting threads. Does not close any connection. */
   void end() {
     synchronized (lock) {
       closed = true;

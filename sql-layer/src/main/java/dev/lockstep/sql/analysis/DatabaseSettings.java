@@ -75,7 +75,7 @@ public record DatabaseSettings(Map<String, String> values) {
     return new DatabaseSettings(values);
   }
 
-  /** Whether this is what ALTER DATABASE has become. */
+  /** Whether the SQL was generated from ALTER DATABASE. */
   public static boolean isChange(String sql) {
     return sql.startsWith(STORE);
   }
@@ -85,7 +85,10 @@ public record DatabaseSettings(Map<String, String> values) {
     return sql.startsWith(STORE + "('" + SQL_MODE + "'");
   }
 
-  /** To be called before a {@linkplain #isChange change} runs, in its transaction. */
+  /**
+   * Creates the settings table if missing. Call before a {@linkplain #isChange change}, in its
+   * transaction.
+   */
   public static void createTable(SqliteWriter writer) throws SQLException {
     writer.createInternalTable(
         "CREATE TABLE IF NOT EXISTS "

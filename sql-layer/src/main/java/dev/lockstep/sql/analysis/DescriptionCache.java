@@ -4,9 +4,7 @@ import dev.lockstep.sql.statement.DescribedStatement;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * The descriptions asked for last, of one schema version. Safe for use by any number of threads.
- */
+/** A thread-safe LRU cache of statement descriptions for one schema version. */
 final class DescriptionCache {
   static final int DESCRIPTIONS_MAX = 1_024;
 

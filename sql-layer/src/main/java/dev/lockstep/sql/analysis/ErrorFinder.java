@@ -16,10 +16,9 @@ import java.util.Set;
 import java.util.function.IntFunction;
 
 /**
- * Finds where in a statement the error lies that SQLite has told of. SQLite's messages quote what
- * is wrong but do not say where it stands, so where that can be in several places the statement is
- * compiled again with changes that show which of them it is. Nothing is guessed: what these
- * experiments do not prove is not told.
+ * Locates a compile error in a statement. SQLite's messages quote the offending text but give no
+ * position. If that text occurs several times, modified copies of the statement are compiled to
+ * find the occurrence. A position is reported only when certain.
  *
  * <p>Executes nothing.
  */
@@ -30,10 +29,10 @@ final class ErrorFinder {
   private static final String AMBIGUOUS = "ambiguous column name: ";
   private static final String WRONG_ARGUMENTS = "wrong number of arguments to function ";
 
-  /** Places that are tried for a name; a name that stands in more is not looked for. */
+  /** A name with more occurrences than this is not located. */
   private static final int PLACES_MAX = 32;
 
-  /** A longer statement is not compiled once for each place of a name. */
+  /** Longer statements are not recompiled for each occurrence of a name. */
   private static final int CHARS_MAX = 100_000;
 
   private static final Set<String> OPERATORS =
@@ -50,15 +49,11 @@ final class ErrorFinder {
   /** A part of the statement's text. */
   private record Part(int start, int end) {}
 
-  /**
-   * Where the error is.
-   *
-   * @param error what SQLite said when the statement was compiled
-   */
+  /** Locates the error that SQLite reported when compiling the statement. */
   ErrorLocation find(StatementShape shape, SqlError error) throws SQLException {
     switch (shape.kind()) {
       case PRAGMA_READ, PRAGMA_WRITE -> {
-        // Acts when it is compiled, and is not to be compiled again.
+        // A PRAGMA may take effect when compiled, so it must not be compiled again.
         return ErrorLocation.UNKNOWN;
       }
       default -> {}
@@ -95,7 +90,10 @@ final class ErrorFinder {
         : new ErrorLocation(part.start(), part.end(), meant);
   }
 
-  /** Where a token of SQLite's stands; one of several characters is several of ours. */
+  /**
+   * Returns the occurrences of an SQLite token. A multi-character operator spans several of our
+   * tokens.
+   */
   private static List<Part> parts(StatementShape shape, String token) {
     List<Part> parts = new ArrayList<>();
     String sql = shape.sql();
@@ -118,9 +116,9 @@ final class ErrorFinder {
   }
 
   /**
-   * The part at which SQLite's parser stops. It reads from the left and looks no further than the
-   * token at hand: so the text up to a part has the error if, and only if, the part is this one or
-   * stands behind it.
+   * Returns the occurrence at which SQLite's parser fails. The parser does not look past the
+   * current token, so a prefix of the statement has the error exactly if it includes that
+   * occurrence.
    */
   private Part firstWith(String message, StatementShape shape, List<Part> parts)
       throws SQLException {
@@ -130,9 +128,10 @@ final class ErrorFinder {
   }
 
   /**
-   * The first part with which the error is there, and without which it is not.
+   * Finds the first occurrence that causes the error, by binary search.
    *
-   * @param text the statement of which only the parts up to a number can have the error
+   * @param text builds a statement in which only the occurrences up to a given index can cause the
+   *     error
    */
   private Part first(String message, List<Part> parts, IntFunction<String> text)
       throws SQLException {
@@ -149,7 +148,7 @@ final class ErrorFinder {
     return low < parts.size() ? parts.get(low) : null;
   }
 
-  /** A name that is not known: another unknown name in its place is what the message tells of. */
+  /** Locates an unknown name by renaming each occurrence until the error mentions the new name. */
   private Part unknown(StatementShape shape, UnknownName unknown) throws SQLException {
     String sql = shape.sql();
     List<SqlToken> tokens = new ArrayList<>();
@@ -177,7 +176,7 @@ final class ErrorFinder {
     return places > PLACES_MAX || sql.length() > CHARS_MAX;
   }
 
-  /** A reference to a column, all others of the same name being no reference any more. */
+  /** Locates an ambiguous column by replacing later references to that name with NULL. */
   private Part ambiguous(StatementShape shape, String message) throws SQLException {
     String name = message.substring(AMBIGUOUS.length());
     List<Part> parts = new ArrayList<>();
@@ -205,9 +204,9 @@ final class ErrorFinder {
   }
 
   /**
-   * The part that has the error when all parts behind it are replaced by what cannot have it.
+   * Returns the first occurrence that still causes the error when all later ones are made harmless.
    *
-   * @param unknown what SQLite says of an unknown name in this place
+   * @param unknown the start of SQLite's message for an unknown name at this position
    */
   private Part oneOf(
       StatementShape shape, String message, List<Part> parts, String harmless, String unknown)
@@ -233,7 +232,7 @@ final class ErrorFinder {
     return out.toString();
   }
 
-  /** Another name in the same quotes. */
+  /** Returns the SQL with one occurrence renamed, keeping its style of quoting. */
   private static String renamed(String sql, Part part, String name) {
     char open = sql.charAt(part.start());
     String quoted =
@@ -255,7 +254,7 @@ final class ErrorFinder {
     return name;
   }
 
-  /** SQLite's message, or null if it has nothing to object. */
+  /** Returns SQLite's compile error for the SQL, or null if it compiles. */
   private String errorOf(String sql) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       return null;

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * EXPLAIN LOCKSTEP: finds out what is to be told of the statement behind it. What the statement's
- * surroundings add, such as how fresh its reads are, is for others to say.
+ * Analyses the statement after EXPLAIN LOCKSTEP. Details that depend on the context, such as read
+ * consistency, are added elsewhere.
  */
 public final class ExplainLockstep {
   public static final String WORD = "LOCKSTEP";

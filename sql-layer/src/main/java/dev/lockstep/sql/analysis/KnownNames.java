@@ -15,9 +15,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/** The names that a statement may use, by what they are names of. */
+/** Looks up existing table, column and other names to suggest in place of an unknown name. */
 final class KnownNames {
-  /** Tables of one statement whose columns are looked at. */
+  /** The most tables per statement whose columns are considered. */
   private static final int TABLES_MAX = 32;
 
   private static final Set<String> VERBS =
@@ -53,7 +53,7 @@ final class KnownNames {
     this.connection = connection;
   }
 
-  /** What may have been meant by a name. */
+  /** Returns the existing names most similar to the unknown name. */
   List<String> meant(UnknownName unknown, StatementShape shape) throws SQLException {
     List<String> known =
         switch (unknown.kind()) {
@@ -68,7 +68,7 @@ final class KnownNames {
     return NearestNames.nearest(unknown.lastPart(), known);
   }
 
-  /** What may have been meant by the first word of a statement. */
+  /** Returns the SQL verbs most similar to a statement's misspelt first word. */
   static List<String> verbsLike(String word) {
     return VERBS.contains(SqlNames.upper(word)) ? List.of() : NearestNames.nearest(word, VERBS);
   }
@@ -101,7 +101,7 @@ final class KnownNames {
     }
     for (SystemTable table : SystemTable.values()) {
       if (names(shape, table.sqlName())) {
-        // Where there is no such schema, there is nothing to be found.
+        // Adds nothing if the system schema is not attached.
         names.addAll(columns(table.sqlName(), SystemTable.SCHEMA));
       }
     }

@@ -18,13 +18,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A query with {@code FOR UPDATE} or its kin at the end, which SQLite does not have.
+ * A query with a locking clause such as {@code FOR UPDATE}, which SQLite lacks.
  *
- * @param query the text without it
- * @param shared whether others may ask for the same; then nobody has to wait, since no commit takes
- *     effect if what it has read has changed
- * @param whenTaken what it says about rows that others have
- * @param tables tables, aliases or columns after OF; empty for all tables
+ * @param query the SQL without the locking clause
+ * @param shared whether the clause is FOR SHARE, which needs no lock because a commit fails if its
+ *     reads have changed
+ * @param whenTaken how to treat rows locked by other transactions
+ * @param tables the tables, aliases or columns after OF; empty for all tables
  */
 record LockingQuery(
     String query, boolean shared, RowLock.WhenTaken whenTaken, List<String> tables) {
@@ -48,9 +48,9 @@ record LockingQuery(
           "JSON_GROUP_OBJECT");
 
   /**
-   * Reads a statement; null if it is another one.
+   * Parses the locking clause; returns null if there is none.
    *
-   * @throws StatementException if a subquery asks for locks
+   * @throws StatementException if a subquery has FOR UPDATE
    */
   static LockingQuery of(StatementShape shape) throws StatementException {
     if (shape.kind() == StatementKind.QUERY || shape.kind() == StatementKind.DML) {
@@ -79,7 +79,7 @@ record LockingQuery(
       do {
         boolean qualified = shape.isSymbol(at + 2, '.');
         tables.add(shape.text(at + 1));
-        // Oracle's and H2's have columns there.
+        // Oracle and H2 list columns after OF.
         at += qualified ? 4 : 2;
       } while (shape.isSymbol(at, ','));
     }
@@ -92,7 +92,7 @@ record LockingQuery(
       at += 2;
     }
     int size = shape.tokens().size();
-    // PostgreSQL takes these on either side of the clause.
+    // PostgreSQL accepts LIMIT, OFFSET and FETCH before or after the locking clause.
     if (at < size && !Set.of("LIMIT", "OFFSET", "FETCH").contains(shape.word(at))) {
       return null;
     }
@@ -101,7 +101,9 @@ record LockingQuery(
         at < size ? before + " " + text(shape, at, size) : before, shared, whenTaken, tables);
   }
 
-  /** Without their locks, two transactions that ask for the next job would get the same. */
+  /**
+   * Refuses FOR UPDATE in a subquery. Ignoring it would let two transactions claim the same row.
+   */
   private static void checkSubqueries(StatementShape shape) throws StatementException {
     int depth = 0;
     for (int i = 0; i < shape.tokens().size(); i++) {
@@ -119,15 +121,15 @@ record LockingQuery(
   }
 
   /**
-   * What the query locks.
+   * Describes the rows that the query locks.
    *
-   * @param shape the query as SQLite reads it
-   * @throws StatementException if it cannot be told whose rows it returns
+   * @param shape the query in SQLite's dialect
+   * @throws StatementException if the result rows cannot be traced to table rows
    */
   RowLock lock(StatementShape shape, Connection connection)
       throws StatementException, SQLException {
     int from = next(shape, shape.verb() + 1, Set.of("FROM"));
-    // IS DISTINCT FROM compares.
+    // The FROM in IS DISTINCT FROM does not start the FROM clause.
     while (shape.word(from).equals("FROM") && shape.word(from - 1).equals("DISTINCT")) {
       from = next(shape, from + 1, Set.of("FROM"));
     }
@@ -163,7 +165,10 @@ record LockingQuery(
     return lock;
   }
 
-  /** Not if WITH gives a table's name to something else, which has not its key. */
+  /**
+   * Whether the query compiles. Selecting keys fails if a common table expression shadows the
+   * table.
+   */
   private static boolean compiles(String sql, Connection connection) throws SQLException {
     try {
       connection.prepareStatement(sql).close();
@@ -189,7 +194,7 @@ record LockingQuery(
     }
   }
 
-  /** Whether the select list has one; those of its subqueries leave the rows as they are. */
+  /** Whether the select list has an aggregate outside subqueries. */
   private static boolean hasAggregate(StatementShape shape, int from) {
     int[] ends = shape.endsOfParentheses();
     for (int i = shape.verb(); i < from; i++) {
@@ -239,7 +244,9 @@ record LockingQuery(
         SqlNames.lower(table), key(target, "`" + alias.replace("`", "``") + "`."), key(target, ""));
   }
 
-  /** Whether a name after OF is used as that of a table, which goes before a column's. */
+  /**
+   * Whether the query uses the name as a table. After OF, table names take precedence over columns.
+   */
   private static boolean namesTable(StatementShape shape, String name) {
     for (int i = 1; i < shape.tokens().size(); i++) {
       boolean asTable =

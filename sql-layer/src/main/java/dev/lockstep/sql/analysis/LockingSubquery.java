@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  * @param selects how many SELECTs the statement has
  */
 record LockingSubquery(String statement, LockingQuery query, int ordinal, int selects) {
-  /** Reads a statement; null unless it has exactly one such subquery. */
+  /** Parses an UPDATE or DELETE; returns null unless it has exactly one locking subquery. */
   static LockingSubquery of(StatementShape shape) throws StatementException {
     if (!Set.of("UPDATE", "DELETE").contains(shape.word(shape.verb()))) {
       return null;

@@ -49,7 +49,7 @@ final class ModeCompiler {
   private final StatementRewriter rewriter;
   private final TypedDefinitions definitions;
 
-  /** 0 until it is needed. */
+  /** The cached schema digest; 0 until first computed. */
   private int schemaDigest;
 
   ModeCompiler(Connection connection, Sqlite sqlite) throws SQLException {
@@ -86,7 +86,7 @@ final class ModeCompiler {
         : DatabaseSettings.isSwitch(statement.sql());
   }
 
-  /** The statement as SQLite and the translation are to see it. */
+  /** Applies the SQL mode's textual rewrites that precede compilation and translation. */
   StatementShape prepare(StatementShape shape) throws StatementException {
     if (shape.word(1).equals("VIEW")
         && SqlNames.same(SqlMode.MARKER_VIEW, TextRules.definedName(shape))) {
@@ -103,7 +103,9 @@ final class ModeCompiler {
     return sql.equals(shape.sql()) ? shape : StatementShape.of(sql);
   }
 
-  /** A change of users or settings, and before it the work of the switch if it asks for that. */
+  /**
+   * Returns the change, preceded by the conversion statements if it switches to the standard mode.
+   */
   List<AnalyzedStatement> withSwitch(AnalyzedStatement change)
       throws StatementException, SQLException {
     if (standard || !DatabaseSettings.isSwitch(change.sql())) {

@@ -16,25 +16,28 @@ import java.util.List;
 import org.sqlite.SQLiteConnection;
 
 /**
- * An empty database in memory with the schema of another: there the DDL of a text is executed, so
- * that the statements after it can be analysed before any of them runs.
+ * An empty in-memory database with a copy of another database's schema. A script's DDL is executed
+ * on the copy, so that later statements can be analysed before anything runs.
  *
- * <p>What cannot be defined there is left out, and is unknown to the statements that name it alone:
- * a table of full-text search, say, whose content table is gone.
+ * <p>Objects that cannot be recreated, such as a full-text table whose content table is gone, are
+ * omitted. This affects only statements that name them.
  */
 final class SchemaCopy implements AutoCloseable {
   /**
-   * After so many definitions SQLite's list of them is emptied. It looks through all of the list
-   * for each, which is long for some thousand; what it has read once, it does not need the list
-   * for, until something is altered or dropped.
+   * After this many definitions, the rows of {@code sqlite_schema} are set aside. SQLite scans that
+   * table for every CREATE, which is slow with thousands of objects, but needs earlier rows only
+   * for ALTER and DROP.
    */
   private static final int LISTED_MAX = 64;
 
-  /** A virtual table may need any other table or view for its content, and none needs it. */
+  /**
+   * Lists the definitions in dependency order. Virtual tables follow the tables and views they may
+   * read.
+   */
   private static final String DEFINITIONS =
       "SELECT type = 'table' AND rootpage = 0, sql FROM sqlite_schema AS s"
           + " WHERE sql IS NOT NULL AND %s"
-          // What a virtual table or AUTOINCREMENT creates for itself is left to it.
+          // Skip tables that virtual tables and AUTOINCREMENT create automatically.
           + " AND name <> 'sqlite_sequence' AND tbl_name NOT IN"
           + " (SELECT name FROM temp.pragma_table_list WHERE schema = 'main'"
           + " AND type = 'shadow') ORDER BY CASE type WHEN 'table' THEN iif(rootpage = 0, 3, 0)"
@@ -57,7 +60,7 @@ final class SchemaCopy implements AutoCloseable {
     return of(source, "TRUE", List.of(), true);
   }
 
-  /** A copy that works for somebody who does not wait for ever. */
+  /** Creates a copy whose statements are interrupted on cancellation. */
   static SchemaCopy of(Connection source, Cancellation patience) throws SQLException {
     SchemaCopy copy = of(source);
     try {
@@ -71,15 +74,17 @@ final class SchemaCopy implements AutoCloseable {
   }
 
   /**
-   * Without views and triggers.
+   * Copies only tables and indexes.
    *
-   * @param others definitions of further tables
+   * @param others CREATE statements for additional tables
    */
   static SchemaCopy ofTables(Connection source, List<String> others) throws SQLException {
     return of(source, "type IN ('table', 'index')", others, true);
   }
 
-  /** The same with SQLite's own functions instead of those of nodes. */
+  /**
+   * Copies only tables and indexes, and keeps SQLite's built-in functions instead of Lockstep's.
+   */
   static SchemaCopy ofTablesForSqlite(Connection source) throws SQLException {
     return of(source, "type IN ('table', 'index')", List.of(), false);
   }
@@ -143,7 +148,9 @@ final class SchemaCopy implements AutoCloseable {
     }
   }
 
-  /** Defines something after which SQLite needs no list: nothing is altered or dropped. */
+  /**
+   * Executes DDL that only adds an object, and so does not need a complete {@code sqlite_schema}.
+   */
   void create(String definition) throws SQLException {
     execute(definition);
     if (++listed >= LISTED_MAX) {
@@ -177,9 +184,10 @@ final class SchemaCopy implements AutoCloseable {
   }
 
   /**
-   * Completes SQLite's list again: for what alters, drops or asks for names.
+   * Restores the {@code sqlite_schema} rows that were set aside, as ALTER, DROP and schema queries
+   * require.
    *
-   * @return whether it was not complete
+   * @return whether any rows were missing
    */
   boolean list() throws SQLException {
     if (unlisted.isEmpty()) {
@@ -195,8 +203,8 @@ final class SchemaCopy implements AutoCloseable {
 
   private void list(Statement statement) throws SQLException {
     if (!unlisted.isEmpty()) {
-      // All in their order: SQLite reads the list again when something is altered, and must find
-      // the table of an index before it.
+      // Reinsert all rows in their original order: after ALTER, SQLite rereads them and must see a
+      // table before its indexes.
       unlist(statement);
     }
     statement.execute("SAVEPOINT listing");
@@ -214,7 +222,7 @@ final class SchemaCopy implements AutoCloseable {
     listed = 0;
   }
 
-  /** Of the copy itself, which stays its owner. */
+  /** Returns the copy's connection, which the caller must not close. */
   Connection connection() {
     return connection;
   }

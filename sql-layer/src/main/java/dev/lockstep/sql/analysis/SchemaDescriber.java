@@ -5,9 +5,8 @@ import dev.lockstep.sql.statement.DescribedStatement;
 import java.sql.SQLException;
 
 /**
- * A text that was analysed under a schema that others do not see, and a copy of that schema: so the
- * types of its statements are found without holding what the schema was read from. For one thread
- * at a time.
+ * An analysis made under an uncommitted schema, with a copy of that schema, so that types can be
+ * inferred without holding the source connection. Not thread-safe.
  */
 public final class SchemaDescriber implements AutoCloseable {
   private final Analysis analysis;
@@ -19,10 +18,8 @@ public final class SchemaDescriber implements AutoCloseable {
   }
 
   /**
-   * The types of one statement.
-   *
-   * @param number which statement of the text, from 0
-   * @return null if the text has fewer
+   * Returns the types of the statement with this 0-based index, or null if there is no such
+   * statement.
    */
   public DescribedStatement describe(int number) throws SQLException {
     try (StatementDescriber describer = new StatementDescriber(copy.connection())) {

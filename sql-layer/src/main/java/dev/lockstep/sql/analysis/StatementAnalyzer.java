@@ -48,28 +48,30 @@ public final class StatementAnalyzer implements AutoCloseable {
     cache = new AnalysisCache(pool.open(file));
   }
 
-  /** Of the schema that the remembered answers are about. */
+  /** Returns the schema version that the cached results are valid for. */
   public int schemaVersion() {
     return cache.schemaVersion();
   }
 
-  /** The known answer for the present schema, or null. Takes no lock: for event loops. */
+  /**
+   * Returns the cached analysis for the current schema, or null. Lock-free, so safe on event loops.
+   */
   public Analysis cached(String sql) {
     return cache.get(sql);
   }
 
-  /** As {@link #analyze(String, Patience)}, for somebody who waits as long as it takes. */
+  /** Like {@link #analyze(String, Cancellation)}, but cannot be cancelled. */
   public Analysis analyze(String sql) throws StatementException, SQLException {
     return analyze(sql, Cancellation.ENDLESS);
   }
 
   /**
-   * The answer, computed and remembered if it was not known. May block on the disk, and takes time
-   * in proportion to the text; ends soon after the patience.
+   * Returns the analysis, computing and caching it if necessary. May block on disk I/O, takes time
+   * proportional to the text, and stops soon after cancellation.
    *
-   * @throws StatementException if a statement is wrong or refused; nothing of the text may run.
-   *     Also with 57014 if the patience is over, and with 53000 if there is too much to analyse.
-   * @throws SQLException a fault of this node (see {@code SqlErrors.classify}), not of the text
+   * @throws StatementException if any statement is invalid or refused, so that none may run; with
+   *     57014 on cancellation; with 53000 if the analyzer is overloaded
+   * @throws SQLException on a fault of this node (see {@code SqlErrors.classify})
    */
   public Analysis analyze(String sql, Cancellation patience)
       throws StatementException, SQLException {
@@ -86,13 +88,13 @@ public final class StatementAnalyzer implements AutoCloseable {
     return result.analysis();
   }
 
-  /** What running the statement requires, if it is known; else null. For event loops. */
+  /** Returns the statement's required privileges if cached, or null. Safe on event loops. */
   public RequiredRights requiredIfKnown(AnalyzedStatement statement) {
     return cache.required(statement.sql());
   }
 
   /**
-   * What running the statement requires, remembered as answers are. May block on the disk.
+   * Returns and caches the privileges that the statement requires. May block on disk I/O.
    *
    * @throws StatementException with 53000 if there is too much to analyse
    * @throws SQLException a fault of this node
@@ -116,8 +118,8 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Whether a text changes the schema, by its words alone: so whoever may not do that is told
-   * before any of it is analysed.
+   * Whether the text contains DDL, judged by keywords alone, so that an unauthorized user can be
+   * rejected before analysis.
    */
   public static boolean defines(String sql) {
     for (String piece : StatementSplitter.split(sql)) {
@@ -129,7 +131,9 @@ public final class StatementAnalyzer implements AutoCloseable {
     return false;
   }
 
-  /** The keys and numbers that a statement takes, if that is known; else null. For event loops. */
+  /**
+   * Returns the statement's key and sequence usage if already known, or null. Safe on event loops.
+   */
   public RowAccess rowAccessIfKnown(AnalyzedStatement statement) {
     boolean ofRowsAlone =
         (statement.kind() == StatementKind.QUERY || statement.kind() == StatementKind.DML)
@@ -141,7 +145,7 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * The keys and numbers that a statement takes, remembered as answers are. May block on the disk.
+   * Returns and caches the statement's key and sequence usage. May block on disk I/O.
    *
    * @throws SQLException a fault of this node
    */
@@ -167,13 +171,13 @@ public final class StatementAnalyzer implements AutoCloseable {
     return access;
   }
 
-  /** What a statement reads and changes, if that is known; else null. For event loops. */
+  /** Returns the statement's key ranges if cached, or null. Safe on event loops. */
   public StatementRanges rangesIfKnown(String sql) {
     return cache.ranges(sql);
   }
 
   /**
-   * What a statement reads and changes, remembered as answers are. May block on the disk.
+   * Returns and caches the key ranges that a statement reads and changes. May block on disk I/O.
    *
    * @param sql one statement, as it stands in the log
    * @return {@link StatementRanges#OPAQUE} also if it does not compile, or the schema is changing
@@ -205,8 +209,7 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * The tables that a statement uses under one schema, remembered as answers are. May block on the
-   * disk.
+   * Returns and caches the tables that a statement uses in a schema version. May block on disk I/O.
    *
    * @param sql one statement, as it stands in the log
    * @return {@link TableUse#UNKNOWN} also if it does not compile, or the file has another schema
@@ -238,16 +241,21 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * The ranges of rows as a connection sees them, with all their columns. May block on the disk.
+   * Returns an all-columns key range for each given row, as the connection sees it. May block on
+   * disk I/O.
    *
-   * @param keys rowids, or primary keys if the table has no rowids; those of no row are left out
+   * @param keys rowids, or primary keys if the table has no rowid; keys that match no row are
+   *     skipped
    */
   public List<KeyRange> rowRanges(String table, List<Object[]> keys, ScriptConnection on)
       throws SQLException {
     return ranges("SELECT * FROM main." + SqlNames.quoted(table)).rows(null, keys, on);
   }
 
-  /** The same of rows that a query with FOR UPDATE has named by values of its key's expression. */
+  /**
+   * Returns an all-columns key range for each row that a FOR UPDATE query identified by its key
+   * value.
+   */
   public List<KeyRange> rowRanges(RowLock.Key key, Collection<?> values, ScriptConnection on)
       throws SQLException {
     List<Object[]> keys = values.stream().map(key::columnValues).toList();
@@ -255,15 +263,17 @@ public final class StatementAnalyzer implements AutoCloseable {
         .rows(key.columns(), keys, on);
   }
 
-  /** Its text may hold a password, which is not to be kept. */
+  /**
+   * Whether a statement changes users or privileges. Such SQL may contain a password and is never
+   * cached.
+   */
   private static boolean changesAccess(Analysis analysis) {
     return analysis.statements().stream().anyMatch(statement -> statement.access() != null);
   }
 
   /**
-   * As {@link #analyze}, but with the schema that the writer sees inside its open transaction: for
-   * statements after DDL that is not committed. Not remembered. The caller owns the writer while
-   * this runs; nothing is executed on it.
+   * Like {@link #analyze}, but uncached and with the uncommitted schema of the writer's open
+   * transaction. The caller must have exclusive use of the writer; the statements are not executed.
    */
   public Analysis analyzeWith(SqliteWriter writer, String sql)
       throws StatementException, SQLException {
@@ -271,8 +281,8 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * As {@link #analyze}, under the schema of the state that a reader has pinned, which may be older
-   * or newer than the present one here. Not remembered. The caller owns the reader.
+   * Like {@link #analyze}, but uncached and with the schema of the reader's snapshot, which may be
+   * older or newer than the analyzer's. The caller must have exclusive use of the reader.
    */
   public Analysis analyzeIn(SqliteReader reader, String sql)
       throws StatementException, SQLException {
@@ -307,20 +317,20 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * The types of one statement of a text, remembered as answers are. May block on the disk, and
-   * compute for some time: not for event loops.
+   * Returns and caches the column and parameter types of one statement. May block or run long, so
+   * do not call on an event loop.
    *
-   * @param number which statement, from 0
-   * @return null if the text has fewer
-   * @throws StatementException if a statement of the text is wrong or refused
-   * @throws SQLException a fault of this node
+   * @param number the statement's 0-based index in the text
+   * @return null if there is no such statement
+   * @throws StatementException if any statement of the text is invalid or refused
+   * @throws SQLException on a fault of this node
    */
   public DescribedStatement describe(String sql, int number)
       throws StatementException, SQLException {
     return describe(sql, number, Cancellation.ENDLESS);
   }
 
-  /** The same, for as long as somebody waits. */
+  /** Like {@link #describe(String, int)}, but can be cancelled. */
   public DescribedStatement describe(String sql, int number, Cancellation patience)
       throws StatementException, SQLException {
     DescribedStatement known = cache.descriptions().get(sql, number);
@@ -337,8 +347,8 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * What {@link #describe} needs, with the schema that {@link #analyzeWith} sees. The caller owns
-   * the writer while this runs, and closes what it is given.
+   * Returns a describer for the writer's uncommitted schema. The caller must have exclusive use of
+   * the writer during this call, and must close the describer.
    */
   public SchemaDescriber describerWith(SqliteWriter writer, String sql)
       throws StatementException, SQLException {
@@ -347,8 +357,8 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Makes answers for other schema versions stale. To be called after DDL was committed, with
-   * {@link SqliteWriter#schemaVersion()}.
+   * Invalidates the cache if the schema version has changed. Call after committing DDL, with {@link
+   * SqliteWriter#schemaVersion()}.
    */
   public void schemaChanged(int schemaVersion) {
     synchronized (this) {
@@ -359,9 +369,8 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * Goes on with another file: after a snapshot was installed. Forgets all answers; waits until
-   * analyses in progress have ended, and new ones wait. If the file cannot be opened, the analyzer
-   * is closed.
+   * Switches to another file after a snapshot is installed, and clears the cache. Waits for running
+   * analyses and blocks new ones. If the file cannot be opened, the analyzer is closed.
    */
   public void reopen(Path file) throws SQLException {
     pool.closeConnections();
@@ -373,7 +382,7 @@ public final class StatementAnalyzer implements AutoCloseable {
     }
   }
 
-  /** Gives back the connections when analyses in progress have ended; idempotent. */
+  /** Closes the connections once running analyses finish. Idempotent. */
   @Override
   public void close() throws SQLException {
     pool.close();

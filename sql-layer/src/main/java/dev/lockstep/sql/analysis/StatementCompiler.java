@@ -42,7 +42,7 @@ import java.util.Set;
  * Executes none of them. Valid for one state of the schema.
  */
 public final class StatementCompiler {
-  /** Errors with which SQLite answers words that it does not know. */
+  /** SQLSTATEs that may indicate standard SQL which SQLite does not support. */
   private static final Set<String> MAYBE_STANDARD =
       Set.of(
           Refusal.SYNTAX,
@@ -118,9 +118,8 @@ public final class StatementCompiler {
   }
 
   /**
-   * Whether all that this has read of the schema is so still after a definition was executed. What
-   * was altered or dropped has left pages to others, and a table may be one of those behind a
-   * virtual table by its name alone.
+   * Whether this compiler's cached schema information is still valid after the DDL. ALTER and DROP
+   * free root pages for reuse, and a new table can become a shadow table just by its name.
    */
   boolean knows(StatementShape definition) {
     if (!TextRules.onlyAdds(definition)) {
@@ -131,9 +130,9 @@ public final class StatementCompiler {
   }
 
   /**
-   * What a statement does.
+   * Analyses one statement.
    *
-   * @return the statement; for a definition that SQLite has only in several statements, all of them
+   * @return one result, or several if the statement expands to several SQLite statements
    */
   List<AnalyzedStatement> analyze(String sql) throws StatementException, SQLException {
     StatementShape shape = mode.prepare(StatementShape.of(sql));
@@ -274,7 +273,7 @@ public final class StatementCompiler {
     }
   }
 
-  /** Oracle's table of one row stands in queries that need none. */
+  /** Whether translation might fix the error. That includes a reference to Oracle's DUAL table. */
   private static boolean isMaybeStandard(SqlError error) {
     return MAYBE_STANDARD.contains(error.sqlState())
         || SqlNames.same("no such table: dual", error.message());
@@ -285,7 +284,10 @@ public final class StatementCompiler {
     List<AnalyzedStatement> analyze(String translation) throws StatementException, SQLException;
   }
 
-  /** As standard SQL, if it is that; else null. */
+  /**
+   * Translates the statement as standard SQL and analyses the result; returns null if that does not
+   * help.
+   */
   private List<AnalyzedStatement> translate(StatementShape shape, SqlError error, Translated then)
       throws StatementException, SQLException {
     if (translating || !isMaybeStandard(error)) {
@@ -315,7 +317,7 @@ public final class StatementCompiler {
     } catch (StatementException e) {
       if (error.sqlState().equals(Refusal.SYNTAX)
           || (mode.isStandard() && !isMaybeStandard(e.error()))) {
-        // Only now it is known what is wrong besides the words that SQLite has not.
+        // The translation exposed the real error, which the unsupported syntax had hidden.
         throw e.withoutPlace();
       }
       return null;
@@ -328,7 +330,10 @@ public final class StatementCompiler {
     return new ErrorFinder(connection).find(shape, error);
   }
 
-  /** Compiling again shows the same under the same schema; a PRAGMA may do more when compiled. */
+  /**
+   * Returns an EXPLAIN that reproduces a schema-dependent error, or null. PRAGMAs are excluded,
+   * since compiling them can have effects.
+   */
   private static String probe(StatementShape shape, SqlError error) {
     return switch (shape.kind()) {
       case QUERY, DML, DDL ->
@@ -412,10 +417,10 @@ public final class StatementCompiler {
     if (locks && (shape.kind() != StatementKind.QUERY || program.writes())) {
       throw TextRules.lock();
     }
-    // IF NOT EXISTS compiles to nothing today and to something after the next command.
+    // DDL always counts as a write: IF NOT EXISTS may be a no-op now but not when it is applied.
     boolean writes = program.writes() || locks || shape.kind() == StatementKind.DDL;
     NodeValues read = FunctionRules.check(program, virtualTables, locks || stores(shape, program));
-    // SQLite itself reads such things for ALTER and DROP.
+    // SQLite itself reads node-local values, such as root pages, for ALTER and DROP.
     NodeValues nodeValues = writes ? NodeValues.NONE : read;
     boolean insert =
         shape.kind() == StatementKind.DML
@@ -428,7 +433,7 @@ public final class StatementCompiler {
     return facts(shape, writes, nodeValues, program, target);
   }
 
-  /** Other definitions only read what SQLite itself reads for them. */
+  /** Whether the statement may store values that it reads. Among DDL, only CREATE TABLE can. */
   private static boolean stores(StatementShape shape, Program program) {
     return shape.kind() == StatementKind.DDL
         ? shape.word(0).equals("CREATE") && shape.word(1).equals("TABLE")
@@ -443,7 +448,8 @@ public final class StatementCompiler {
       InsertTarget target)
       throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(shape.sql())) {
-      // Some ALTER TABLE have columns for SQLite, whose own checks they are, and no rows.
+      // SQLite reports result columns for the internal checks of some ALTER TABLE statements, but
+      // no rows.
       List<ColumnInfo> columns =
           shape.kind() == StatementKind.DDL ? List.of() : ResultColumns.of(statement);
       return new AnalyzedStatement(

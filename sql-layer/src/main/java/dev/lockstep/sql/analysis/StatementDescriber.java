@@ -12,8 +12,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Finds the types of analysed statements. What it needs of the schema, and a copy of it, are made
- * when they are first asked for. For one thread at a time; valid for one state of the schema.
+ * Infers the types of analysed statements, reading and copying the schema lazily. Valid for one
+ * schema version; not thread-safe.
  */
 final class StatementDescriber implements AutoCloseable {
   private final Connection source;
@@ -33,9 +33,9 @@ final class StatementDescriber implements AutoCloseable {
   }
 
   /**
-   * @param number which statement of the text, from 0; a BEGIN before all others does not count,
-   *     because it has no result of its own
-   * @return null if the text has fewer
+   * Returns the types of one statement, or null if there is no such statement.
+   *
+   * @param number the 0-based index, not counting a leading BEGIN, which has no result of its own
    */
   DescribedStatement describe(Analysis analysis, int number) throws SQLException {
     List<AnalyzedStatement> statements = analysis.statements();

@@ -17,11 +17,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Refuses to insert a value that means the present time to an index, a constraint or a generated
- * column, such as the text {@code 'now'} where an index is on {@code date(x)}. SQLite refuses the
- * row by a test inside its own functions of date and time, so they are asked: on an empty copy of
- * the tables. That shows what the statement's text says; of parameters and of rows that are read
- * nothing is known before it runs.
+ * Refuses to insert a value such as {@code 'now'} where an index, constraint or generated column
+ * would read it as the current time, as with an index on {@code date(x)}. Only SQLite's built-in
+ * date functions detect this, so the INSERT is tried with them on an empty schema copy. This covers
+ * literals, but not parameters or values read from rows.
  *
  * <p>Few statements insert such a text. The compiled program cannot tell whether anything reads it:
  * on a read-only connection SQLite leaves CHECK constraints out.
@@ -38,9 +37,7 @@ final class StoredNowRules {
 
   private StoredNowRules() {}
 
-  /**
-   * @param shape an INSERT that SQLite can compile
-   */
+  /** Checks an INSERT that is known to compile. */
   static void check(Connection connection, StatementShape shape)
       throws StatementException, SQLException {
     if (!insertsPresent(shape)) {
@@ -54,14 +51,16 @@ final class StoredNowRules {
       if (!failure.isStatementError()) {
         throw e;
       }
-      // All else depends on the rows that are there.
+      // Other errors depend on the stored rows, which the copy lacks.
       if (failure.error().message().contains(REFUSED)) {
         throw Refusal.of(Refusal.INVALID_DEFINITION, failure.error().message());
       }
     }
   }
 
-  /** Whether one of the words stands elsewhere than in the parentheses of a date function. */
+  /**
+   * Whether a literal such as {@code 'now'} occurs other than as an argument of a date function.
+   */
   private static boolean insertsPresent(StatementShape shape) {
     Deque<Boolean> inFunction = new ArrayDeque<>();
     for (int i = 0; i < shape.tokens().size(); i++) {

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Analyses statements that SQLite refuses because they read the schema {@code lockstep}: on a copy
- * of the database's schema that has it.
+ * Analyses statements that use the {@code lockstep} schema, on a schema copy with the system tables
+ * attached.
  */
 final class SystemStatements {
   private static final String NO_TABLE = "no such table: " + SystemTable.SCHEMA + ".";
@@ -36,7 +36,7 @@ final class SystemStatements {
 
   private SystemStatements() {}
 
-  /** Whether SQLite has refused a statement for want of the schema. */
+  /** Whether the error is caused by the {@code lockstep} schema not being attached. */
   static boolean isMeantBy(SqlError error) {
     String message = SqlNames.lower(error.message());
     return message.startsWith(NO_TABLE)
@@ -45,10 +45,10 @@ final class SystemStatements {
   }
 
   /**
-   * What the statement is.
+   * Analyses a statement that uses system tables.
    *
-   * @param connection has the database's schema; is not changed
-   * @throws StatementException if it is wrong, or does more than read
+   * @param connection supplies the database's schema and is not modified
+   * @throws StatementException if the statement is invalid or writes
    */
   static AnalyzedStatement analyze(Connection connection, StatementShape shape)
       throws StatementException, SQLException {
@@ -58,11 +58,7 @@ final class SystemStatements {
     }
   }
 
-  /**
-   * Refuses what does more than read.
-   *
-   * @param program the statement's
-   */
+  /** Refuses any statement on system tables that is not a read-only query. */
   static void check(StatementKind kind, Program program) throws StatementException {
     if (kind != StatementKind.QUERY && program.writes() && !program.writesAttached()) {
       throw stored();
@@ -81,10 +77,10 @@ final class SystemStatements {
   }
 
   /**
-   * What a query reads.
+   * Returns the system tables and ordinary tables that a query reads.
    *
-   * @param connection where it was compiled
-   * @param virtual names of the virtual tables that it reads
+   * @param connection the connection on which the query was compiled
+   * @param virtual the names of the virtual tables that the query reads
    */
   static SystemRead read(Program program, Connection connection, List<String> virtual)
       throws SQLException {

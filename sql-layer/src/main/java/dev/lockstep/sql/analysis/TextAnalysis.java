@@ -19,12 +19,12 @@ import java.util.List;
 
 /** Analyses a text of several statements, of which later ones may need what earlier ones define. */
 public final class TextAnalysis {
-  /** Statements of one text. */
+  /** The maximum number of statements in one text. */
   static final int STATEMENTS_MAX = 10_000;
 
   private TextAnalysis() {}
 
-  /** For somebody who waits as long as it takes. */
+  /** Analyses a text without the possibility of cancellation. */
   public static Analysis of(String text, Connection connection, StatementCompiler present)
       throws StatementException, SQLException {
     return of(text, connection, present, Cancellation.ENDLESS);
@@ -81,7 +81,9 @@ public final class TextAnalysis {
     }
   }
 
-  /** Some pieces are analysed, and the last of them is DDL. */
+  /**
+   * Analyses the remaining statements on a schema copy. The last one already analysed must be DDL.
+   */
   private static void analyzeOnCopy(
       List<String> pieces,
       Connection connection,
@@ -104,7 +106,7 @@ public final class TextAnalysis {
     }
   }
 
-  /** Executes a definition; returns what knows the schema then. */
+  /** Executes DDL on the copy and returns a compiler that is valid for the resulting schema. */
   private static StatementCompiler define(
       SchemaCopy copy, List<AnalyzedStatement> definition, StatementCompiler compiler)
       throws StatementException, SQLException {
@@ -119,7 +121,10 @@ public final class TextAnalysis {
     return known ? compiler : copy.compiler();
   }
 
-  /** An error under the copy's schema tells nothing about the present one. */
+  /**
+   * Analyses a statement on the copy. Errors lose their probe, which would not apply to the real
+   * schema.
+   */
   private static List<AnalyzedStatement> analyze(
       SchemaCopy copy, StatementCompiler compiler, String piece)
       throws StatementException, SQLException {
@@ -133,7 +138,7 @@ public final class TextAnalysis {
                   && !AccessStatements.isMeantBy(shape);
           default -> false;
         };
-    // The standard mode reads the definitions of views from the list.
+    // The standard mode reads view definitions from sqlite_schema, which must then be complete.
     if (!ordinary || compiler.mode().isStandard()) {
       copy.list();
     }

@@ -5,13 +5,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A name that SQLite does not know, as its message tells.
+ * An unknown name, parsed from an SQLite error message.
  *
- * @param kind what was looked for
+ * @param kind the kind of object that was not found
  * @param message SQLite's message
- * @param start where the name begins in the message
- * @param end where it ends there
- * @param table the table whose column was looked for; null if the message does not tell
+ * @param start the name's start offset in the message
+ * @param end the name's end offset in the message
+ * @param table the table of an unknown column, or null if the message names none
  */
 record UnknownName(Kind kind, String message, int start, int end, String table) {
   enum Kind {
@@ -45,7 +45,7 @@ record UnknownName(Kind kind, String message, int start, int end, String table) 
     return new Wording(kind, Pattern.compile(pattern, Pattern.DOTALL));
   }
 
-  /** Null if the message is about something else. */
+  /** Parses an error message; returns null if it does not report an unknown name. */
   static UnknownName of(String message) {
     for (Wording wording : WORDINGS) {
       Matcher matcher = wording.pattern().matcher(message);
@@ -81,7 +81,7 @@ record UnknownName(Kind kind, String message, int start, int end, String table) 
     return message.substring(0, end - part.length()) + other + message.substring(end);
   }
 
-  /** Whether this is the name, or its part behind a dot. */
+  /** Whether {@code part} equals the name, with or without its qualifier. */
   boolean endsWith(String part) {
     String name = name();
     int before = name.length() - part.length();

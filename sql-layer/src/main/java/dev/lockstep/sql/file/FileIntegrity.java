@@ -11,23 +11,26 @@ import java.util.ArrayList;
 import java.util.List;
 import org.sqlite.SQLiteConnection;
 
-/** Has SQLite look through a database file that nobody writes. Nothing is written beside it. */
+/**
+ * Runs SQLite's integrity check on a database file that is not being written. Creates no side
+ * files.
+ */
 public final class FileIntegrity {
   private FileIntegrity() {}
 
-  /** Whose functions have computed what stands in the indexes. */
+  /** Which implementation of the SQL functions computed the file's index entries. */
   public enum Functions {
-    /** Those of nodes. */
+    /** Lockstep's deterministic replacements. */
     OF_A_NODE,
-    /** SQLite's own. */
+    /** SQLite's built-in functions. */
     OF_SQLITE
   }
 
   /**
-   * What is wrong with the file; empty if nothing is.
+   * Returns the problems found; empty if the file is intact.
    *
-   * @param problemsMax as many are told
-   * @throws SQLException if SQLite cannot read it at all
+   * @param problemsMax the most problems to report
+   * @throws SQLException if SQLite cannot read the file at all
    */
   public static List<String> problems(Path file, Functions functions, int problemsMax)
       throws SQLException {

@@ -19,8 +19,8 @@ import org.sqlite.SQLiteConnection;
 import org.sqlite.core.DB;
 
 /**
- * A SQLite file that was written by others and is to be replicated from now on. Everything that its
- * schema says must be what a client could have said.
+ * Prepares an SQLite file from another program for replication. Its schema may contain only DDL
+ * that Lockstep would accept from a client.
  */
 public final class ForeignFile {
   private static final int ROWS_NAMED_MAX = 10;
@@ -43,8 +43,8 @@ public final class ForeignFile {
   }
 
   /**
-   * Makes indexes anew whose values nodes compute otherwise. To be called on a copy that was found
-   * in order by SQLite's own functions, and that nobody else uses.
+   * Rebuilds the indexes whose functions Lockstep computes differently from SQLite. Call on a
+   * private copy that has passed an integrity check with SQLite's built-in functions.
    */
   public static void computeAsNodesDo(Path file) throws SQLException {
     ReplacedFunctions functions = null;
@@ -62,11 +62,10 @@ public final class ForeignFile {
   }
 
   /**
-   * What keeps a file from being replicated.
+   * Returns one message for each reason why the file cannot be replicated; empty if there is none.
    *
-   * @param file of which nobody changes anything meanwhile
-   * @param scratch a file that does not exist; left behind
-   * @return a sentence for each; empty if there is nothing
+   * @param file must not be modified during the call
+   * @param scratch a path for a new scratch file, which the caller must delete
    */
   public static List<String> problems(Path file, Path scratch) throws SQLException {
     List<String> problems = new ArrayList<>();
@@ -114,10 +113,10 @@ public final class ForeignFile {
   }
 
   /**
-   * Rows that refer to others which are not there. They do no harm by themselves, but foreign keys
-   * are enforced from now on.
+   * Finds rows that violate foreign keys. Such rows are harmless in themselves, but foreign keys
+   * will be enforced from now on.
    *
-   * @return a sentence for each table that has some
+   * @return one message per affected table
    */
   public static List<String> danglingRows(Path file) throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Indexes on values that nodes compute otherwise than SQLite alone does, by their last digits. A
- * file that goes from one to the other needs them anew: rows are not found by the former values.
+ * Rebuilds indexes on math functions, whose last digits differ between Lockstep and plain SQLite. A
+ * file that moves between the two needs this, or index lookups would miss rows.
  */
 final class FunctionIndexes {
   private static final Set<String> FUNCTIONS =
@@ -25,7 +25,7 @@ final class FunctionIndexes {
 
   private FunctionIndexes() {}
 
-  /** Makes them anew with the functions of the connection. */
+  /** Rebuilds the indexes on math functions with the connection's implementations. */
   static void rebuild(Connection connection) throws SQLException {
     List<String> names = new ArrayList<>();
     try (Statement statement = connection.createStatement()) {

@@ -12,9 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A database file without anything of Lockstep's. Its own tables have names that SQLite reserves:
- * tools read such a file, but nobody could drop the tables, and what clients were answered and who
- * may do what stands in them.
+ * Turns a copy of the database into a plain SQLite file. Lockstep's internal tables hold clients'
+ * results and privileges, and other tools could not drop them because SQLite reserves their names.
  */
 public final class PlainFile {
   private static final String REMOVED_PREFIX = "lockstep_removed_";
@@ -24,9 +23,8 @@ public final class PlainFile {
   private PlainFile() {}
 
   /**
-   * Removes Lockstep's tables, with their bytes, from a copy that nobody else uses. Rows keep their
-   * numbers. Afterwards the file is complete without a WAL beside it, and its indexes are as SQLite
-   * alone computes them.
+   * Drops and securely erases Lockstep's tables in a private copy, preserving rowids. The resulting
+   * file needs no WAL, and its indexes match SQLite's built-in functions.
    */
   public static void make(Path file) throws SQLException {
     try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
@@ -53,7 +51,7 @@ public final class PlainFile {
     }
   }
 
-  /** SQLite drops no table whose name it reserves, so they get others first. */
+  /** Renames the internal tables, because SQLite refuses to drop tables with reserved names. */
   private static void rename(Statement statement) throws SQLException {
     String own = OWN + TextRules.INTERNAL_PREFIX + "'";
     for (String statistics :
@@ -72,7 +70,7 @@ public final class PlainFile {
             + renamed("sql")
             + " WHERE "
             + own);
-    // Switches it off, too.
+    // RESET also turns writable_schema off.
     statement.execute("PRAGMA writable_schema = RESET");
   }
 

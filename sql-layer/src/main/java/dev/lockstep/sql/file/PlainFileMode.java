@@ -59,8 +59,8 @@ public final class PlainFileMode {
   }
 
   /**
-   * Switches a file that has the marker. Other programs may have changed the file, so all its
-   * values and definitions are examined.
+   * Switches a file with the marker view back to the standard mode. Other programs may have changed
+   * the file, so all values and definitions are validated.
    *
    * @param file a copy that nobody else uses
    * @throws StatementException if something in the file does not fit the standard mode

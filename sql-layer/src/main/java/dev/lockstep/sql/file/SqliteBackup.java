@@ -15,14 +15,13 @@ import org.sqlite.SQLiteConnection;
 import org.sqlite.core.DB;
 
 /**
- * A page-exact copy of a database file as it was when the copy began, while the writer goes on.
- * Never {@code VACUUM INTO}, which may number rows anew.
+ * Makes a page-for-page copy of a database snapshot while the writer keeps running. {@code VACUUM
+ * INTO} is unsuitable because it may renumber rowids.
  *
- * <p>The copy is made in steps of {@link #STEP_BYTES}, so that it can be slowed down. SQLite begins
- * a copy in steps anew when the source changes between two of them, but only if the source has to
- * be read anew for that: the read transaction that pins the state keeps it from noticing.
+ * <p>The copy proceeds in steps of {@link #STEP_BYTES} so that it can be throttled. SQLite normally
+ * restarts a backup when the source changes between steps; the open read transaction prevents that.
  *
- * <p>Made on one thread and then used by one other.
+ * <p>Created on one thread and then handed to one other thread.
  */
 public final class SqliteBackup implements AutoCloseable {
   /** Where a database file keeps its schema cookie (sqlite.org/fileformat2.html, section 1.3). */
@@ -57,11 +56,12 @@ public final class SqliteBackup implements AutoCloseable {
     }
   }
 
-  /** Is told of each step of a copy, between two steps; may take its time. */
+  /** A listener called between the steps of a copy. It may block to throttle the copy. */
   public interface Progress {
     /**
-     * @param bytes copied since the last call
-     * @throws IOException to have the copy fail; it may go on to its end before
+     * Reports the bytes copied since the last call.
+     *
+     * @throws IOException to fail the copy, which may still run to its end first
      */
     void copied(long bytes) throws IOException;
   }
@@ -151,7 +151,10 @@ public final class SqliteBackup implements AutoCloseable {
     }
   }
 
-  /** The backup API numbers the copy's schema anew; replicas must agree on the number. */
+  /**
+   * Restores the schema cookie, which the backup API changes but replicas must agree on, and
+   * fsyncs.
+   */
   private void finish(Path target) throws IOException {
     try (FileChannel channel = FileChannel.open(target, StandardOpenOption.WRITE)) {
       ByteBuffer cookie = ByteBuffer.allocate(Integer.BYTES).putInt(0, schemaVersion);

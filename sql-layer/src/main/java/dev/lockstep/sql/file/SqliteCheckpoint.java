@@ -16,24 +16,24 @@ public final class SqliteCheckpoint {
   private SqliteCheckpoint() {}
 
   /**
-   * How far the WAL is copied.
+   * The progress of checkpointing.
    *
-   * @param walPages pages in the WAL
-   * @param copiedPages those of them that the database file holds too
+   * @param walPages the pages in the WAL
+   * @param copiedPages the WAL pages already copied to the database file
    */
   public record Progress(long walPages, long copiedPages) {}
 
-  /** Looks without copying anything; cheap. */
+  /** Returns the checkpoint progress cheaply, without copying any pages. */
   public static Progress look(SqliteWriter writer) throws SQLException {
     return run(writer.connection(), "NOOP");
   }
 
-  /** Copies what can be copied at once. Not inside a transaction. */
+  /** Runs a passive checkpoint on the writer. Must be called outside a transaction. */
   public static Progress run(SqliteWriter writer) throws SQLException {
     return run(writer.connection(), "PASSIVE");
   }
 
-  /** Copies on a connection of its own, beside the writer. */
+  /** Runs a passive checkpoint on a separate connection, concurrently with the writer. */
   public static Progress run(Path file) throws SQLException {
     try (Connection connection = Connections.checkpointer(file)) {
       return run(connection, "PASSIVE");

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  *     Empty if the table has no rows.
  */
 public record TableStatistics(String table, SortedMap<String, List<Long>> byIndex) {
-  /** Two numbers differ much if one is more than so many times the other, plus the slack. */
+  /** Two statistics differ significantly if the larger exceeds {@code FACTOR * smaller + SLACK}. */
   private static final int FACTOR = 2;
 
   private static final int SLACK = 10;

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.function.LongToIntFunction;
 
 /**
- * The client's place in one call of a date function: how far its clocks are from UTC at the time
- * that the modifiers so far have come to. Does what SQLite does with the C library's local time.
+ * Computes the client's UTC offset within one date function call, at the time produced by the
+ * modifiers so far. Mirrors SQLite's use of the C library's local time.
  *
  * <p>Source: {@code toLocaltime} and {@code parseModifier} in {@code date.c} of SQLite 3.54.
  */
 final class ClientOffset {
-  /** 2038-01-18. */
+  /** 2038-01-18, after which SQLite no longer trusts the C library's local time. */
   private static final long LAST_MILLIS = 2_147_385_600_000L;
 
-  /** How often SQLite guesses again which time of UTC a local time is. */
+  /** The most iterations that SQLite uses to convert a local time to UTC. */
   private static final int GUESSES_MAX = 4;
 
   private final LongToIntFunction offsets;
@@ -25,9 +25,10 @@ final class ClientOffset {
   private final Object time;
 
   /**
-   * @param offsets seconds ahead of UTC at a second since 1970; not asked for times after
-   *     2038-01-18
-   * @param time the call's time value, no word for the present
+   * Creates the offset calculator for one call.
+   *
+   * @param offsets maps an epoch second, no later than 2038-01-18, to the UTC offset in seconds
+   * @param time the call's time value, with 'now' already resolved
    */
   ClientOffset(LongToIntFunction offsets, PlainSqlite plain, Object time) {
     this.offsets = offsets;
@@ -35,16 +36,18 @@ final class ClientOffset {
     this.time = time;
   }
 
-  /** Seconds to add to UTC for local time; null if these modifiers lead to no time at all. */
+  /**
+   * Returns the seconds to add to UTC to get local time, or null if the modifiers give no valid
+   * time.
+   */
   Long toLocal(List<Object> modifiers) throws SQLException {
     Long utc = millis(modifiers);
     return utc == null ? null : (Long) (long) offset(utc);
   }
 
   /**
-   * Seconds to add to local time for UTC; null if these modifiers lead to no time at all. Where the
-   * clocks show a time twice it is one of both, and where they never show it a time nearby: those
-   * that SQLite finds.
+   * Returns the seconds to add to local time to get UTC, or null if the modifiers give no valid
+   * time. Daylight-saving overlaps and gaps are resolved as in SQLite.
    */
   Long toUtc(List<Object> modifiers) throws SQLException {
     Long local = millis(modifiers);
@@ -72,7 +75,7 @@ final class ClientOffset {
   private int offset(long millis) {
     long second = Math.floorDiv(millis, 1_000L);
     if (millis < 0 || millis > LAST_MILLIS) {
-      // The C library may not know other years: SQLite takes a similar one for them.
+      // Outside the C library's range, SQLite substitutes an equivalent year.
       LocalDateTime other = LocalDateTime.ofEpochSecond(second, 0, ZoneOffset.UTC);
       second = other.withYear(2000 + other.getYear() % 4).toEpochSecond(ZoneOffset.UTC);
     }

@@ -9,26 +9,27 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The generator behind {@code random()} and {@code randomblob()}. Its numbers are part of the
- * replicated contract: all nodes, of all versions, must draw the same ones.
+ * The generator behind {@code random()} and {@code randomblob()}. Its output is part of the
+ * replication contract: all nodes, of all versions, must produce the same numbers.
  *
- * <p>With a key: the first 16 bytes of {@code SHA-256(key, clock, seed)} are the command's own key,
- * both numbers with the highest byte first. Under it, AES in counter mode makes the numbers of a
- * statement; the counter begins with the statement's number in its first four bytes, and zeros.
- * Each draw takes whole blocks of 16 bytes and uses their beginning: {@code random()} the first
- * eight, with the lowest byte first. No number tells anything of another one to who does not know
- * the key.
+ * <p>With a key, the first 16 bytes of {@code SHA-256(key, clock, seed)}, both numbers big-endian,
+ * are the command's AES-CTR key. The initial counter is the statement number in four bytes,
+ * followed by zeros. Each draw consumes whole 16-byte blocks; {@code random()} uses the first eight
+ * bytes, little-endian. The numbers are unpredictable without the key.
  *
- * <p>Without one, as in commands of format 1: SplitMix64 (Steele, Lea, Flood: Fast Splittable
- * Pseudorandom Number Generators, 2014). The state starts at {@code mix(seed + GAMMA *
- * (statementNumber + 1))}; each draw adds GAMMA and mixes. From one number all others of the
- * command can be computed.
+ * <p>Without a key, as in format 1, the generator is SplitMix64 (Steele, Lea, Flood: Fast
+ * Splittable Pseudorandom Number Generators, 2014). The state starts at {@code mix(seed + GAMMA *
+ * (statementNumber + 1))}; each draw adds GAMMA and mixes. One number then reveals all other
+ * numbers of the command.
  */
 final class CommandRandom {
   private static final long GAMMA = 0x9e3779b97f4a7c15L;
   private static final int BLOCK_BYTES = 16;
 
-  /** What is encrypted; its length is what a large draw takes at once. */
+  /**
+   * The plaintext that is encrypted to get random bytes. Its length is the chunk size for large
+   * draws.
+   */
   private static final byte[] ZEROS = new byte[8 << 10];
 
   /** Null for the generator of format 1. */
@@ -38,18 +39,16 @@ final class CommandRandom {
   private long seed;
   private int statementNumber;
 
-  /** Without a key. */
+  /** The SplitMix64 state, used when there is no key. */
   private long state;
 
-  // With a key; made when the first number is drawn.
+  // The AES cipher used when there is a key; created on first use.
   private Cipher cipher;
   private SecretKeySpec commandKey;
   private boolean atStatement;
   private final byte[] block = new byte[BLOCK_BYTES];
 
-  /**
-   * @param newKey null for the generator of format 1
-   */
+  /** Seeds the generator for a statement. A null key selects the generator of format 1. */
   void start(RandomKey newKey, long newClockMillis, long newSeed, int newStatementNumber) {
     if (newKey == null) {
       state = mix(newSeed + GAMMA * (newStatementNumber + 1L));
@@ -73,8 +72,8 @@ final class CommandRandom {
   }
 
   /**
-   * The next blocks of the statement. Always whole ones: with parts of a block, AES in counter mode
-   * goes wrong on some processors up to Java 17.0.5 (JDK-8292158).
+   * Generates the next random bytes, always in whole blocks: up to Java 17.0.5, AES-CTR mishandles
+   * partial blocks on some processors (JDK-8292158).
    */
   private void draw(byte[] target, int offset, int length) {
     try {
@@ -111,7 +110,7 @@ final class CommandRandom {
     return drawn < 0 ? -(drawn & Long.MAX_VALUE) : drawn;
   }
 
-  /** Fills with the next blocks; without a key with draws, each with the lowest byte first. */
+  /** Fills the array with random bytes: AES blocks with a key, little-endian longs without. */
   void fill(byte[] bytes) {
     if (key == null) {
       fillWithDraws(bytes);

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.LongToIntFunction;
 
 /**
- * SQLite's functions of date and time, and what must be known of their arguments to take the
- * dependence on the node's clock and time zone out of a call.
+ * SQLite's date and time functions, with the logic that makes a call independent of the node's
+ * clock and time zone.
  *
  * <p>Source: sqlite.org/lang_datefunc.html and {@code date.c} of SQLite 3.54.
  */
@@ -35,17 +35,17 @@ public enum DateFunction {
     return sqlName;
   }
 
-  /** How many arguments SQLite lets it have, -1 for any number. */
+  /** Returns the function's number of arguments, or -1 if it is variadic. */
   int argumentCount() {
     return this == TIMEDIFF ? 2 : -1;
   }
 
-  /** Whether a call with so many arguments means the present time without saying so. */
+  /** Whether a call with this many arguments omits the time value, which then defaults to 'now'. */
   public boolean isImplicitlyNow(int arguments) {
     return this != TIMEDIFF && arguments <= timeValueIndex;
   }
 
-  /** Whether the argument at this place changes the time value before it. */
+  /** Whether the argument at this index is a modifier. */
   public boolean takesModifier(int argument) {
     return this != TIMEDIFF && argument > timeValueIndex;
   }
@@ -62,11 +62,11 @@ public enum DateFunction {
   }
 
   /**
-   * The arguments of a call that means the same for a clock that stands at {@code isoNow}.
+   * Returns equivalent arguments in which 'now' is replaced by {@code isoNow} and time zone
+   * modifiers by fixed offsets.
    *
-   * @param arguments as SQLite passes them: Long, Double, String, byte[] or null
-   * @param offsets seconds that the client's clocks are ahead of UTC at a second since 1970; null
-   *     for UTC
+   * @param arguments values of type Long, Double, String, byte[] or null
+   * @param offsets maps an epoch second to the client's UTC offset in seconds; null for UTC
    */
   Object[] withoutEnvironment(
       Object[] arguments, String isoNow, LongToIntFunction offsets, PlainSqlite plain)
@@ -110,7 +110,9 @@ public enum DateFunction {
     return isText(value, "subsec") || isText(value, "subsecond");
   }
 
-  /** As C compares: bytes of a text or blob up to the first NUL, letter case of ASCII ignored. */
+  /**
+   * Whether a text or blob equals the word as a C string: up to the first NUL, ignoring ASCII case.
+   */
   static boolean isText(Object value, String lowerCase) {
     if (value instanceof String text) {
       return isText(text, lowerCase);
@@ -125,7 +127,7 @@ public enum DateFunction {
     return startsText(text, lowerCase) && (text.length() == length || text.charAt(length) == 0);
   }
 
-  /** Compared like {@link #isText}. */
+  /** Whether a text or blob starts with the prefix, ignoring ASCII case. */
   static boolean startsText(Object value, String lowerCase) {
     if (value instanceof String text) {
       return startsText(text, lowerCase);

@@ -5,13 +5,13 @@ import java.sql.SQLException;
 import org.sqlite.Function;
 
 /**
- * {@code lockstep_error(message)}: fails with the message. For translations, where the standard
- * wants an error that SQLite has no words for.
+ * Implements {@code lockstep_error(message)}, which fails with the message. Translated SQL uses it
+ * to raise errors that the standard requires.
  */
 final class ErrorFunction extends JavaFunction {
   static final String NAME = "lockstep_error";
 
-  /** More than any result of a command keeps of a message. */
+  /** The length at which messages are truncated; more than a command's result ever retains. */
   private static final int CHARACTERS_MAX = 1 << 16;
 
   static void register(Connection connection) throws SQLException {
@@ -22,7 +22,7 @@ final class ErrorFunction extends JavaFunction {
   void call() throws SQLException {
     String message = value_text(0);
     boolean endless = message != null && message.length() > CHARACTERS_MAX;
-    // SQLite and its driver would copy the whole of it several times, and nobody reads that much.
+    // Truncate, because SQLite and its driver copy the message several times.
     error(endless ? message.substring(0, CHARACTERS_MAX) : message);
   }
 }

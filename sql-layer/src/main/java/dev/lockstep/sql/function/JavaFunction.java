@@ -7,11 +7,11 @@ import org.sqlite.Function;
 import org.sqlite.core.Codes;
 
 /**
- * A function that is computed here. Where Java's heap has no room for a value that is the node's
- * fault, and must not become an error of the statement: other nodes may have the room.
+ * Base class of SQL functions written in Java. Running out of heap is reported as a node fault
+ * rather than a statement error, because other nodes may succeed.
  */
 abstract class JavaFunction extends Function {
-  /** Answers the call, as {@link Function#xFunc}. */
+  /** Computes the function's result, like {@link Function#xFunc}. */
   abstract void call() throws SQLException;
 
   @Override

@@ -13,7 +13,7 @@ public final class LockFunction extends JavaFunction {
   public static final String LOCK = "lockstep_lock";
   public static final String UNLOCK = "lockstep_unlock";
 
-  /** Characters of a lock's name. */
+  /** The maximum length of a lock name. */
   static final int NAME_CHARS_MAX = 200;
 
   /**
@@ -41,7 +41,7 @@ public final class LockFunction extends JavaFunction {
     Function.create(connection, UNLOCK, new LockFunction(UNLOCK, context), 1, DIRECT_ONLY);
   }
 
-  /** Whether a statement calls one of them. */
+  /** Whether the program calls {@code lockstep_lock} or {@code lockstep_unlock}. */
   public static boolean isCalledBy(Program program) {
     return program.calls(LOCK) || program.calls(UNLOCK);
   }

@@ -1,12 +1,12 @@
 package dev.lockstep.sql.function;
 
 /**
- * What {@code lockstep_lock(name, seconds)} and {@code lockstep_unlock(name)} do. Whoever applies
- * commands gives it to the writing connection; on all others, and where no command may take a lock,
- * the functions fail.
+ * The implementation of {@code lockstep_lock(name, seconds)} and {@code lockstep_unlock(name)}. It
+ * is set on the writer while a command that may take locks is applied; everywhere else the
+ * functions fail.
  */
 public interface NamedLocks {
-  /** Refuses both. */
+  /** Refuses to lock or unlock. */
   NamedLocks NONE =
       new NamedLocks() {
         @Override
@@ -20,28 +20,28 @@ public interface NamedLocks {
         }
       };
 
-  /** Why the functions fail elsewhere. */
+  /** The error message for calls where named locks are not allowed. */
   String ALONE =
       "named locks are taken and released in autocommit mode, by a SELECT that stands alone";
 
   /**
-   * Takes the lock, once more if the session has it.
+   * Acquires the lock, which is reentrant per session.
    *
-   * @param seconds how long to wait for it
-   * @return whether the session has it now
-   * @throws Refused the statement fails, on every node alike
+   * @param seconds how long to wait for the lock
+   * @return whether the session now holds the lock
+   * @throws Refused to fail the statement, identically on every node
    */
   boolean lock(String name, double seconds) throws Refused;
 
   /**
-   * Undoes one {@link #lock}.
+   * Releases one hold on the lock.
    *
-   * @return whether the session had it
-   * @throws Refused the statement fails, on every node alike
+   * @return whether the session held the lock
+   * @throws Refused to fail the statement, identically on every node
    */
   boolean unlock(String name) throws Refused;
 
-  /** Fails the statement that called. */
+  /** Fails the calling statement. */
   final class Refused extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -19,28 +19,32 @@ import java.util.Set;
 import org.sqlite.Function;
 
 /**
- * {@code nextval(name)}: hands out the next of the {@link ReservedNumbers}. Without one it takes
- * the next number of the sequence, which is a table with one row, by a statement inside the one
- * that calls; that is undone with the statement. Works in VALUES, in defaults and in triggers, only
- * on the connection that writes; a SELECT that does nothing else is translated to an UPDATE.
+ * Implements {@code nextval(name)}. Returns the next of the {@link ReservedNumbers}, or else
+ * updates the sequence's table in a nested statement that is rolled back with its caller. Works in
+ * VALUES, defaults and triggers, but only on the writer; a SELECT that only fetches a value is
+ * translated to an UPDATE.
  */
 public final class NextValueFunction extends JavaFunction {
   public static final String NAME = "nextval";
 
-  /** Format of the log from which on replicas have the function. */
+  /** The first log format in which replicas have this function. */
   public static final int FORMAT = 2;
 
-  /** A name is cut into tokens, which take many times its memory. */
+  /**
+   * The longest sequence name. Names are tokenized, which takes many times their size in memory.
+   */
   private static final int NAME_CHARACTERS_MAX = 10_000;
 
   private static final String CALLED_BY_TRIGGER = NAME + "() was called by a trigger of a sequence";
 
-  /** Null where nothing can be written. */
+  /** The writer's connection, or null on a read-only connection. */
   private final Connection writer;
 
   private final StatementContext context;
 
-  /** Whether a number is being taken: a trigger of the sequence could call without an end. */
+  /**
+   * Whether a call is in progress. Guards against infinite recursion through a sequence's trigger.
+   */
   private boolean taking;
 
   private NextValueFunction(Connection writer, StatementContext context) {
@@ -54,7 +58,10 @@ public final class NextValueFunction extends JavaFunction {
         connection, NAME, new NextValueFunction(writes ? connection : null, context), 1, 0);
   }
 
-  /** Whether a statement calls it by its text; a default calls it without a word. */
+  /**
+   * Whether the SQL calls {@code nextval()} explicitly. Calls through column defaults are not
+   * detected.
+   */
   public static boolean isCalledBy(String sql) {
     if (!contains(sql)) {
       return false;
@@ -78,7 +85,7 @@ public final class NextValueFunction extends JavaFunction {
     return calls ? SqlNames.lower(sequence(tokens.get(from + 2).unquoted(sql))) : null;
   }
 
-  /** Quick, for it is asked of every write. */
+  /** A fast substring check that avoids tokenizing, since every write is examined. */
   private static boolean contains(String sql) {
     for (int i = 0; i <= sql.length() - NAME.length(); i++) {
       char first = sql.charAt(i);
@@ -97,8 +104,8 @@ public final class NextValueFunction extends JavaFunction {
   }
 
   /**
-   * The sequences of which a statement takes numbers by its text, in lower case; null if it
-   * computes the name of one.
+   * Returns the lower-case names of the sequences in a statement's {@code nextval()} calls, or null
+   * if any name is not a literal.
    */
   public static Set<String> calledBy(StatementShape shape) {
     Set<String> sequences = new HashSet<>();
@@ -155,30 +162,34 @@ public final class NextValueFunction extends JavaFunction {
     } catch (SQLException e) {
       SqlFailure failure = SqlErrors.classify(e);
       if (failure.error().message().contains(CALLED_BY_TRIGGER)) {
-        // The call inside has ended this one too, for sqlite-jdbc: it cannot answer any more.
+        // After the nested call, sqlite-jdbc considers this call finished too, so error() cannot be
+        // used.
         throw e;
       }
       if (!failure.isStatementError()) {
-        // SQLite would only hand on the words, and make an error of the statement of it.
+        // SQLite would pass on only the message, turning the node fault into a statement error.
         context.setFault(e);
       }
       error(failure.error().message());
     }
   }
 
-  /** Compiled anew each time, so that it counts alike on all nodes. */
+  /**
+   * Allocates a value. The UPDATE is never cached, so that its operation count is equal on all
+   * nodes.
+   */
   private Long next(String sequence) throws SQLException {
     try (PreparedStatement statement = writer.prepareStatement(SequenceUpdate.ofOne(sequence));
         ResultSet row = statement.executeQuery()) {
       Long next = row.next() ? row.getLong(1) : null;
       while (row.next()) {
-        // It has its effect when all was read.
+        // The UPDATE completes only when all rows have been read.
       }
       return next;
     }
   }
 
-  /** The sequence that a text such as {@code public."Orders"} means. */
+  /** Returns the unqualified, unquoted sequence name in a text such as {@code public."Orders"}. */
   public static String sequence(String text) {
     List<SqlToken> tokens = SqlTokens.of(text);
     int last = tokens.size() - 1;

@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A connection without data and without replaced functions: what the replaced functions ask for
- * everything but time, place and chance, so that their answers are SQLite's own.
+ * An empty database with SQLite's built-in functions. The replacement functions delegate to it
+ * after removing non-deterministic arguments, so that their results match SQLite's.
  */
 final class PlainSqlite implements AutoCloseable {
   /** Calls with more arguments are prepared each time. Bounds the open statements. */

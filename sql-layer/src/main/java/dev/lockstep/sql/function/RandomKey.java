@@ -10,23 +10,21 @@ import java.sql.SQLException;
 import java.util.Arrays;
 
 /**
- * The secret from which the replicas of a database draw their random numbers: whoever does not have
- * it cannot tell one number from others, though the seeds of commands are known to their clients.
- * It stands in the database's file, in a table that statements cannot name.
+ * The secret key from which a database's replicas generate random numbers. Clients know their
+ * commands' seeds, but cannot predict the numbers without the key. It is stored in a table that
+ * statements cannot access.
  */
 public final class RandomKey {
   public static final int BYTES = 32;
 
-  /** The table that holds it. */
+  /** The internal table that stores the key. */
   public static final String TABLE = TextRules.INTERNAL_PREFIX + "random";
 
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private final byte[] bytes;
 
-  /**
-   * @param bytes {@link #BYTES} of them
-   */
+  /** Creates a key from exactly {@link #BYTES} bytes. */
   public RandomKey(byte[] bytes) {
     if (bytes.length != BYTES) {
       throw new IllegalArgumentException("a key of " + bytes.length + " bytes, not " + BYTES);
@@ -34,7 +32,7 @@ public final class RandomKey {
     this.bytes = bytes.clone();
   }
 
-  /** A new one. */
+  /** Generates a new random key. */
   public static RandomKey draw() {
     byte[] bytes = new byte[BYTES];
     RANDOM.nextBytes(bytes);
@@ -85,7 +83,7 @@ public final class RandomKey {
     return Arrays.hashCode(bytes);
   }
 
-  /** Nothing of the secret: logs and messages show it. */
+  /** Returns a placeholder, so that the key never appears in logs or messages. */
   @Override
   public String toString() {
     return "a secret";

@@ -5,8 +5,8 @@ import dev.lockstep.sql.error.StatementException;
 import java.util.List;
 
 /**
- * Functions that statements must not call, in all statements or in those that write. The tables of
- * {@code docs/design/DETERMINISM.md} give each of them, and a test compares.
+ * Functions that are refused, either in all statements or only in writes. A test checks that {@code
+ * docs/design/DETERMINISM.md} lists each one.
  */
 public enum RefusedFunction {
   LOAD_EXTENSION("load_extension", Scope.OUTSIDE, Replies.OUTSIDE, 1, 2),
@@ -37,17 +37,22 @@ public enum RefusedFunction {
 
   /** Where a function is refused, and how. */
   public enum Scope {
-    /** Acts on what is outside of the database. SQLite lets only a statement's own text call it. */
+    /** Always refused: has effects outside the database. SQLite allows only direct calls. */
     OUTSIDE,
-    /** A virtual table has it for its own columns, so that it cannot be registered over. */
+    /**
+     * Always refused. A virtual table overloads the function, so it cannot be replaced by a failing
+     * one.
+     */
     OVERLOADED_EVERYWHERE,
-    /** Ends the process, or fails as a node does, on some arguments. */
+    /** Always refused: some arguments crash the process or cause a node fault. */
     UNSAFE,
-    /** Answers what only one node answers: must not be written. */
+    /** Refused in writes: the result may differ between nodes. */
     OF_THE_NODE,
-    /** The same, of a virtual table. */
+    /** Refused in writes: a virtual table's function whose result may differ between nodes. */
     OVERLOADED_IN_WRITES,
-    /** Names the version of SQLite: must not be written. Entries of older formats may call it. */
+    /**
+     * Refused in writes: returns SQLite's version. Log entries of older formats may still call it.
+     */
     OF_THE_VERSION;
 
     public boolean everywhere() {
@@ -89,7 +94,7 @@ public enum RefusedFunction {
     return scope;
   }
 
-  /** The numbers of arguments that SQLite has it for, -1 for any. */
+  /** Returns the argument counts of the function's overloads; -1 means variadic. */
   List<Integer> argumentCounts() {
     return argumentCounts;
   }

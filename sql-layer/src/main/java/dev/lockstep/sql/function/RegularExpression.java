@@ -14,7 +14,10 @@ import java.util.Deque;
  * another.
  */
 final class RegularExpression {
-  /** Of a pattern, also with its repetitions written out. Bounds the stack and memory of RE2/J. */
+  /**
+   * The maximum pattern size, before and after expanding repetitions. Bounds RE2/J's stack and
+   * memory.
+   */
   private static final int SIZE_MAX = 2_000;
 
   private static final int GROUPS_MAX = 100;

@@ -8,9 +8,9 @@ import org.sqlite.SQLiteConnection;
 import org.sqlite.core.DB;
 
 /**
- * Replaces SQLite's functions of time, place and chance, and those that the system's library
- * computes, on a connection by ones that a {@link StatementContext} feeds. SQLite uses them
- * everywhere: in defaults, triggers, views, generated columns and indexes.
+ * Replaces SQLite's time, random and C-library math functions on a connection with deterministic
+ * ones driven by a {@link StatementContext}. The replacements also apply in defaults, triggers,
+ * views, generated columns and indexes.
  *
  * <p>The native side of the functions is freed by SQLite when the connection is closed.
  */
@@ -23,8 +23,8 @@ public final class ReplacedFunctions implements AutoCloseable {
   private static final int BLOB = 4;
 
   /**
-   * Together with the SQLITE_UTF16 that sqlite-jdbc adds it is SQLITE_ANY. A function that is not
-   * built into SQLite goes on being called for texts in UTF-8 if it is replaced for UTF-16 only.
+   * Combined with the SQLITE_UTF16 that sqlite-jdbc adds, this flag gives SQLITE_ANY. If an
+   * extension function were replaced only for UTF-16, the original would still be called for UTF-8.
    */
   private static final int ALL_ENCODINGS = 1;
 
@@ -36,15 +36,15 @@ public final class ReplacedFunctions implements AutoCloseable {
     this.plain = new PlainSqlite();
   }
 
-  /** Whose values the three functions of the session answer. */
+  /** The source of {@code last_insert_rowid()}, {@code changes()} and {@code total_changes()}. */
   public enum Session {
     /**
-     * {@code last_insert_rowid()} and {@code changes()} stay SQLite's own, so that they are right
-     * inside triggers; {@code total_changes()} counts on from the context's. For the connection
-     * that writes: what only one node answers is refused on it.
+     * For the writer. {@code last_insert_rowid()} and {@code changes()} remain SQLite's, so that
+     * they are correct inside triggers; {@code total_changes()} is offset by the context's value.
+     * Functions with node-local results are refused.
      */
     OF_THE_CONNECTION,
-    /** All three are the context's. */
+    /** All three session functions return the values in the {@link StatementContext}. */
     OF_THE_CLIENT
   }
 
@@ -79,7 +79,7 @@ public final class ReplacedFunctions implements AutoCloseable {
           function.sqlName(),
           new DateCall(function),
           function.argumentCount(),
-          // What SQLite declares for them, so that indexes and generated columns may use them.
+          // As in SQLite, so that indexes and generated columns may use date functions.
           Function.FLAG_DETERMINISTIC);
     }
     create(connection, "current_date", new Call(call -> call.answer(context.currentDate())));
@@ -120,9 +120,8 @@ public final class ReplacedFunctions implements AutoCloseable {
   }
 
   /**
-   * The analysis refuses these before they run. This is for where it cannot see them: in a CHECK
-   * that ALTER TABLE or an integrity check evaluates, and in a trigger that was created after the
-   * statement was analysed.
+   * Makes refused functions fail at run time, for calls that analysis cannot see: in a CHECK
+   * evaluated by ALTER TABLE or an integrity check, or in a trigger created after the analysis.
    */
   private static void registerRefused(Connection connection, Session session) throws SQLException {
     for (RefusedFunction function : RefusedFunction.values()) {
@@ -242,7 +241,7 @@ public final class ReplacedFunctions implements AutoCloseable {
       }
     }
 
-    /** The argument if SQLite takes it for a number, which a text may be. */
+    /** Returns the argument as a number, or null unless it is a number or numeric text. */
     private Double number(int index) throws SQLException {
       return switch (value_type(index)) {
         case INTEGER, FLOAT -> value_double(index);

@@ -5,10 +5,10 @@ public interface ReservedNumbers {
   ReservedNumbers NONE = sequence -> null;
 
   /**
-   * Takes the next one.
+   * Consumes the next reserved value.
    *
-   * @param sequence in lower case
-   * @return null if none is left
+   * @param sequence the sequence name in lower case
+   * @return null if no value is left
    */
   Long next(String sequence);
 }

@@ -9,9 +9,12 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongToIntFunction;
 
-/** What the replaced functions of one connection answer with, for the statement in progress. */
+/**
+ * The clock, random generator and session state that a connection's replaced functions use for the
+ * current statement.
+ */
 public final class StatementContext {
-  /** 0000-01-01 and 9999-12-31T23:59:59.999: SQLite's dates end there, so does the clock. */
+  /** The clock is clamped to SQLite's date range, 0000-01-01 to 9999-12-31T23:59:59.999. */
   static final long CLOCK_MILLIS_MIN = -62_167_219_200_000L;
 
   static final long CLOCK_MILLIS_MAX = 253_402_300_799_999L;
@@ -36,7 +39,7 @@ public final class StatementContext {
   private int valueBytesMax = Connections.VALUE_BYTES_MAX;
   private BooleanSupplier stopping = () -> false;
 
-  /** From what the following statements draw; null for the generator of format 1. */
+  /** Sets the random key for subsequent statements; null selects the generator of format 1. */
   public void setRandomKey(RandomKey key) {
     randomKey = key;
   }
@@ -52,7 +55,10 @@ public final class StatementContext {
     random.start(key, clockMillis, seed, statementNumber);
   }
 
-  /** Whether the statement is to end. SQLite asks only between rows, and one can take gigabytes. */
+  /**
+   * Sets the interrupt check for functions. SQLite checks only between rows, and one row can take
+   * gigabytes.
+   */
   public void stopWhen(BooleanSupplier condition) {
     stopping = condition;
   }
@@ -61,7 +67,10 @@ public final class StatementContext {
     return stopping.getAsBoolean();
   }
 
-  /** What SQLite accepts at present: a function need not compute more. */
+  /**
+   * Sets the connection's current value size limit, so that functions do not compute larger
+   * results.
+   */
   public void setValueBytesMax(int bytes) {
     valueBytesMax = bytes;
   }
@@ -70,12 +79,12 @@ public final class StatementContext {
     return valueBytesMax;
   }
 
-  /** What {@code localtime} means from now on; see {@code ScriptConnection.setZone}. */
+  /** Sets the time zone of {@code localtime}; see {@code ScriptConnection.setZone}. */
   public void setZone(LongToIntFunction newZone) {
     zone = newZone;
   }
 
-  /** Null for UTC. */
+  /** Returns the client's UTC offsets, or null for UTC. */
   LongToIntFunction zone() {
     return zone;
   }
@@ -94,19 +103,19 @@ public final class StatementContext {
     return numbers;
   }
 
-  /** A function fails for a reason that is not the statement's. */
+  /** Records that a function failed because of a node fault rather than a statement error. */
   void setFault(SQLException newFault) {
     fault = newFault;
   }
 
-  /** What has made a function fail since this was asked last; null if it was the statement. */
+  /** Returns and clears the node fault that made a function fail; null if there was none. */
   public SQLException takeFault() {
     SQLException taken = fault;
     fault = null;
     return taken;
   }
 
-  /** What the functions of named locks do from now on. */
+  /** Sets the implementation of the named-lock functions. */
   public void setLocks(NamedLocks newLocks) {
     locks = newLocks;
   }

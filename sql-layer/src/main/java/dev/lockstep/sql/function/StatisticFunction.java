@@ -127,7 +127,10 @@ final class StatisticFunction extends Function.Window {
     sumY -= y;
   }
 
-  /** With the row counted. */
+  /**
+   * Adds or removes a row's share of the squares and products. The count and sums must include the
+   * row.
+   */
   private void addProducts(double x, double y, int sign) {
     double distanceX = x * count - sumX;
     double distanceY = y * count - sumY;

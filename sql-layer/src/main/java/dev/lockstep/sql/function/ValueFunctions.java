@@ -28,7 +28,8 @@ public final class ValueFunctions {
   }
 
   /**
-   * Whether a text plainly calls one of them. Before {@link #FORMAT}, other calls fail when run.
+   * Whether the SQL visibly calls one of these functions. Before {@link #FORMAT}, undetected calls
+   * fail at run time.
    */
   public static boolean areCalledBy(String sql) {
     List<SqlToken> tokens = SqlTokens.of(sql);

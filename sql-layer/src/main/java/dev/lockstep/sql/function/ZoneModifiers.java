@@ -7,27 +7,26 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Takes {@code localtime} and {@code utc} out of the modifiers of a date function, so that what is
- * left means what they mean in the client's place. They move the time by so much as its clocks are
- * from UTC, and leave traces: {@code utc} forgets what an earlier {@code subsec} said and how many
- * days a step of months went too far, for a later {@code floor}. Neither does anything if the time
- * is of that kind already.
+ * Replaces the {@code localtime} and {@code utc} modifiers of a date function with fixed offsets
+ * for the client's time zone. Their side effects are reproduced too: {@code utc} cancels an earlier
+ * {@code subsec} and resets the month-overflow days that a later {@code floor} uses. Each is a
+ * no-op if the time is already local or UTC, respectively.
  *
- * <p>Three corners differ from SQLite where it is UTC, alike on all nodes. Outside of the years
- * -4713 to 9999 the answer is NULL. A day that its month does not have, with a time zone behind it,
- * becomes the day that it means. So does the day after 28 February of a year such as 2100, of which
- * SQLite's {@code localtime} makes 29 February.
+ * <p>Three edge cases differ from SQLite running in UTC, identically on all nodes. Outside the
+ * years -4713 to 9999 the result is NULL. An out-of-range day followed by a time zone is
+ * normalized. So is the day after 28 February in a year such as 2100, for which SQLite's {@code
+ * localtime} gives 29 February.
  *
  * <p>Source: {@code parseModifier} in {@code date.c} of SQLite 3.54.
  */
 final class ZoneModifiers {
-  /** Fixes the time, forgets the days for {@code floor}. */
+  /** A modifier that normalizes the time and resets the overflow days used by {@code floor}. */
   private static final String FORGET_FLOOR = "+0 days";
 
-  /** Makes the answer NULL. */
+  /** An invalid modifier, which makes the result NULL. */
   private static final String NO_TIME = "";
 
-  /** Fixes the time and forgets nothing. */
+  /** A modifier that normalizes the time without other side effects. */
   private static final String NO_CHANGE = "+00:00";
 
   private static final Pattern UTC_TEXT =
@@ -35,11 +34,11 @@ final class ZoneModifiers {
           "(-?\\d{4}-.*\\d\\s*([+-]\\d\\d:\\d\\d|[zZ])|.*\\d\\s*([+-]00:00|[zZ]))\\s*(\0.*)?",
           Pattern.DOTALL);
 
-  /** A time of day with a zone, which is taken for UTC once something is done with it. */
+  /** Matches a time with a zone offset, which SQLite converts to UTC when a modifier is applied. */
   private static final Pattern TIME_WITH_ZONE =
       Pattern.compile(".*\\d\\s*[+-]\\d\\d:\\d\\d\\s*(\0.*)?", Pattern.DOTALL);
 
-  /** Null where it is always UTC. */
+  /** The client's time zone, or null for UTC. */
   private final ClientOffset place;
 
   private final List<Object> modifiers = new ArrayList<>();
@@ -49,9 +48,11 @@ final class ZoneModifiers {
   private boolean subsecond;
 
   /**
-   * @param time the time value, null if it is the present
-   * @param subsecond whether the time value says so itself
-   * @param place null where it is always UTC
+   * Starts an empty list of modifiers.
+   *
+   * @param time the time value, or null for the current time
+   * @param subsecond whether the time value itself is {@code subsec}
+   * @param place the client's time zone, or null for UTC
    */
   ZoneModifiers(Object time, boolean subsecond, ClientOffset place) {
     this.place = place;
@@ -81,7 +82,7 @@ final class ZoneModifiers {
     }
   }
 
-  /** Moves the time and forgets nothing. */
+  /** Returns a {@code +HH:MM:SS} modifier, which shifts the time without side effects. */
   private static String clock(Long seconds) {
     if (seconds == null) {
       return NO_TIME;
@@ -96,24 +97,24 @@ final class ZoneModifiers {
         size % 60);
   }
 
-  /** Moves the time like {@link #FORGET_FLOOR}. */
+  /** Returns a modifier that shifts the time and has the side effect of {@link #FORGET_FLOOR}. */
   private static String seconds(Long seconds) {
     return seconds == null ? NO_TIME : seconds + " seconds";
   }
 
-  /** What is left of all, in their order. */
+  /** Returns the rewritten modifiers in order. */
   List<Object> toList() {
     if (subsecond) {
-      // Its place does not matter.
+      // The position of subsec does not matter.
       modifiers.add("subsec");
     }
     return modifiers;
   }
 
   /**
-   * Forgets what the traces are.
+   * Emulates the {@code utc} modifier, which also cancels earlier {@code subsec} modifiers.
    *
-   * @param move the modifier that leads to UTC
+   * @param move the modifier that shifts the time to UTC
    */
   private void fixUtc(String move) {
     subsecond = false;
@@ -129,13 +130,13 @@ final class ZoneModifiers {
     }
   }
 
-  /** Takes the day and the hours as they are written, without their zone. */
+  /** Whether the modifier uses the date and time as written, discarding the zone offset. */
   private static boolean forgetsZone(Object modifier) {
     return DateFunction.startsText(modifier, "start of ")
         || DateFunction.startsText(modifier, "weekday ");
   }
 
-  /** Means something else where it is not the first. */
+  /** Whether the modifier works only in the first position. */
   private static boolean isFirstOnly(Object modifier) {
     return DateFunction.isText(modifier, "auto")
         || DateFunction.isText(modifier, "unixepoch")

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Refuses definitions of tables and indexes whose constraints, index expressions or generated
- * columns depend on the present time. SQLite refuses them too, but only when a row is written, and
- * by a test inside its own date functions that the replaced ones cannot make.
+ * Refuses constraints, index expressions and generated columns that depend on the current time.
+ * SQLite detects these only when a row is written, in a check inside its date functions that the
+ * replacement functions cannot perform.
  */
 public final class DateRules {
   private static final Set<String> PRESENT = Set.of("now", "subsec", "subsecond");
@@ -56,13 +56,13 @@ public final class DateRules {
   }
 
   private interface Test {
-    /**
-     * @param start the first token of the function's arguments
-     */
+    /** Tests a date function call whose arguments begin at token index {@code start}. */
     boolean test(StatementShape shape, DateFunction function, int start, int[] ends);
   }
 
-  /** The first date function with a call of this kind outside of defaults; null if none has. */
+  /**
+   * Returns the first date function called outside a DEFAULT whose call passes the test, or null.
+   */
   private static DateFunction firstStored(StatementShape shape, Test test) {
     int[] ends = shape.endsOfParentheses();
     for (int i = 0; i < shape.tokens().size(); i++) {
@@ -104,7 +104,7 @@ public final class DateRules {
     return true;
   }
 
-  /** Looks at the arguments that are literals; values of columns are not known here. */
+  /** Whether a call depends on the clock or time zone, judging only by its literal arguments. */
   private static boolean dependsOnNow(
       StatementShape shape, DateFunction function, int start, int[] ends) {
     int argument = 0;
@@ -124,7 +124,7 @@ public final class DateRules {
     return function.isImplicitlyNow(empty ? 0 : argument + 1);
   }
 
-  /** Whether a modifier is no literal, or one of the words. */
+  /** Whether any modifier is {@code localtime}, {@code utc} or not a literal. */
   private static boolean mayTakePlace(
       StatementShape shape, DateFunction function, int start, int[] ends) {
     int argument = 0;

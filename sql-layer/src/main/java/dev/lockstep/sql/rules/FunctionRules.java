@@ -8,8 +8,8 @@ import dev.lockstep.sql.program.VirtualTables;
 import java.sql.SQLException;
 
 /**
- * Refuses what would make nodes differ or end one: functions, and the columns of tables that tell
- * of a node. All other functions of SQLite and sqlite-jdbc depend on their arguments alone.
+ * Refuses functions and node-local columns that could make replicas diverge or crash a node. All
+ * other functions of SQLite and sqlite-jdbc depend only on their arguments.
  */
 public final class FunctionRules {
   private static final int SCHEMA_ROOT_PAGE = 1;
@@ -17,10 +17,10 @@ public final class FunctionRules {
   private FunctionRules() {}
 
   /**
-   * The node-local values that a statement reads.
+   * Classifies the node-local values that a statement reads.
    *
-   * @param stores whether what it reads may be written: a change, or CREATE TABLE … AS
-   * @throws StatementException if it calls what must not be called, or would write what it reads
+   * @param stores whether the statement may store what it reads, as DML and CREATE TABLE … AS do
+   * @throws StatementException if it calls a refused function or could store a node-local value
    */
   public static NodeValues check(Program program, VirtualTables tables, boolean stores)
       throws StatementException, SQLException {

@@ -8,15 +8,17 @@ public enum NodeValues {
   /** Every node gives the same answer. */
   NONE,
 
-  /** It describes the node, such as its pages, plans and settings, and reads no user table. */
+  /** The query reads node state, such as pages, plans or settings, and no user table. */
   ALONE,
 
-  /** It calls a function that the writing connection refuses, and reads no table at all. */
+  /** The query calls a function that the writer refuses, and reads no table. */
   FUNCTION,
 
-  /** It is a ranked full-text search, and reads no other such value. The leader can repeat it. */
+  /**
+   * The query's only node-local value is a full-text search rank. The leader can repeat the query.
+   */
   RANK,
 
-  /** It reads other node-local values together with rows of user tables. */
+  /** The query combines node-local values other than ranks with rows of user tables. */
   WITH_ROWS
 }

@@ -10,11 +10,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides about PRAGMAs from their text: many act already when they are compiled, so SQLite cannot
- * be asked.
+ * Classifies PRAGMAs by their text, without compiling them, because many take effect when compiled.
  */
 public final class PragmaRules {
-  /** Answer without an argument, or a table or index by name, and change nothing. */
+  /** Read-only PRAGMAs that may take a table or index name as an argument. */
   private static final Set<String> WITH_NAME =
       Set.of(
           "table_info",
@@ -65,14 +64,16 @@ public final class PragmaRules {
           "wal_autocheckpoint",
           "writable_schema");
 
-  /** Change what is replicated; defer_foreign_keys until the end of the transaction. */
+  /** PRAGMAs that set replicated state; defer_foreign_keys lasts until the transaction ends. */
   private static final Set<String> WRITABLE =
       Set.of("user_version", "application_id", "defer_foreign_keys");
 
   private static final Set<String> TRUE = Set.of("1", "on", "yes", "true");
   private static final Set<String> FALSE = Set.of("0", "off", "no", "false");
 
-  /** Settings that every node has anyway; saying so is accepted and does nothing. */
+  /**
+   * The fixed settings of every node. Setting a PRAGMA to its fixed value is accepted as a no-op.
+   */
   private static final Map<String, Set<String>> AS_IT_IS =
       Map.of(
           "foreign_keys",
@@ -84,16 +85,16 @@ public final class PragmaRules {
           "encoding",
           Set.of("utf-8", "utf8"));
 
-  /** The path of the file is a node's own affair. */
+  /** Replaces PRAGMA database_list, to hide the node's file path. */
   private static final String DATABASE_LIST = "SELECT 0 AS seq, 'main' AS name, '' AS file";
 
   /**
-   * What to do with a PRAGMA.
+   * How to execute a PRAGMA.
    *
    * @param kind PRAGMA_READ or PRAGMA_WRITE
-   * @param sql what to execute
-   * @param compilable whether compiling it changes nothing
-   * @param ofTheContent whether all nodes with the same content answer the same
+   * @param sql the statement to execute
+   * @param compilable whether compiling the statement is free of side effects
+   * @param ofTheContent whether all nodes with the same data return the same result
    */
   public record Decision(
       StatementKind kind, String sql, boolean compilable, boolean ofTheContent) {}
@@ -156,7 +157,9 @@ public final class PragmaRules {
         "PRAGMA " + name + " is not supported, because it affects a single node only");
   }
 
-  /** {@code = value} or {@code (value)}; a sign is left out, no rule depends on one. */
+  /**
+   * Returns the value in {@code = value} or {@code (value)}, without its sign, which no rule needs.
+   */
   private String value() {
     int at = afterName + 1;
     if (shape.isSymbol(at, '-') || shape.isSymbol(at, '+')) {

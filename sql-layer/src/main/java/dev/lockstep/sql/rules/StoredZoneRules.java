@@ -8,10 +8,9 @@ import java.sql.Statement;
 import java.util.function.LongToIntFunction;
 
 /**
- * Keeps the places of clients out of what is stored once and compared for ever. SQLite refuses
- * {@code localtime} in indexes, constraints and generated columns, by a test inside its own date
- * functions that the replaced ones cannot make. The word can come there only if a definition takes
- * modifiers from its rows, which is rare: then nobody has another local time than UTC.
+ * Keeps client time zones out of indexes, constraints and generated columns. SQLite refuses {@code
+ * localtime} there, in a check that the replacement date functions cannot perform. In the rare
+ * schema that takes date modifiers from row values, only UTC is therefore allowed as local time.
  */
 public final class StoredZoneRules {
   private static final LongToIntFunction REFUSED =
@@ -28,7 +27,7 @@ public final class StoredZoneRules {
 
   private final Connection connection;
 
-  /** Of the schema that is known; at first none. */
+  /** The schema version for which {@code known} was computed; initially none. */
   private long knownVersion = Long.MIN_VALUE;
 
   private boolean known;
@@ -38,10 +37,11 @@ public final class StoredZoneRules {
   }
 
   /**
-   * The offsets to use in place of these.
+   * Returns {@code offsets}, or a function that throws if the schema allows only UTC.
    *
-   * @param version of the schema
-   * @param committed whether the schema is a committed one: others may have the same version
+   * @param version the schema version
+   * @param committed whether the schema is committed; uncommitted schemas can share a version
+   *     number
    */
   public LongToIntFunction check(LongToIntFunction offsets, int version, boolean committed)
       throws SQLException {

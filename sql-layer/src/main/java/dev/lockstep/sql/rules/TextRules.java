@@ -10,7 +10,7 @@ import dev.lockstep.sql.text.StatementShape;
 import java.util.Set;
 
 /**
- * Refuses statements for what stands in their text, where the compiled program does not show it.
+ * Refuses statements based on their text, for problems that the compiled program does not reveal.
  */
 public final class TextRules {
   public static final String INTERNAL_PREFIX = "sqlite_lockstep_";
@@ -70,7 +70,8 @@ public final class TextRules {
         if (definition ? name.contains(INTERNAL_PREFIX) : name.startsWith(INTERNAL_PREFIX)) {
           throw internal();
         }
-        // A view or a trigger shows what it reads only when it is used; what queries read is seen.
+        // Views and triggers are compiled only when used, so check their text. Queries are checked
+        // by their program.
         if (definition && name.equals("pragma_optimize")) {
           throw optimize();
         }
@@ -82,8 +83,8 @@ public final class TextRules {
   }
 
   /**
-   * A table with the name of one of SQLite's own would stand before it: for the tools, drivers and
-   * nodes that ask it what there is in the database.
+   * Refuses names that start with {@code pragma_}. They would shadow the built-in tables through
+   * which tools, drivers and nodes read the schema.
    */
   private static void checkDefinedName(StatementShape shape) throws StatementException {
     if (SqlNames.lower(definedName(shape)).startsWith(PRAGMA_PREFIX)) {
@@ -141,11 +142,10 @@ public final class TextRules {
   }
 
   /**
-   * Refuses to change, drop, or hang something on the tables behind a virtual table, as SQLite does
-   * itself in its defensive mode: other content makes the module say that the file is corrupt, or
-   * end the process.
+   * Refuses DDL on the shadow tables of virtual tables, like SQLite's defensive mode. Unexpected
+   * content makes the module report corruption or crash the process.
    *
-   * @param names the names of these tables, in lower case
+   * @param names the shadow tables' names in lower case
    */
   public static void checkShadow(StatementShape shape, Set<String> names)
       throws StatementException {

@@ -10,18 +10,16 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * What SQLite itself tells of a query's columns: a view of it is made in a copy of the schema, and
- * SQLite asked for its columns.
- */
+/** Obtains a query's column types from SQLite, by creating a view of the query in a schema copy. */
 public final class AffinityTypes {
   private static final String VIEW = "lockstep_types";
 
   private AffinityTypes() {}
 
   /**
-   * @param copy a database whose content is of no interest
-   * @return null if SQLite makes no view of the query
+   * Returns the query's columns, or null if SQLite cannot create a view of the query.
+   *
+   * @param copy a scratch database with the same schema
    */
   public static List<ResultColumn> columns(Connection copy, String query) {
     try (Statement statement = copy.createStatement()) {
@@ -63,7 +61,7 @@ public final class AffinityTypes {
     return columns;
   }
 
-  /** Of the name that SQLite gives: a declaration, or that of an affinity. */
+  /** Returns a result column for a type name reported by SQLite: a declared type or an affinity. */
   public static ResultColumn column(String name) {
     ValueType type =
         switch (name == null ? "" : name) {

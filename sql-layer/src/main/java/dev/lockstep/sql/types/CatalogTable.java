@@ -37,7 +37,7 @@ public record CatalogTable(
     columns = List.copyOf(columns);
   }
 
-  /** Null if there is none. */
+  /** Returns the column with this name, or null. */
   public Column column(String wanted) {
     for (Column column : columns) {
       if (SqlNames.same(column.name(), wanted)) {
@@ -47,7 +47,7 @@ public record CatalogTable(
     return null;
   }
 
-  /** Those that an INSERT without a list of columns gives values to. */
+  /** Returns the columns that an INSERT without a column list fills. */
   public List<Column> insertable() {
     return columns.stream().filter(column -> !column.hidden() && !column.generated()).toList();
   }

@@ -4,7 +4,7 @@ import dev.lockstep.sql.types.StatementTypes.ResultColumn;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Knows the types of expressions under one schema. For one thread at a time. */
+/** Infers the types of expressions for one schema. Not thread-safe. */
 public interface ExpressionTypes {
   /** Found by {@link java.util.ServiceLoader}. */
   interface Provider {
@@ -12,11 +12,11 @@ public interface ExpressionTypes {
   }
 
   /**
-   * The columns of a query.
+   * Infers the result columns of a query.
    *
-   * @param parameters is told what the query's parameters meet
-   * @param targets the columns that its values are stored in, if any
-   * @throws UntypedException if it does not understand the query
+   * @param parameters collects the inferred parameter types
+   * @param targets the columns in which the result is stored, if any
+   * @throws UntypedException if the types cannot be inferred
    */
   List<ResultColumn> columns(
       String query, ParameterTypes parameters, List<CatalogTable.Column> targets)

@@ -3,9 +3,9 @@ package dev.lockstep.sql.types;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.Map;
 
-/** What values of a type have in common, as far as the rules for expressions go. */
+/** A group of SQL types that type inference treats alike. */
 public enum Family {
-  /** Nothing but NULL. */
+  /** The type of the NULL literal. */
   NULL,
   BOOLEAN,
   INTEGER,
@@ -16,10 +16,10 @@ public enum Family {
   BLOB,
   /** Dates and times, stored as TEXT unless the application chose otherwise. */
   TEMPORAL,
-  /** Nothing is known. */
+  /** An unknown type. */
   ANY;
 
-  /** The same names have a type of their own in the driver's {@code DeclaredType}. */
+  /** Type names that override SQLite's affinity rules, as in the driver's {@code DeclaredType}. */
   private static final Map<String, Family> NAMED =
       Map.ofEntries(
           Map.entry("BOOLEAN", BOOLEAN),
@@ -37,7 +37,10 @@ public enum Family {
           Map.entry("BINARY", BLOB),
           Map.entry("VARBINARY", BLOB));
 
-  /** Of a declaration such as {@code DECIMAL(10,2)}; the empty text is none. */
+  /**
+   * Returns the family of a declared type such as {@code DECIMAL(10,2)}; ANY for an empty
+   * declaration.
+   */
   public static Family of(String declaration) {
     int parenthesis = declaration.indexOf('(');
     String name = parenthesis < 0 ? declaration : declaration.substring(0, parenthesis);
@@ -60,7 +63,7 @@ public enum Family {
     if (upper.contains("REAL") || upper.contains("FLOA") || upper.contains("DOUB")) {
       return REAL;
     }
-    // UUID, JSON and the like: SQLite would make numbers of what looks like one.
+    // UUID, JSON and the like can hold anything: SQLite converts text that looks numeric.
     return upper.startsWith("NUM") || upper.startsWith("DEC") ? NUMERIC : ANY;
   }
 

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A statement whose parameters all have their numbers, as in {@code ?1}, so that parts of it can be
- * put elsewhere.
+ * A statement with explicitly numbered parameters such as {@code ?1}, so that its parts can be
+ * moved.
  *
- * @param text the statement, without a semicolon behind it
- * @param tokens of this text
+ * @param text the statement, without a trailing semicolon
+ * @param tokens the tokens of {@code text}
  */
 public record NumberedText(String text, List<SqlToken> tokens) {
 
@@ -77,7 +77,7 @@ public record NumberedText(String text, List<SqlToken> tokens) {
     return index >= 0 && index < tokens.size() && tokens.get(index).isName();
   }
 
-  /** As it is written. */
+  /** Returns the token's source text. */
   public String source(int index) {
     SqlToken token = tokens.get(index);
     return text.substring(token.start(), token.end());
@@ -88,7 +88,7 @@ public record NumberedText(String text, List<SqlToken> tokens) {
     return from >= to ? "" : text.substring(tokens.get(from).start(), tokens.get(to - 1).end());
   }
 
-  /** Without quotes. */
+  /** Returns the token's text without quotes. */
   public String name(int index) {
     return tokens.get(index).unquoted(text);
   }

@@ -6,26 +6,30 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What is found out about a statement's parameters; of several places the first one counts. */
+/**
+ * Collects the inferred types of a statement's parameters. The first use with a known type wins.
+ */
 public final class ParameterTypes {
   private final Map<Integer, Parameter> found = new HashMap<>();
 
-  /** {@link ValueType#ANY} while nothing is known. */
+  /** Returns the parameter's type, or {@link ValueType#NULL} if none has been inferred yet. */
   public ValueType type(int number) {
     Parameter parameter = found.get(number);
     return parameter == null ? ValueType.NULL : parameter.type();
   }
 
-  /** A parameter met something. */
+  /**
+   * Records the type that a use of the parameter implies, unless the parameter already has a type.
+   */
   public void meets(int number, ValueType type, Nullability nullability) {
     if (type.isKnown()) {
       found.putIfAbsent(number, new Parameter(type, nullability));
     }
   }
 
-  /** A value is stored in a column. */
+  /** Records that the parameter is stored in the given column. */
   public void stored(int number, CatalogTable.Column column) {
-    // Without a value a rowid is given one.
+    // A rowid column accepts NULL, for which SQLite generates a value.
     boolean never = column.notNull() && !column.rowid();
     meets(number, column.type(), never ? Nullability.NEVER : Nullability.POSSIBLE);
   }

@@ -15,7 +15,7 @@ import java.util.Map;
  * For one thread at a time.
  */
 public final class SqlCatalog {
-  /** Of pragma_table_xinfo. */
+  /** Values of the {@code hidden} column of pragma_table_xinfo. */
   private static final int HIDDEN = 1;
 
   private static final int GENERATED_VIRTUAL = 2;
@@ -24,9 +24,7 @@ public final class SqlCatalog {
   private final Connection connection;
   private final Map<String, CatalogTable> tables = new HashMap<>();
 
-  /**
-   * @param connection to the database; its schema must not change
-   */
+  /** Creates a catalog. The connection's schema must not change while the catalog is in use. */
   public SqlCatalog(Connection connection) {
     this.connection = connection;
   }
@@ -37,7 +35,8 @@ public final class SqlCatalog {
     CatalogTable table = tables.get(key);
     if (table == null) {
       table = read(name);
-      // Names of none, as those of common table expressions, are without number.
+      // Misses, such as names of common table expressions, are not cached: their number is
+      // unbounded.
       if (table != null) {
         tables.put(key, table);
       }

@@ -15,7 +15,7 @@ public record StatementTypes(List<ResultColumn> columns, List<Parameter> paramet
     parameters = List.copyOf(parameters);
   }
 
-  /** Nothing is known. */
+  /** Returns an instance in which every column and parameter has an unknown type. */
   public static StatementTypes unknown(int columns, int parameters) {
     return new StatementTypes(
         Collections.nCopies(columns, ResultColumn.UNKNOWN),
@@ -23,15 +23,15 @@ public record StatementTypes(List<ResultColumn> columns, List<Parameter> paramet
   }
 
   /**
-   * A column of the result.
+   * A result column.
    *
-   * @param rowid whether it is the key of a table to which SQLite gives a value if none is given
+   * @param rowid whether the column is a table's INTEGER PRIMARY KEY
    */
   public record ResultColumn(ValueType type, Nullability nullability, boolean rowid) {
     static final ResultColumn UNKNOWN = new ResultColumn(ValueType.ANY, Nullability.UNKNOWN, false);
   }
 
-  /** A parameter: the type of what it meets. */
+  /** A parameter's type, as inferred from its context. */
   public record Parameter(ValueType type, Nullability nullability) {
     static final Parameter UNKNOWN = new Parameter(ValueType.ANY, Nullability.UNKNOWN);
   }

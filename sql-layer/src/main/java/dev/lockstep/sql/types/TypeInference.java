@@ -11,9 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the types of a statement's columns and parameters: by Calcite if it understands the
- * statement, else by SQLite's affinities. Never fails for what is in a text. For one thread at a
- * time; valid for one state of the schema.
+ * Infers the types of a statement's columns and parameters with Calcite, falling back to SQLite's
+ * affinities. Never fails because of the SQL itself. Valid for one schema version; not thread-safe.
  */
 public final class TypeInference {
   private static final Logger LOG = LoggerFactory.getLogger(TypeInference.class);
@@ -27,7 +26,7 @@ public final class TypeInference {
   /** Makes a database of the same schema in which a view may be created. */
   @FunctionalInterface
   public interface SchemaSource {
-    /** The copy, which stays the source's own. */
+    /** Returns a connection to the schema copy, which the caller must not close. */
     Connection copy() throws SQLException;
   }
 
@@ -79,7 +78,9 @@ public final class TypeInference {
         : columns;
   }
 
-  /** Null if Calcite cannot tell. */
+  /**
+   * Returns the columns inferred by Calcite, or null if Calcite is missing or cannot infer them.
+   */
   private List<ResultColumn> byCalcite(
       String query, ParameterTypes parameters, List<CatalogTable.Column> targets)
       throws SQLException {

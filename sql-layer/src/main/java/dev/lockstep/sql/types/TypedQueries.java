@@ -8,17 +8,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The queries whose types tell those of a statement: itself if it is one; else a query for what it
- * returns, and others in which its parameters meet what they meet in the statement.
+ * Turns a statement into SELECTs for type inference. A query is used as it is. DML yields one query
+ * for its RETURNING columns, and others that use its parameters in the same contexts.
  */
 public final class TypedQueries {
-  /** A function that exists only here: the second argument is stored in the first, a column. */
+  /**
+   * A pseudo-function for type inference: the second argument is assigned to the column in the
+   * first.
+   */
   public static final String ASSIGN = "lockstep_assign";
 
   /**
-   * A query for the sake of its parameters.
+   * A query used only to infer parameter types.
    *
-   * @param targets columns in which its result is stored, or none
+   * @param targets the columns in which its result is stored; may be empty
    */
   record Source(String query, List<CatalogTable.Column> targets) {}
 
@@ -48,7 +51,9 @@ public final class TypedQueries {
     return queries;
   }
 
-  /** Whose columns are those of the statement, in SQLite's words; null if it returns no rows. */
+  /**
+   * Returns an SQLite query with the statement's result columns, or null if the statement has none.
+   */
   String columns() {
     return columns;
   }
@@ -157,7 +162,7 @@ public final class TypedQueries {
     if (set < to) {
       int where = sql.find(set, to, "WHERE");
       assignments(set + 1, where);
-      // What is to be inserted has the types of the table.
+      // The columns of "excluded" have the same types as the table's.
       String condition = where < to ? withoutExcluded(where, to) : "";
       assigned(condition);
     }

@@ -1,6 +1,6 @@
 package dev.lockstep.sql.types;
 
-/** Calcite has no words for a statement; nothing is wrong with the statement. */
+/** Thrown when Calcite cannot infer the types of a valid statement. */
 public final class UntypedException extends Exception {
   private static final long serialVersionUID = 1L;
 

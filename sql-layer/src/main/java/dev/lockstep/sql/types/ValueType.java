@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The type of an expression, in the words in which columns are declared.
+ * The SQL type of an expression.
  *
- * @param declaration such as {@code BIGINT} or {@code VARCHAR(20)}
- * @param family what the rules go by
+ * @param declaration a type name such as {@code BIGINT} or {@code VARCHAR(20)}
+ * @param family the group of types that inference rules use
  */
 public record ValueType(String declaration, Family family) {
   private static final String ANY_NAME = "ANY";
 
-  /** Nothing is known; SQLite's own name for it in STRICT tables. */
+  /** The unknown type, named like SQLite's ANY in STRICT tables. */
   public static final ValueType ANY = new ValueType(ANY_NAME, Family.ANY);
 
   public static final ValueType NULL = new ValueType(ANY_NAME, Family.NULL);
@@ -24,13 +24,13 @@ public record ValueType(String declaration, Family family) {
   public static final ValueType BIGINT = new ValueType("BIGINT", Family.INTEGER);
   public static final ValueType REAL = new ValueType("REAL", Family.REAL);
 
-  /** INTEGER or REAL, by the values. */
+  /** INTEGER or REAL, depending on the value. */
   public static final ValueType NUMERIC = new ValueType("NUMERIC", Family.NUMERIC);
 
   public static final ValueType TEXT = new ValueType("TEXT", Family.TEXT);
   public static final ValueType BLOB = new ValueType("BLOB", Family.BLOB);
 
-  /** Integers by the room they need. */
+  /** The integer types of at most 32 bits. */
   private static final List<String> SMALL_INTEGERS =
       List.of("TINYINT", "SMALLINT", "INT2", "MEDIUMINT", "INT", "INT4", "INTEGER");
 
@@ -39,18 +39,18 @@ public record ValueType(String declaration, Family family) {
     Objects.requireNonNull(family, "family");
   }
 
-  /** Of a column or a cast; the empty text is none. */
+  /** Returns the type declared for a column or cast; {@link #ANY} for an empty declaration. */
   public static ValueType declared(String declaration) {
     String stripped = declaration.strip();
     return stripped.isEmpty() ? ANY : new ValueType(stripped, Family.of(stripped));
   }
 
-  /** Whether there is something to tell, if only a declared name that SQLite has no type for. */
+  /** Whether the type has a name other than ANY, even one that SQLite does not recognize. */
   public boolean isKnown() {
     return !SqlNames.same(declaration, ANY_NAME);
   }
 
-  /** The type of something that is either of this or of another type. */
+  /** Returns the common type of this type and another, as for the branches of a CASE. */
   public ValueType or(ValueType other) {
     if (family == Family.NULL || equals(other)) {
       return other;
@@ -78,7 +78,7 @@ public record ValueType(String declaration, Family family) {
     return family == Family.BOOLEAN || SMALL_INTEGERS.contains(SqlNames.upper(declaration));
   }
 
-  /** What SQLite computes with it: text and blobs count as the numbers they begin with. */
+  /** Returns this type as used in arithmetic, where SQLite converts text and blobs to numbers. */
   public ValueType number() {
     return switch (family) {
       case BOOLEAN, INTEGER -> BIGINT;
@@ -88,7 +88,9 @@ public record ValueType(String declaration, Family family) {
     };
   }
 
-  /** Of {@code + - * / %}: an integer only of two of them, a real of a real and any number. */
+  /**
+   * Returns the result type of {@code + - * / %}: integer if both operands are, real if either is.
+   */
   public ValueType computedWith(ValueType other) {
     ValueType left = number();
     ValueType right = other.number();

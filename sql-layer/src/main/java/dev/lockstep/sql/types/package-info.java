@@ -1,5 +1,5 @@
 /**
- * Types of result columns that are expressions, and of parameters: by Calcite's validator over
- * SQLite's own catalog, else by SQLite's affinities. Only tells, never changes what is executed.
+ * Infers the types of result columns and parameters, with Calcite's validator or else SQLite's
+ * affinities. The results are metadata and never affect execution.
  */
 package dev.lockstep.sql.types;
