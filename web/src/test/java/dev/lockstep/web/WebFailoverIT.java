@@ -148,11 +148,9 @@ final class WebFailoverIT {
     cluster.kill(cluster.awaitLeader(PATIENCE));
     cluster.kill(cluster.running().get(0));
     try (WebPort port = TestPorts.open(cluster)) {
-      assertThat(
-              new WebClient(port.uri())
-                  .post("api/login", Map.of("user", "", "password", ""))
-                  .status())
-          .isEqualTo(200);
+      // The remaining node may be the restarted one, and may still be starting.
+      WebClient client = new WebClient(port.uri());
+      await().atMost(PATIENCE).until(() -> client.post("api/login", Map.of("user", "", "password", "")).status(), status -> status == 200);
     }
   }
 }

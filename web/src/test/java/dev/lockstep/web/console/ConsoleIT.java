@@ -11,10 +11,9 @@ import dev.lockstep.server.node.NodeLimits;
 import dev.lockstep.server.node.NodeSecurity;
 import dev.lockstep.server.node.Secret;
 import dev.lockstep.server.node.WorkLimits;
-import dev.lockstep.server.web.WebOptions;
 import dev.lockstep.testkit.LocalCluster;
+import dev.lockstep.web.TestPorts;
 import dev.lockstep.web.WebPort;
-import dev.lockstep.web.server.ClusterAddress;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -85,8 +84,7 @@ final class ConsoleIT {
             () ->
                 cluster.running().stream()
                     .allMatch(id -> cluster.status(id).appliedIndex() >= index));
-    List<String> addresses = List.of(cluster.jdbcUrl().replaceAll(".*//|/.*", "").split(","));
-    web = WebPort.open(WebOptions.loopback(0), new ClusterAddress(addresses, null));
+    web = TestPorts.open(cluster);
   }
 
   private static NodeConfig settings(NodeConfig node) {
