@@ -71,6 +71,42 @@ final class StreamIsolationIT {
     assertThat(idle).extracting(stream -> stream.run("SELECT 1")).containsOnly("1");
   }
 
+  @Test
+  void anInsertWithoutARowidDoesNotRevealTheRowidOfAnEarlierStream() {
+    admin.run(
+        "CREATE TABLE plain (id INTEGER PRIMARY KEY)",
+        "CREATE TABLE keyed (id INTEGER PRIMARY KEY) WITHOUT ROWID",
+        "CREATE VIEW facade AS SELECT id FROM keyed",
+        "CREATE TRIGGER fill INSTEAD OF INSERT ON facade BEGIN SELECT 1; END",
+        "CREATE USER writer PASSWORD 'w'",
+        "GRANT INSERT ON plain TO writer",
+        "INSERT INTO plain VALUES (777)");
+    for (String insert :
+        List.of(
+            "INSERT INTO keyed VALUES (1)",
+            "INSERT INTO keyed SELECT 2 FROM main.plain",
+            "INSERT INTO facade VALUES (3) RETURNING id")) {
+      try (ClientStream stream = admin.stream()) {
+        stream.run(insert);
+        assertThat(stream.error("SELECT last_insert_rowid()"))
+            .as(insert)
+            .isEqualTo("SQLITE_ERROR 55000");
+      }
+    }
+
+    assertThat(
+            admin.run(
+                "BEGIN",
+                "CREATE TABLE recent (id INTEGER PRIMARY KEY)",
+                "REPLACE INTO main.[Recent] VALUES (8)",
+                "INSERT INTO keyed VALUES (4)",
+                "SELECT last_insert_rowid()"))
+        .isEqualTo("8");
+    assertThat(
+            admin.as("writer:w").run("INSERT INTO plain VALUES (9)", "SELECT last_insert_rowid()"))
+        .isEqualTo("9");
+  }
+
   private static void assertFresh() {
     try (ClientStream stream = admin.stream()) {
       assertThat(stream.error("SELECT last_insert_rowid()")).isEqualTo("SQLITE_ERROR 55000");

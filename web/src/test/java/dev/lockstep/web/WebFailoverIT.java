@@ -150,7 +150,11 @@ final class WebFailoverIT {
     try (WebPort port = TestPorts.open(cluster)) {
       // The remaining node may be the restarted one, and may still be starting.
       WebClient client = new WebClient(port.uri());
-      await().atMost(PATIENCE).until(() -> client.post("api/login", Map.of("user", "", "password", "")).status(), status -> status == 200);
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () -> client.post("api/login", Map.of("user", "", "password", "")).status(),
+              status -> status == 200);
     }
   }
 }

@@ -14,8 +14,9 @@ import java.util.Set;
  * What the web port must know of a statement before it runs, read from its tokens.
  *
  * @param verb after WITH, the verb of the main statement
+ * @param target the table or view of an INSERT, without quotes; otherwise empty
  */
-record StatementText(String sql, Verb verb, Set<Trait> traits) {
+record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
   /** The heap that the splitter takes for a statement besides its characters. */
   private static final int STATEMENT_BYTES = 80;
 
@@ -53,7 +54,8 @@ record StatementText(String sql, Verb verb, Set<Trait> traits) {
     for (SqlToken token = tokens.next(); token != null; token = tokens.next()) {
       scanner.take(token);
     }
-    return new StatementText(sql, scanner.verb == null ? Verb.OTHER : scanner.verb, scanner.traits);
+    return new StatementText(
+        sql, scanner.verb == null ? Verb.OTHER : scanner.verb, scanner.target, scanner.traits);
   }
 
   /** The statements of a script, for which memory is taken first. */
@@ -85,6 +87,8 @@ record StatementText(String sql, Verb verb, Set<Trait> traits) {
     private final String sql;
     private final Set<Trait> traits = EnumSet.noneOf(Trait.class);
     private Verb verb;
+    private String target = "";
+    private boolean inTarget;
     private boolean afterWith;
     private int depth;
 
@@ -98,6 +102,12 @@ record StatementText(String sql, Verb verb, Set<Trait> traits) {
     }
 
     void take(SqlToken token) {
+      if (previous.equals("(") && isNoArgument(token)) {
+        return;
+      }
+      if (verb == Verb.INSERT) {
+        takeTarget(token);
+      }
       boolean matters =
           token.isName() || token.type() == SqlToken.Type.SYMBOL || verb == Verb.PRAGMA;
       String text = matters ? token.unquoted(sql).toUpperCase(Locale.ROOT) : "";
@@ -114,6 +124,22 @@ record StatementText(String sql, Verb verb, Set<Trait> traits) {
       }
       beforePrevious = previous;
       previous = text;
+    }
+
+    /** SQLite reads {@code f(*)}, {@code f(ALL)} and {@code f(DISTINCT)} as {@code f()}. */
+    private boolean isNoArgument(SqlToken token) {
+      return token.isSymbol(sql, '*') || token.isWord(sql, "ALL") || token.isWord(sql, "DISTINCT");
+    }
+
+    /** Reads {@code INTO [schema.]name}. */
+    private void takeTarget(SqlToken token) {
+      if (!inTarget) {
+        inTarget = token.isWord(sql, "INTO");
+      } else if (target.isEmpty() || previous.equals(".")) {
+        target = token.unquoted(sql);
+      } else {
+        inTarget = token.isSymbol(sql, '.');
+      }
     }
 
     private void takeKeyword(String word) {

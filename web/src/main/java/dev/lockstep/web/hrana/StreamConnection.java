@@ -5,6 +5,8 @@ import dev.lockstep.jdbc.RawResult;
 import dev.lockstep.web.server.Account;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Set;
+import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +17,8 @@ import org.slf4j.LoggerFactory;
 final class StreamConnection implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StreamConnection.class);
   private static final Object[] NO_VALUES = {};
+  private static final String HAS_ROWIDS =
+      "SELECT 1 FROM pragma_table_list(?) WHERE type <> 'view' AND wr = 0";
 
   private final Account account;
   private final Connection jdbc;
@@ -26,7 +30,10 @@ final class StreamConnection implements AutoCloseable {
   /** Whether {@code changes()} has a value of the present stream. */
   private boolean hasWritten;
 
-  /** Whether {@code last_insert_rowid()} has a value of the present stream. */
+  /** The tables and views into which the present stream has inserted rows. */
+  private final Set<String> insertTargets = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+  /** Whether {@code last_insert_rowid()} is known to have a value of the present stream. */
   private boolean hasInserted;
 
   /** Whether the last statement was a COMMIT that failed. */
@@ -106,10 +113,10 @@ final class StreamConnection implements AutoCloseable {
           "total_changes() is not available over HTTP: add up the affected rows",
           HranaError.NOT_SUPPORTED);
     }
-    if (text.has(StatementText.Trait.LAST_INSERT_ROWID) && !hasInserted) {
+    if (text.has(StatementText.Trait.LAST_INSERT_ROWID) && !hasInsertedRowid()) {
       throw new SQLException(
-          "last_insert_rowid() needs an INSERT before it in the same batch or transaction: use"
-              + " RETURNING, or the rowid in the INSERT's result",
+          "last_insert_rowid() needs an INSERT into a table with rowids before it in the same"
+              + " batch or transaction: use RETURNING, or the rowid in the INSERT's result",
           HranaError.WRONG_STATE);
     }
     if (text.has(StatementText.Trait.CHANGES) && !hasWritten) {
@@ -120,9 +127,26 @@ final class StreamConnection implements AutoCloseable {
     }
   }
 
-  void recordWrite(boolean insertedRowid) {
+  /** Asks the schema, because an INSERT into a view or a WITHOUT ROWID table sets no rowid. */
+  private boolean hasInsertedRowid() throws SQLException {
+    for (String target : insertTargets) {
+      if (hasInserted) {
+        break;
+      }
+      try (RawResult table = raw.execute(HAS_ROWIDS, new Object[] {target}, false, 0)) {
+        hasInserted = table.next();
+      }
+    }
+    return hasInserted;
+  }
+
+  void recordWrite(StatementText text, long affectedRows) {
     hasWritten = true;
-    hasInserted |= insertedRowid;
+    if (text.verb() == StatementText.Verb.INSERT
+        && affectedRows > 0
+        && !text.has(StatementText.Trait.UPSERT)) {
+      insertTargets.add(text.target());
+    }
   }
 
   void recordFailure(SQLException failure) {
@@ -140,6 +164,7 @@ final class StreamConnection implements AutoCloseable {
 
   void forgetStream() {
     hasWritten = false;
+    insertTargets.clear();
     hasInserted = false;
     commitFailed = false;
   }

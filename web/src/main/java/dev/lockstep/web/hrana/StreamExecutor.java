@@ -124,11 +124,7 @@ final class StreamExecutor {
     long count =
         columns.isEmpty() ? result.updateCount() : deliverRows(text, result, rowsMax, sink);
     if (text.changesRows()) {
-      boolean inserted =
-          text.verb() == StatementText.Verb.INSERT
-              && count > 0
-              && !text.has(StatementText.Trait.UPSERT);
-      stream.connection().recordWrite(inserted && (!hasKeys || rowid != null));
+      stream.connection().recordWrite(text, count);
     }
     sink.end(text.changesRows() ? count : 0, rowid);
   }

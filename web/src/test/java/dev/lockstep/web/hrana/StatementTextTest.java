@@ -22,6 +22,7 @@ final class StatementTextTest {
           INSERT INTO changes (a) VALUES ('changes()')              | INSERT [VALUES]
           INSERT INTO t VALUES (1) ON CONFLICT DO UPDATE SET a = 1  | INSERT [VALUES, UPSERT]
           SELECT "Changes" ( ), lockstep_lock('a', 1)               | SELECT [NAMED_LOCK, CHANGES]
+          SELECT changes(*), total_changes(ALL)                     | SELECT [CHANGES, TOTAL_CHANGES]
           CREATE VIEW v AS SELECT last_insert_rowid()               | CREATE []
           PRAGMA main.'foreign_keys' = off                          | PRAGMA [FOREIGN_KEYS]
           """)
