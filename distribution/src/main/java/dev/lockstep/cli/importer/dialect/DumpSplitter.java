@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.dialect;
 
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.SourcePlace;
 import dev.lockstep.cli.importer.core.SourceText;
@@ -77,6 +78,9 @@ public final class DumpSplitter implements AutoCloseable {
       isInCopy = true;
     } else if (statement.skip("SET", "standard_conforming_strings")) {
       lexer.setBackslashEscapes(statement.peek(1).text().equalsIgnoreCase("off"));
+    } else if (isMySql && statement.assignedTo("sql_mode") != null) {
+      String modes = SqlNames.upper(statement.assignedTo("sql_mode"));
+      lexer.setBackslashEscapes(!modes.contains("NO_BACKSLASH_ESCAPES"));
     }
   }
 

@@ -97,6 +97,21 @@ public final class DumpTokens {
     return false;
   }
 
+  /** The value that this statement gives a session variable if it is MySQL's SET; else null. */
+  public String assignedTo(String variable) {
+    DumpTokens in = copy();
+    if (!in.skip("SET")) {
+      return null;
+    }
+    for (DumpTokens assignment : in.items()) {
+      String target = assignment.until("=").toString();
+      if (target.matches("(?i)(?:@@)?(?:(?:SESSION|LOCAL)[ .])?" + variable)) {
+        return assignment.peek(1).text();
+      }
+    }
+    return null;
+  }
+
   public boolean contains(String... sequence) {
     return copy().skipPast(sequence);
   }

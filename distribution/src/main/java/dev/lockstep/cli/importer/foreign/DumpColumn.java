@@ -40,6 +40,12 @@ final class DumpColumn {
   /** The sequence that numbers the column, or null. */
   DumpSequence sequence;
 
+  /** The last number that the sequence had handed out before the table's first row. */
+  long counterBeforeRows;
+
+  /** Whether the dump sets the default after it has inserted rows. */
+  boolean hasLateDefault;
+
   /** Whether the target database computes the column, so that an INSERT must omit it. */
   boolean isComputed;
 

@@ -53,11 +53,15 @@ final class DumpSequence extends DumpRelation {
     isTaken = isValueTaken;
   }
 
+  /** The last number that an identity has handed out. */
+  long last() {
+    return isTaken ? next : next - 1;
+  }
+
   /** The statements that create the sequence if necessary, and set its next number. */
   List<String> statements() {
     if (identityOf != null) {
-      long last = isTaken ? next : next - 1;
-      return last > 0 ? new Counter(identityOf.targetName, last).statements() : List.of();
+      return last() > 0 ? new Counter(identityOf.targetName, last()).statements() : List.of();
     }
     if (isExisting) {
       return List.of(

@@ -17,14 +17,17 @@ final class DumpSession {
 
   /** Follows a statement if it changes the current schema or the time zone. */
   void follow(DumpTokens statement) {
-    if (statement.skip("USE")) {
+    String mySqlZone = statement.assignedTo("time_zone");
+    if (mySqlZone != null) {
+      zone = mySqlZone;
+    } else if (statement.skip("USE")) {
       schema = statement.take().text();
     } else if (statement.skip("SET", "search_path")) {
       statement.skipAny("=", "TO");
       String first = statement.take().text();
       schema = first.isEmpty() || first.equals("$user") ? "public" : first;
     } else if (statement.skip("SET")
-        && (statement.skipAny("time_zone", "timezone") || statement.skip("TIME", "ZONE"))) {
+        && (statement.skip("timezone") || statement.skip("TIME", "ZONE"))) {
       statement.skipAny("=", "TO");
       zone = statement.take().text();
     }

@@ -24,6 +24,9 @@ final class DumpTable extends DumpRelation {
   /** MySQL's collation for the text columns that name none; empty for the server's default. */
   String defaultCollation = "";
 
+  /** Whether the first pass has met rows of this table so far. */
+  boolean hasRows;
+
   /** In their order, by their names in lower case. */
   private final Map<String, DumpColumn> columns = new LinkedHashMap<>();
 
@@ -34,6 +37,16 @@ final class DumpTable extends DumpRelation {
   /** Adds a column, or replaces the column of that name in its position. */
   void put(DumpColumn column) {
     columns.put(SqlNames.lower(column.name), column);
+  }
+
+  /** Notes a statement that inserts rows. Later definitions must not change those rows. */
+  void noteRows() {
+    if (!hasRows) {
+      hasRows = true;
+      for (DumpColumn column : columns.values()) {
+        column.counterBeforeRows = column.sequence == null ? 0 : column.sequence.last();
+      }
+    }
   }
 
   List<DumpColumn> columns() {

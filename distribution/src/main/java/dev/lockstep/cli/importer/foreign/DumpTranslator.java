@@ -75,6 +75,7 @@ final class DumpTranslator implements StatementSource {
       if (context.schema().find(name(statement)) instanceof DumpTable table
           && tables.containsKey(table)) {
         pending.add(tables.get(table).createTable());
+        pending.addAll(tables.get(table).startIdentity());
       }
     } else if (statement.isAt("INSERT", "REPLACE")) {
       insert(statement);

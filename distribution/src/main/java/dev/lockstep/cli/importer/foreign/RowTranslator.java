@@ -57,7 +57,7 @@ final class RowTranslator {
           values.size() + " values for the " + columns.size() + " columns of " + table.name);
     }
     for (DumpColumn column : table.columns()) {
-      if (column.translatedDefault == null && !columns.contains(column)) {
+      if (lacksDefault(column) && !columns.contains(column)) {
         loseDefault(column);
       }
     }
@@ -80,7 +80,7 @@ final class RowTranslator {
       return literals.translate(literal, column.type, table.nameOf(column));
     }
     if (value.isAt("DEFAULT")) {
-      if (column.translatedDefault == null) {
+      if (lacksDefault(column)) {
         loseDefault(column);
       }
       return Objects.requireNonNullElse(column.translatedDefault, "NULL");
@@ -101,7 +101,16 @@ final class RowTranslator {
     return expression;
   }
 
+  /** Whether a row that omits the column may get another value than in the old database. */
+  private static boolean lacksDefault(DumpColumn column) {
+    return column.translatedDefault == null || column.hasLateDefault;
+  }
+
   private void loseDefault(DumpColumn column) {
+    if (column.translatedDefault != null) {
+      context.report().lost("rows that omit " + table.nameOf(column) + " get its last default, even if they precede SET DEFAULT");
+      return;
+    }
     context
         .report()
         .lost(

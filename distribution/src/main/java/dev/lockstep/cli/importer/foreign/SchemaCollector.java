@@ -44,7 +44,8 @@ final class SchemaCollector {
       return;
     }
     switch (in.keyword()) {
-      case "INSERT", "REPLACE", "COPY", "UPDATE", "DELETE", "TRUNCATE" -> {
+      case "INSERT", "REPLACE", "COPY" -> noteRows(in);
+      case "UPDATE", "DELETE", "TRUNCATE" -> {
         // DumpTranslator translates these.
       }
       case "BEGIN", "START", "COMMIT", "END", "LOCK", "UNLOCK", "FLUSH", "SHOW" -> {
@@ -64,6 +65,15 @@ final class SchemaCollector {
           context.loseStatement(statement);
         }
       }
+    }
+  }
+
+  private void noteRows(DumpTokens in) {
+    in.skipAny("DELAYED", "LOW_PRIORITY");
+    in.skip("IGNORE");
+    in.skip("INTO");
+    if (schema.find(session.qualified(in.name())) instanceof DumpTable table) {
+      table.root().noteRows();
     }
   }
 

@@ -245,6 +245,7 @@ final class TableParser {
     if (column == null || !action.skipAny("SET", "ADD") || action.isAt("DATA")) {
       return false;
     }
+    column.hasLateDefault |= table.hasRows && action.isAt("DEFAULT");
     new ColumnParser(context, session, table, column).readClauses(action);
     return true;
   }

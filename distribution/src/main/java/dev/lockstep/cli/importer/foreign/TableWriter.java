@@ -1,5 +1,6 @@
 package dev.lockstep.cli.importer.foreign;
 
+import dev.lockstep.cli.importer.core.Counter;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpToken;
 import dev.lockstep.cli.importer.dialect.DumpTokens;
@@ -57,6 +58,15 @@ final class TableWriter {
         });
     elements.addAll(constraints);
     return "CREATE TABLE " + table.quotedName() + " (\n  " + String.join(",\n  ", elements) + ")";
+  }
+
+  /** Statements that make the identity number the dump's own rows from its declared start. */
+  List<String> startIdentity() {
+    return table.columns().stream()
+        .filter(column -> isIdentity(column) && column.counterBeforeRows > 0)
+        .map(column -> new Counter(table.targetName, column.counterBeforeRows))
+        .flatMap(counter -> counter.statements().stream())
+        .toList();
   }
 
   List<String> createIndexes() {

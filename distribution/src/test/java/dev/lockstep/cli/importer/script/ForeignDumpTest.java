@@ -298,6 +298,8 @@ final class ForeignDumpTest {
         "CREATE TABLE u AS SELECT * FROM t;",
         "ALTER TABLE t RENAME c TO d;",
         "ALTER TABLE t ALTER c TYPE text;",
+        "INSERT INTO t VALUES (DEFAULT); ALTER TABLE t ALTER c SET DEFAULT 1;",
+        "ALTER TABLE t ADD d int; INSERT INTO t (d) VALUES (1); ALTER TABLE t ALTER c SET DEFAULT 1;",
         "ROLLBACK;",
         "SELECT lo_create('7');",
         "-- Dumped by pg_dump version 15.4"
@@ -371,6 +373,40 @@ final class ForeignDumpTest {
         .isEqualTo("2026-10-25 02:30:00");
     assertThat(DateTimes.storedText(Instant.parse("2026-10-25T01:30:00Z"), berlin))
         .isEqualTo("2026-10-25 02:30:00+01:00");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        MYSQL + "CREATE TABLE t (id int AUTO_INCREMENT PRIMARY KEY, n int) AUTO_INCREMENT=100; %s",
+        POSTGRESQL
+            + """
+            CREATE SEQUENCE s START 100;
+            CREATE TABLE t (id int PRIMARY KEY DEFAULT nextval('s'), n int);
+            %s SELECT setval('s', 500);
+            """
+      })
+  void rowsWithoutKeysAreNumberedFromTheDeclaredStart(String dump) throws Exception {
+    assertThat(read(dump.formatted("INSERT INTO t (n) VALUES (1), (2);"), "SELECT id FROM t"))
+        .containsExactly("100", "101");
+  }
+
+  @Test
+  void settingsOfMySqlDecideWhatLiteralsMean() throws Exception {
+    String dump =
+        MYSQL
+            + """
+            CREATE TABLE t (path text, at timestamp);
+            SET @old = @@sql_mode, sql_mode = 'NO_BACKSLASH_ESCAPES';
+            SET SESSION time_zone = '+02:00';
+            INSERT INTO t VALUES ('c:\\new', '2026-03-01 10:00:00');
+            SET sql_mode = @old, @@session.time_zone = '+01:00';
+            SET @time_zone = '+05:00';
+            INSERT INTO t VALUES ('c:\\\\new', '2026-03-01 10:00:00');
+            """;
+
+    assertThat(read(dump, "SELECT path || ' ' || at FROM t"))
+        .containsExactly("c:\\new 2026-03-01 08:00:00", "c:\\new 2026-03-01 09:00:00");
   }
 
   @Test
