@@ -263,9 +263,14 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     if (entry == null) {
       return null;
     }
+    try {
     return entry.getType() == EntryType.ENTRY_TYPE_DATA
         ? entry.getData().asReadOnlyBuffer()
         : ByteBuffer.allocate(0);
+    } catch (IllegalStateException e) {
+      // The log has dropped a LazyEntry since getEntry, or has failed.
+      return null;
+    }
   }
 
   /** Restarts the replicator of a follower, if this member leads. */
