@@ -18,6 +18,9 @@ public final class ValueFunctions {
   private static final List<String> NAMES =
       List.of("lockstep_as", "lockstep_cast", "gen_random_uuid", "regexp");
 
+  /** The words before the name of a table, which may be called like a function. */
+  private static final List<String> BEFORE_TABLE = List.of("into", "table", "view", "exists", "references", "on");
+
   private ValueFunctions() {}
 
   public static void register(Connection connection, StatementContext context) throws SQLException {
@@ -40,7 +43,8 @@ public final class ValueFunctions {
           next.isSymbol(sql, '(')
               || next.type() == SqlToken.Type.STRING
               || next.type() == SqlToken.Type.VARIABLE;
-      if (hasOperand && name.isName() && NAMES.contains(SqlNames.lower(name.unquoted(sql)))) {
+      boolean isTable = i > 1 && BEFORE_TABLE.contains(SqlNames.lower(tokens.get(i - 2).unquoted(sql)));
+      if (hasOperand && !isTable && name.isName() && NAMES.contains(SqlNames.lower(name.unquoted(sql)))) {
         return true;
       }
     }

@@ -34,6 +34,16 @@ final class ForeignFileTest {
   }
 
   @Test
+  void checkMayUseTheFunctionsOfNodes() throws Exception {
+    assertThat(
+            problems(
+                "CREATE TABLE a(code CHECK (code LIKE 'a'))",
+                "PRAGMA writable_schema = ON",
+                "UPDATE sqlite_schema SET sql = replace(sql, 'LIKE', 'REGEXP')"))
+        .isEmpty();
+  }
+
+  @Test
   void whatClientsAreRefusedIsNamed() throws Exception {
     assertThat(problems("CREATE TABLE good(a)", "CREATE TABLE bad(a UNIQUE ON CONFLICT ROLLBACK)"))
         .singleElement()
