@@ -111,7 +111,10 @@ final class DateTimes {
     }
   }
 
-  private static boolean isMoment(SqlNode node) {
+  private static boolean isMoment(SqlNode node) throws UntranslatableException {
+    if (node.getKind() == SqlKind.PLUS || node.getKind() == SqlKind.MINUS) {
+      return Intervals.in(((SqlCall) node).operand(1)) != null;
+    }
     String type = node instanceof SqlUnknownLiteral literal ? literal.tag : Casts.typeOf(node);
     return type != null
         ? type.startsWith("DATE") || type.startsWith("TIME")

@@ -18,7 +18,9 @@ import java.util.regex.Pattern;
  * Used under the client's lock.
  */
 final class ForeignKeysTrial {
-  private static final Pattern DROP_TABLE = Pattern.compile("(?i)\\bDROP\\s++TABLE\\b");
+  /** Also matches a DROP before a comment, which may hide the word TABLE. */
+  private static final Pattern DROP_TABLE = Pattern.compile("(?i)\\bDROP\\s*+(?:TABLE\\b|/\\*|--)");
+
   private static final Request CHANGES = query("SELECT total_changes()");
 
   /** The actions of DROP TABLE are not counted as changes, but leave orphans if they do not run. */

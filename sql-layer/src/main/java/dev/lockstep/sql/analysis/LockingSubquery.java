@@ -54,6 +54,29 @@ record LockingSubquery(String statement, LockingQuery query, int ordinal, int se
     return null;
   }
 
+  /**
+   * Whether {@code column IN (subquery)} is one of the conditions of the statement's WHERE. Only
+   * there may {@code IN (NULL)} stand for an empty result, because NULL and FALSE filter alike.
+   */
+  private static boolean isPlainFilter(StatementShape shape, int open) {
+    int[] ends = shape.endsOfParentheses();
+    boolean inWhere = false;
+    int at = 0;
+    while (at < open && !Set.of("CASE", "RETURNING").contains(shape.word(at))) {
+      inWhere |= shape.word(at).equals("WHERE");
+      at = shape.isSymbol(at, '(') ? ends[at] + 1 : at + 1;
+    }
+    if (at != open || !inWhere || !shape.word(open - 1).equals("IN")) {
+      return false;
+    }
+    int column = shape.isSymbol(open - 3, '.') ? open - 4 : open - 2;
+    int after = ends[open] + 1;
+    return Set.of("WHERE", "AND").contains(shape.word(column - 1))
+        && (after == shape.tokens().size()
+            || shape.isSymbol(after, ';')
+            || Set.of("AND", "RETURNING").contains(shape.word(after)));
+  }
+
   private static int[] selects(StatementShape shape) {
     return IntStream.range(1, shape.tokens().size())
         .filter(i -> shape.word(i).equals("SELECT"))
@@ -79,9 +102,7 @@ record LockingSubquery(String statement, LockingQuery query, int ordinal, int se
     LockingWrite.Use use =
         shape.isSymbol(open - 1, '=')
             ? LockingWrite.Use.VALUE
-            : shape.word(open - 1).equals("IN") && !shape.word(open - 2).equals("NOT")
-                ? LockingWrite.Use.LIST
-                : LockingWrite.Use.TABLE;
+            : isPlainFilter(shape, open) ? LockingWrite.Use.LIST : LockingWrite.Use.TABLE;
     try (PreparedStatement alone = connection.prepareStatement(subquery)) {
       return lock.within(
           new LockingWrite(

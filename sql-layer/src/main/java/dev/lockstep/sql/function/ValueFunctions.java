@@ -19,7 +19,8 @@ public final class ValueFunctions {
       List.of("lockstep_as", "lockstep_cast", "gen_random_uuid", "regexp");
 
   /** The words before the name of a table, which may be called like a function. */
-  private static final List<String> BEFORE_TABLE = List.of("into", "table", "view", "exists", "references", "on");
+  private static final List<String> BEFORE_TABLE =
+      List.of("into", "table", "view", "exists", "references", "on");
 
   private ValueFunctions() {}
 
@@ -43,8 +44,12 @@ public final class ValueFunctions {
           next.isSymbol(sql, '(')
               || next.type() == SqlToken.Type.STRING
               || next.type() == SqlToken.Type.VARIABLE;
-      boolean isTable = i > 1 && BEFORE_TABLE.contains(SqlNames.lower(tokens.get(i - 2).unquoted(sql)));
-      if (hasOperand && !isTable && name.isName() && NAMES.contains(SqlNames.lower(name.unquoted(sql)))) {
+      boolean isTable =
+          i > 1 && BEFORE_TABLE.contains(SqlNames.lower(tokens.get(i - 2).unquoted(sql)));
+      if (hasOperand
+          && !isTable
+          && name.isName()
+          && NAMES.contains(SqlNames.lower(name.unquoted(sql)))) {
         return true;
       }
     }

@@ -1,5 +1,7 @@
 package dev.lockstep.sql.standard;
 
+import dev.lockstep.sql.error.SqlState;
+import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.text.SqlToken;
 import dev.lockstep.sql.value.ColumnType;
 import java.sql.SQLException;
@@ -85,12 +87,35 @@ final class ChangedType {
                 value,
                 Words.string(type.sql()),
                 Words.string(present.name() + "." + column.name()));
+    if (type.kind() == ColumnType.Kind.ANY && hasNumericAffinity(new TableElements(changed))) {
+      converted = keepingTexts(converted);
+    }
     TableRebuild rebuild =
         new TableRebuild(present, changed, schema)
             .convert(column.name(), converted)
             .checkForeignKeysOf(column.name());
     statements.addAll((isRowid ? rebuild.requireKeyValues() : rebuild).statements());
     return statements;
+  }
+
+  private boolean hasNumericAffinity(TableElements changed) throws InvalidStatementException {
+    String declaration = changed.words().text(changed.column(column.name()).type());
+    return !changed.isStrict() && !SqlNames.upper(declaration).matches("(?s).*(BLOB|CHAR|TEXT).*");
+  }
+
+  /**
+   * The value, or an error for a text such as '007'. In a column of a type that SQLite does not
+   * know, such as JSON or an enum, that text would become the number 7.
+   */
+  private String keepingTexts(String value) {
+    String error =
+        TableDefinition.error(
+            SqlState.DATATYPE_MISMATCH.code(),
+            "the new type would turn texts of %s.%s into numbers; use TEXT or a numeric type"
+                .formatted(present.name(), column.name()));
+    return ("iif(typeof(%1$s) = 'text' AND %1$s = CAST(%1$s AS NUMERIC)"
+            + " AND %1$s <> CAST(CAST(%1$s AS INTEGER) AS TEXT), %2$s, %1$s)")
+        .formatted(value, error);
   }
 
   private String withType(String declaration) throws UntranslatableException, SQLException {

@@ -1,10 +1,10 @@
 package dev.lockstep.cli.importer.dialect;
 
-import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.cli.importer.core.ImportException;
 import dev.lockstep.cli.importer.core.SourcePlace;
 import dev.lockstep.cli.importer.core.SourceText;
 import dev.lockstep.cli.importer.dialect.DumpToken.Type;
+import dev.lockstep.sql.text.SqlNames;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Path;

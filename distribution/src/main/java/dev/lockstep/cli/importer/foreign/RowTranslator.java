@@ -108,7 +108,12 @@ final class RowTranslator {
 
   private void loseDefault(DumpColumn column) {
     if (column.translatedDefault != null) {
-      context.report().lost("rows that omit " + table.nameOf(column) + " get its last default, even if they precede SET DEFAULT");
+      context
+          .report()
+          .lost(
+              "rows that omit "
+                  + table.nameOf(column)
+                  + " get its last default, even if they precede SET DEFAULT");
       return;
     }
     context

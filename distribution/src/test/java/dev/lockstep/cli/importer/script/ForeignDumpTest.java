@@ -299,7 +299,8 @@ final class ForeignDumpTest {
         "ALTER TABLE t RENAME c TO d;",
         "ALTER TABLE t ALTER c TYPE text;",
         "INSERT INTO t VALUES (DEFAULT); ALTER TABLE t ALTER c SET DEFAULT 1;",
-        "ALTER TABLE t ADD d int; INSERT INTO t (d) VALUES (1); ALTER TABLE t ALTER c SET DEFAULT 1;",
+        "ALTER TABLE t ADD d int; INSERT INTO t (d) VALUES (1); ALTER TABLE t ALTER c SET DEFAULT"
+            + " 1;",
         "ROLLBACK;",
         "SELECT lo_create('7');",
         "-- Dumped by pg_dump version 15.4"

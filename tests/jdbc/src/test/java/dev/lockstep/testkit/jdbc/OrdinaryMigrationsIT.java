@@ -103,6 +103,28 @@ class OrdinaryMigrationsIT {
   }
 
   @Test
+  void unknownTypeDoesNotTurnTextsIntoOtherNumbers() throws Exception {
+    sql.run("CREATE TABLE agent (code TEXT)");
+    sql.run("INSERT INTO agent VALUES ('007'), ('8'), ('9a'), (''), (NULL)");
+    sql.assertRefused("ALTER TABLE agent ALTER code TYPE rank_enum", "42804", "agent.code");
+    sql.run("ALTER TABLE agent ALTER code TYPE BLOB");
+    sql.run("DELETE FROM agent WHERE code = '007'");
+    sql.run("ALTER TABLE agent ALTER code TYPE rank_enum");
+    assertThat(sql.query("SELECT code FROM agent")).isEqualTo("8, 9a, , null");
+  }
+
+  @Test
+  void nothingIsInAnEmptyLockingSubquery() throws Exception {
+    String none = "id IN (SELECT id FROM artist WHERE id > 99 FOR UPDATE)";
+    sql.run("BEGIN");
+    assertThat(sql.query("UPDATE album SET title = 'a' WHERE NOT " + none + " RETURNING id"))
+        .isEqualTo("10, 20");
+    assertThat(sql.query("DELETE FROM album WHERE (id > 0 AND " + none + ") IS FALSE RETURNING id"))
+        .isEqualTo("10, 20");
+    sql.run("ROLLBACK");
+  }
+
+  @Test
   void usingComputesTheNewValues() throws Exception {
     sql.run("ALTER TABLE artist ALTER fee TYPE INT USING fee::numeric * 1000");
     assertThat(sql.query("SELECT fee FROM artist ORDER BY id")).isEqualTo("9555, 100000");
@@ -263,7 +285,8 @@ class OrdinaryMigrationsIT {
 
   @Test
   void foreignKeysStayOnAfterACascade() throws Exception {
-    for (String cascade : List.of("DELETE FROM artist", "DROP TABLE artist")) {
+    for (String cascade :
+        List.of("DELETE FROM artist", "DROP TABLE artist", "DROP /* old */ TABLE artist")) {
       sql.run("BEGIN", cascade);
       sql.assertRefused("PRAGMA foreign_keys = OFF", "25001", "commit first");
       assertThat(sql.query("SELECT count(*) FROM album")).isEqualTo("0");

@@ -104,6 +104,7 @@ final class TranslatedValuesIT {
           SELECT 'a'::mood | 42704 | cast to text
           SELECT '{1}'::int[] | 42704 | INT[]
           SELECT '2026-03-01'::date + 7 | 0AL01 | INTERVAL
+          SELECT DATE '2026-03-01' + INTERVAL '1 month' - 1 | 0AL01 | INTERVAL
           SELECT now() - INTERVAL '7 moons' | 22007 | 7 moons
           SELECT 'a' REGEXP '(' | 2201B | missing closing
           SELECT 'a' REGEXP '((a{999}){999}){999}' | 2201B | repetitions

@@ -264,9 +264,9 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
       return null;
     }
     try {
-    return entry.getType() == EntryType.ENTRY_TYPE_DATA
-        ? entry.getData().asReadOnlyBuffer()
-        : ByteBuffer.allocate(0);
+      return entry.getType() == EntryType.ENTRY_TYPE_DATA
+          ? entry.getData().asReadOnlyBuffer()
+          : ByteBuffer.allocate(0);
     } catch (IllegalStateException e) {
       // The log has dropped a LazyEntry since getEntry, or has failed.
       return null;
