@@ -32,6 +32,8 @@
     <shade.sources>false</shade.sources>
     <!-- Not the shaded jars of an earlier build. -->
     <maven.source.forceCreation>true</maven.source.forceCreation>
+    <!-- Keeps the driver's jar small: nothing reads these parameter names by reflection. -->
+    <maven.compiler.parameters>false</maven.compiler.parameters>
   </properties>
 
   <build>

@@ -17,6 +17,8 @@
   <properties>
     <!-- The tests throw a million exceptions, whose time goes into the frames of JUnit. -->
     <test.jvm.arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MaxJavaStackTraceDepth=20 -Djqwik.database=target/jqwik-database</test.jvm.arguments>
+    <!-- Keeps the driver's jar small: nothing reads these parameter names by reflection. -->
+    <maven.compiler.parameters>false</maven.compiler.parameters>
   </properties>
 
   <build>
