@@ -15,6 +15,7 @@ import dev.lockstep.server.command.Digest;
 import dev.lockstep.server.execute.StepDigest;
 import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.query.Freshness;
+import dev.lockstep.server.query.ModeAnswers;
 import dev.lockstep.server.query.OpenResults;
 import dev.lockstep.server.query.PinnedState;
 import dev.lockstep.server.query.Plan;
@@ -109,7 +110,11 @@ public final class ReadOnlyTransactions {
         request,
         snapshot,
         execute,
-        (lease, results, indexMin) -> step(execute, plan, snapshot, lease, results, indexMin));
+        (lease, results, indexMin) -> {
+          ServerMessage answer = step(execute, plan, snapshot, lease, results, indexMin);
+          ModeAnswers.attach(request, results.plan());
+          return answer;
+        });
   }
 
   /**

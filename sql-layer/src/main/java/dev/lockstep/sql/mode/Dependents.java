@@ -72,10 +72,16 @@ final class Dependents {
   private static boolean dependsOn(StoredDefinition user, String column) {
     Words words = Words.of(user.sql());
     if (user.type().equals("index")) {
-      return names(words, column) && isRewritten(words);
+      return names(words, column) && (isRewritten(words) || hasArithmetic(words));
     }
     return names(words, column)
         || IntStream.range(1, words.size()).anyMatch(i -> takesAllColumns(words, i));
+  }
+
+  /** Arithmetic on integers is stored as written, and would be wrong for decimals. */
+  private static boolean hasArithmetic(Words words) {
+    return IntStream.range(0, words.size())
+        .anyMatch(i -> "+-*/%".chars().anyMatch(operator -> words.isSymbol(i, (char) operator)));
   }
 
   /** {@code SELECT *}, or an INSERT without a list of columns. */
@@ -93,10 +99,12 @@ final class Dependents {
 
   private static boolean isTablePosition(Words words, int index) {
     return words.isSymbol(index + 1, '.')
+        || (index > 1 && words.are(index - 1, "FROM") && !words.are(index - 2, "DISTINCT"))
         || (index > 0 && words.isOneOf(index - 1, "JOIN", "INTO", "UPDATE"))
         || (index > 0
             && words.are(index - 1, "ON")
-            && words.isOneOf(index + 1, "BEGIN", "FOR", "WHEN"));
+            && (words.isOneOf(index + 1, "BEGIN", "FOR", "WHEN")
+                || words.isSymbol(index + 1, '(')));
   }
 
   /** The rewriter computes with casts and with functions of its own. */

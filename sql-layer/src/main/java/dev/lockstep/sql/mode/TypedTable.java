@@ -90,7 +90,7 @@ final class TypedTable {
               false,
               table.clause(Kind.GENERATED, column.name()) != null));
     }
-    return new CatalogTable(name, columns, null, strict, false);
+    return new CatalogTable(name, columns, null, words.sql(), strict, false);
   }
 
   /** Adds the constraints directly behind the type, where no constraint's name applies to them. */

@@ -169,7 +169,7 @@ final class CallRules {
       return context.keep(node, OperandType.TEXT);
     }
     context.put(casts.toText(text));
-    OperandType type = text.is(Kind.TEXT) ? text.type() : OperandType.TEXT;
+    OperandType type = text.is(Kind.TEXT) ? text.type().withCollation("BINARY") : OperandType.TEXT;
     return new Operand(node, context.renamed(node, "lockstep_" + node.name()), type);
   }
 

@@ -147,7 +147,22 @@ final class CastRules {
     } else if (type.is(Kind.TIMESTAMP) && target.is(Kind.DATE)) {
       return operand.marked("substr(" + operand.sql() + ", 1, 10)", target);
     }
-    return target.is(Kind.INTEGER) ? operand : withoutOverflow(operand);
+    return target.is(Kind.INTEGER) && isIncrement(operand) ? operand : withoutOverflow(operand);
+  }
+
+  /**
+   * Whether an operand is like {@code version + 1}. If an increment overflows, the result fits no
+   * integer type. Other expressions can overflow and come back into range with digits lost.
+   */
+  private static boolean isIncrement(Operand operand) {
+    if (!operand.is(Form.ARITHMETIC)) {
+      return false;
+    }
+    Expression sum = operand.node().ungrouped();
+    return sum.name().equals("+")
+        && sum.operand(0).form() == Form.COLUMN
+        && sum.operand(1).form() == Form.NUMBER
+        && sum.operand(1).name().chars().allMatch(Character::isDigit);
   }
 
   /** Whether all values of one type are values of another as they are. */
@@ -159,7 +174,7 @@ final class CastRules {
               && from.scale() >= 0
               && (to.scale() < 0 || (from.scale() <= to.scale() && small));
       case BOOLEAN -> from.is(Kind.BOOLEAN) || (from.is(Kind.INTEGER) && sizeChecked);
-      case REAL -> from.isNumber() || (from.is(Kind.ANY) && sizeChecked);
+      case REAL -> from.isNumber();
       case TEXT ->
           to.size() < 0
               || sizeChecked

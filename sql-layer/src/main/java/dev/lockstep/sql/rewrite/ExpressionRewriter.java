@@ -72,7 +72,7 @@ final class ExpressionRewriter {
       }
       case COLUMN -> column(node, scope);
       case GROUP -> operands.get(0).at(node, context.text.current(node.span()));
-      case COLLATE -> context.keep(node, operands.get(0).type());
+      case COLLATE -> context.keep(node, operands.get(0).type().withCollation(node.name()));
       case SIGN -> sign(node, operands.get(0));
       case ARITHMETIC -> arithmetic(node, operands.get(0), operands.get(1));
       case BITWISE -> bitwise(node, operands);
@@ -174,6 +174,7 @@ final class ExpressionRewriter {
       if (DateTimeRules.isTemporal(operand) || operand.type().scale() > 0) {
         throw TypeErrors.noFunction(node.name(), operand);
       }
+      context.put(casts.withoutOverflow(operand));
     }
     return context.keep(node, OperandType.INTEGER.withMagnitude(OperandType.LONG_MAGNITUDE));
   }

@@ -9,7 +9,10 @@ import dev.lockstep.sql.value.Coercion;
 import dev.lockstep.sql.value.InvalidValueException;
 import java.util.List;
 
-/** Rewrites LIKE and ILIKE to GLOB, because SQLite's LIKE ignores the case of exactly A to Z. */
+/**
+ * Rewrites LIKE and ILIKE to GLOB, because SQLite's LIKE ignores the case of exactly A to Z. For a
+ * text with the collation NOCASE that is right, so its LIKE stays.
+ */
 final class LikeRules {
   private LikeRules() {}
 
@@ -28,13 +31,22 @@ final class LikeRules {
     boolean ignoresCase = beginsWithMarker(node.operand(1));
     Operand pattern = operands.get(1);
     Operand escape = operands.size() > 2 ? operands.get(2) : null;
+    String character = escape == null ? Coercion.literal(LikePattern.DEFAULT_ESCAPE) : escape.sql();
     String glob;
     if (pattern.literal() instanceof String text && (escape == null || escape.is(Form.STRING))) {
       glob = literal(text, escape == null ? LikePattern.DEFAULT_ESCAPE : (String) escape.literal());
     } else {
-      String character =
-          escape == null ? Coercion.literal(LikePattern.DEFAULT_ESCAPE) : escape.sql();
       glob = "lockstep_glob(" + pattern.sql() + ", " + character + ")";
+    }
+    if (!ignoresCase && operands.get(0).type().ignoresCase()) {
+      if (escape == null || !"".equals(escape.literal())) {
+        String sql =
+            String.join(
+                " ", operands.get(0).sql(), node.name(), pattern.sql(), "ESCAPE", character);
+        return new Operand(node, sql, OperandType.BOOLEAN);
+      }
+      // SQLite's LIKE refuses ESCAPE ''.
+      ignoresCase = true;
     }
     String template = ignoresCase ? "lockstep_lower(%s) %s lockstep_lower(%s)" : "%s %s %s";
     String operator = node.name().replace("LIKE", "GLOB");

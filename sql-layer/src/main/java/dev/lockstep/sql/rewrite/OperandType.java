@@ -14,8 +14,9 @@ import java.math.RoundingMode;
  * @param scale the most digits after the point, of a number or of seconds.
  * @param magnitude an upper bound of a number's absolute value. It tells where no overflow can
  *     happen, so that the rewritten text needs no check
+ * @param ignoresCase whether the collation is NOCASE
  */
-record OperandType(Kind kind, int size, int scale, BigDecimal magnitude) {
+record OperandType(Kind kind, int size, int scale, BigDecimal magnitude, boolean ignoresCase) {
   /** Of two kinds of numbers, or of DATE and TIMESTAMP, the later one holds both. */
   enum Kind {
     NULL,
@@ -59,6 +60,10 @@ record OperandType(Kind kind, int size, int scale, BigDecimal magnitude) {
     magnitude = magnitude.min(UNBOUNDED).round(MAGNITUDE_DIGITS);
   }
 
+  private OperandType(Kind kind, int size, int scale, BigDecimal magnitude) {
+    this(kind, size, scale, magnitude, false);
+  }
+
   static OperandType of(Kind kind) {
     return new OperandType(kind, UNLIMITED, UNLIMITED, UNBOUNDED);
   }
@@ -99,6 +104,10 @@ record OperandType(Kind kind, int size, int scale, BigDecimal magnitude) {
 
   OperandType withScale(int digits) {
     return new OperandType(kind, size, digits, magnitude);
+  }
+
+  OperandType withCollation(String name) {
+    return new OperandType(kind, size, scale, magnitude, SqlNames.same("NOCASE", name));
   }
 
   boolean is(Kind other) {
@@ -147,7 +156,8 @@ record OperandType(Kind kind, int size, int scale, BigDecimal magnitude) {
         kind.compareTo(other.kind) > 0 ? kind : other.kind,
         wider(size, other.size),
         isMoment() ? Math.max(scale, other.scale) : wider(scale, other.scale),
-        magnitude.max(other.magnitude));
+        magnitude.max(other.magnitude),
+        ignoresCase || other.ignoresCase);
   }
 
   private static int wider(int one, int other) {

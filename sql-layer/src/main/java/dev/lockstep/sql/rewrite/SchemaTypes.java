@@ -4,6 +4,7 @@ import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.rewrite.RewriteContext.Destination;
+import dev.lockstep.sql.standard.TableElements;
 import dev.lockstep.sql.syntax.QueryTree;
 import dev.lockstep.sql.syntax.SqliteParser;
 import dev.lockstep.sql.syntax.StatementTree;
@@ -53,9 +54,14 @@ final class SchemaTypes {
   }
 
   static Relation relationOf(CatalogTable table) {
+    Map<String, String> collations =
+        table.createTable() == null
+            ? Map.of()
+            : new TableElements(table.createTable()).collations();
     List<Relation.Column> columns = new ArrayList<>();
     for (CatalogTable.Column column : table.columns()) {
-      OperandType type = OperandType.of(declaredType(table, column));
+      String collation = collations.getOrDefault(SqlNames.lower(column.name()), "BINARY");
+      OperandType type = OperandType.of(declaredType(table, column)).withCollation(collation);
       String label = table.name() + "." + column.name();
       columns.add(new Relation.Column(column.name(), label, type, column.hidden()));
     }

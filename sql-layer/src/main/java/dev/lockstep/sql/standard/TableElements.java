@@ -3,7 +3,9 @@ package dev.lockstep.sql.standard;
 import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.text.SqlNames;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The columns and constraints of a CREATE TABLE statement, with their places in its text. */
@@ -149,6 +151,18 @@ public final class TableElements {
         .filter(clause -> clause.covers(column))
         .reduce((earlier, later) -> later)
         .orElse(null);
+  }
+
+  /** The names of the declared collations, by the column's name in lower case. */
+  public Map<String, String> collations() {
+    Map<String, String> collations = new HashMap<>();
+    for (Clause clause : clauses) {
+      int last = clause.tokens().end() - 1;
+      if (words.are(last - 1, "COLLATE")) {
+        collations.put(SqlNames.lower(clause.columns().get(0)), words.unquoted(last));
+      }
+    }
+    return collations;
   }
 
   /** The name of the table. */

@@ -1,5 +1,6 @@
 package dev.lockstep.sql.syntax;
 
+import dev.lockstep.sql.error.Refusal;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.syntax.Expression.Form;
 import dev.lockstep.sql.syntax.QueryTree.CommonTable;
@@ -62,6 +63,7 @@ final class QueryParser {
   /** The rest of a query whose WITH clause has been read. */
   QueryTree query(int start, List<CommonTable> with) throws StatementException {
     List<Select> selects = new ArrayList<>();
+    boolean afterUnionOrExcept = false;
     do {
       if (tokens.accept("VALUES")) {
         do {
@@ -72,6 +74,12 @@ final class QueryParser {
       } else {
         selects.add(select());
       }
+      if (afterUnionOrExcept && tokens.at("INTERSECT")) {
+        throw Refusal.unsupported(
+            "PostgreSQL computes INTERSECT before UNION and EXCEPT, and SQLite from left to right;"
+                + " use a subquery");
+      }
+      afterUnionOrExcept |= tokens.at("UNION") || tokens.at("EXCEPT");
     } while (tokens.accept("UNION", "ALL") || tokens.acceptAny("UNION", "INTERSECT", "EXCEPT"));
     List<Expression> orderBy = expressions.clause("ORDER", "BY");
     List<Expression> limits = limits();

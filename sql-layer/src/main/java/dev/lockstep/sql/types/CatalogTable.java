@@ -9,9 +9,15 @@ import java.util.List;
  * @param name as declared
  * @param columns all of them in their order
  * @param view the text of the view's definition; null if it is none
+ * @param createTable the definition of an ordinary table; null for others and for SQLite's schema
  */
 public record CatalogTable(
-    String name, List<Column> columns, String view, boolean strict, boolean virtual) {
+    String name,
+    List<Column> columns,
+    String view,
+    String createTable,
+    boolean strict,
+    boolean virtual) {
   /**
    * A column.
    *

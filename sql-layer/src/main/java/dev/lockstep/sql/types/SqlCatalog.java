@@ -81,23 +81,24 @@ public final class SqlCatalog {
             declared[0],
             columns,
             declared[1],
+            listed && !row.getBoolean(2) ? declared[2] : null,
             listed && row.getBoolean(1),
             !listed || row.getBoolean(2));
       }
     }
   }
 
-  /** The name as declared, and the text of a view. */
+  /** The name as declared, the definition of a view, and that of a table. */
   private String[] declared(String name) throws SQLException {
     try (PreparedStatement statement =
         connection.prepareStatement(
-            "SELECT name, iif(type = 'view', sql, NULL) FROM sqlite_schema"
-                + " WHERE name = ? COLLATE NOCASE AND type IN ('table', 'view')")) {
+            "SELECT name, iif(type = 'view', sql, NULL), iif(type = 'table', sql, NULL) FROM"
+                + " sqlite_schema WHERE name = ? COLLATE NOCASE AND type IN ('table', 'view')")) {
       statement.setString(1, name);
       try (ResultSet row = statement.executeQuery()) {
         return row.next()
-            ? new String[] {row.getString(1), row.getString(2)}
-            : new String[] {name, null};
+            ? new String[] {row.getString(1), row.getString(2), row.getString(3)}
+            : new String[] {name, null, null};
       }
     }
   }

@@ -146,6 +146,7 @@ final class StatementRewriterTest {
         "UPDATE t SET qty = qty + 1, price = ?, seen = CURRENT_TIMESTAMP WHERE (id, name) = (?, ?)",
         "INSERT INTO t (id, qty, price, due) VALUES (NULL, nextval('s'), ?, '2026-01-01')",
         "INSERT INTO t (id, due) SELECT ?, ? WHERE NOT EXISTS (SELECT 1 FROM t WHERE id = ?)",
+        "UPDATE t SET big = big + 1 WHERE id = ?",
         "SELECT name FROM sqlite_schema WHERE name LIKE 'T%'"
       })
   void textStaysSoThatPlanAndKeyRangesDo(String sql) throws Exception {
@@ -166,6 +167,56 @@ final class StatementRewriterTest {
   void parameterThatIsUsedTwiceIsConvertedForEachUse() {
     assertThat(answer("UPDATE t SET price = :p WHERE price < :p RETURNING price + :p", 0.301))
         .isEqualTo("0.601");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "big + 5 - 10000",
+        "big * 10 / 100",
+        "big * 31 % 1000",
+        "-big - 2",
+        "big * 31 & 255"
+      })
+  void overflowThatComesBackIntoRangeIsNotStored(String value) {
+    assertThat(answer("UPDATE t SET big = " + value)).isEqualTo("22003");
+    assertThat(answer("SELECT CAST(" + value + " AS BIGINT) FROM t")).isEqualTo("22003");
+  }
+
+  @Test
+  void untypedTextIsNotStoredAsAFloatingPointNumber() {
+    assertThat(answer("UPDATE t SET weight = ? ->> 0", "[\"heavy\"]")).isEqualTo("22P02");
+    assertThat(answer("UPDATE t SET weight = ? ->> 0 RETURNING weight", "[1.5]")).isEqualTo("1.5");
+  }
+
+  @Test
+  void intersectIsRefusedWhereItsPrecedenceMatters() {
+    assertThat(answer("SELECT 1 UNION SELECT 2 INTERSECT SELECT 2")).isEqualTo("0AL01");
+    assertThat(answer("SELECT 1 INTERSECT SELECT 2 UNION SELECT 3")).isEqualTo("3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "mail LIKE 'zoe%'",
+        "mail LIKE 'zoe' || '\\_x'",
+        "mail NOT LIKE 'zo\\_%'",
+        "mail LIKE 'zoe!_x' ESCAPE '!'",
+        "mail LIKE 'zoe%' ESCAPE ''",
+        "coalesce(mail, '') LIKE 'zoe%'",
+        "(SELECT m FROM (SELECT mail m FROM member)) LIKE 'zoe%'",
+        "upper(mail) NOT LIKE 'zoe%'",
+        "mail COLLATE BINARY NOT LIKE 'zoe%'",
+        "nick NOT LIKE 'zoe'",
+        "nick COLLATE \"nocase\" LIKE 'zoe'"
+      })
+  void likeFollowsTheCollation(String condition) throws Exception {
+    answer("CREATE TABLE member (Mail TEXT COLLATE nocase NOT NULL, nick TEXT)");
+    answer("INSERT INTO member VALUES ('Zoe_X', 'Zoe')");
+    String query = "SELECT count(*) FROM member WHERE " + condition;
+
+    assertThat(answer(query)).isEqualTo("1");
+    assertThat(answer(rewrite(query).sql())).isEqualTo("1");
   }
 
   @Test

@@ -161,6 +161,31 @@ final class StandardModeIT {
   }
 
   @Test
+  void typeChangeIsRefusedOnlyByExpressionsOnItsColumn() throws SQLException {
+    sql.run(
+        """
+        CREATE TABLE item (item INT, name TEXT, pieces INT);
+        CREATE VIEW names AS SELECT name FROM item;
+        CREATE INDEX by_name ON item (lower(name));
+        CREATE UNIQUE INDEX pairs ON item (pieces / 2)
+        """);
+    sql.run("ALTER TABLE item ALTER item TYPE BIGINT");
+
+    sql.assertRefused("2BP01", "ALTER TABLE item ALTER pieces TYPE DECIMAL(10,2)")
+        .hasMessageContaining("pairs");
+  }
+
+  @Test
+  void everyQueryOfAReadOnlyTransactionHasItsTypes() throws SQLException {
+    sql.connection().setReadOnly(true);
+    sql.connection().setAutoCommit(false);
+    String query = "SELECT sum(balance), count(*) > 1 FROM account";
+
+    assertThat(sql.run(query)).containsExactly("0.60 true");
+    assertThat(sql.run(query)).containsExactly("0.60 true");
+  }
+
+  @Test
   void transactionIsLostIfATypeChangesBeforeItsCommit(Connection other) throws SQLException {
     sql.run("CREATE TABLE rate (value DECIMAL(10,2))");
     sql.connection().setAutoCommit(false);
