@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.apache.calcite.sql.SqlCall;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNodeList;
+import org.apache.calcite.sql.SqlSelectKeyword;
 import org.apache.calcite.sql.fun.SqlBetweenOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.fun.SqlTrimFunction;
@@ -153,7 +153,7 @@ final class Functions {
     return switch (name) {
       case "greatest" -> extreme("max", call);
       case "least" -> extreme("min", call);
-      case "listagg" -> Nodes.call("group_concat", operands);
+      case "listagg" -> groupConcat(call);
       case "date_trunc" -> dateTrunc(call);
       case "is unknown" -> Nodes.isNull(call.operand(0));
       case "is not unknown" ->
@@ -201,17 +201,25 @@ final class Functions {
     switch (name) {
       case "listagg", "string_agg", "group_concat" -> {
         return SqlStdOperatorTable.WITHIN_GROUP.createCall(
-            Nodes.POS, Nodes.call("group_concat", aggregate.getOperandList()), order);
+            Nodes.POS, groupConcat(aggregate), order);
       }
       case "percentile_cont", "percentile_disc" -> {
         SqlNode item = order.get(0);
-        if (order.size() != 1 || item.getKind() == SqlKind.DESCENDING) {
+        if (order.size() != 1 || OrderItem.isDescending(item)) {
           throw new UntranslatableException(name + " in descending order");
         }
         return Nodes.call(name, OrderItem.expression(item), aggregate.operand(0));
       }
       default -> throw new UntranslatableException(name + " WITHIN GROUP");
     }
+  }
+
+  private static SqlNode groupConcat(SqlCall aggregate) throws UntranslatableException {
+    SqlLiteral quantifier = aggregate.getFunctionQuantifier();
+    if (quantifier != null && quantifier.getValue() == SqlSelectKeyword.DISTINCT) {
+      throw new UntranslatableException(aggregate.getOperator().getName() + " with DISTINCT");
+    }
+    return Nodes.call("group_concat", operands(aggregate));
   }
 
   private static SqlNode between(SqlCall call) {

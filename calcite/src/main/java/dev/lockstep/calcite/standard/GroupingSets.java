@@ -247,7 +247,7 @@ final class GroupingSets {
     }
 
     private static boolean isClock(SqlIdentifier identifier) {
-      return identifier.isSimple() && SqlNames.upper(identifier.getSimple()).startsWith("CURRENT_");
+      return identifier.isSimple() && SqlNames.upper(identifier.getSimple()).matches("CURRENT_(DATE|TIME|TIMESTAMP)");
     }
 
     @Override

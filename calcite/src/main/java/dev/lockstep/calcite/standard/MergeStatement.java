@@ -34,6 +34,7 @@ final class MergeStatement {
   private final String alias;
   private final List<SchemaReader.TableColumn> columns = new ArrayList<>();
   private final List<String> keys = new ArrayList<>();
+  private boolean withoutRowid;
 
   MergeStatement(Rewriter rewriter, SqlMerge merge) throws UntranslatableException, SQLException {
     this.rewriter = rewriter;
@@ -65,7 +66,8 @@ final class MergeStatement {
       }
     }
     boolean alone = primaryKey.size() == 1 && !schema.hasPrimaryKeyIndex(table);
-    if (schema.isWithoutRowid(table) || alone) {
+    withoutRowid = schema.isWithoutRowid(table);
+    if (withoutRowid || alone) {
       keys.addAll(primaryKey);
     } else {
       keys.add(rowid(all));
@@ -256,7 +258,7 @@ final class MergeStatement {
     }
     String unique =
         "'UNIQUE constraint failed: " + (table + "." + keys.get(0)).replace("'", "''") + "'";
-    boolean newKeys = inserted != null && inserted.keySet().stream().anyMatch(keys::contains);
+    boolean newKeys = inserted != null && (withoutRowid || inserted.keySet().stream().anyMatch(keys::contains));
     return "CASE WHEN "
         + first
         + " IS NOT NULL AND row_number() OVER (PARTITION BY "
@@ -287,7 +289,8 @@ final class MergeStatement {
   private String ofNewRow(String name) {
     for (SchemaReader.TableColumn column : columns) {
       if (column.name().equals(name)) {
-        return keys.contains(name) ? "NULL" : defaultOf(column);
+        // SQLite numbers an INTEGER PRIMARY KEY that is the rowid, and ignores its default.
+        return keys.contains(name) && !withoutRowid ? "NULL" : defaultOf(column);
       }
     }
     return "NULL";

@@ -38,6 +38,10 @@ final class OrderItem {
         : 0;
   }
 
+  static boolean isDescending(SqlNode item) {
+    return item.getKind() == SqlKind.DESCENDING || (isDirection(item) && isDescending(((SqlBasicCall) item).operand(0)));
+  }
+
   private static boolean isDirection(SqlNode item) {
     return switch (item.getKind()) {
       case DESCENDING, NULLS_FIRST, NULLS_LAST -> true;

@@ -10,6 +10,7 @@ import dev.lockstep.sql.text.StatementKind;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Random;
@@ -40,6 +41,7 @@ final class StandardSqlTest {
       statement.execute(
           "CREATE TABLE t (id INTEGER PRIMARY KEY, a TEXT, b INT DEFAULT 7, d DATE, \"date\" INT)");
       statement.execute("CREATE TABLE r (a TEXT, b INT)");
+      statement.execute("CREATE TABLE keyed (k INT PRIMARY KEY DEFAULT 5, current_b INT) WITHOUT ROWID");
       statement.execute("CREATE TABLE s (next_val BIGINT, increment_by BIGINT)");
       statement.execute("CREATE TRIGGER r_insert BEFORE INSERT ON r BEGIN SELECT 1; END");
     }
@@ -116,6 +118,28 @@ final class StandardSqlTest {
   }
 
   @Test
+  void columnNamedLikeAClockIsNullInTheTotal() throws Exception {
+    assertThat(translated("SELECT current_b, CURRENT_DATE FROM keyed GROUP BY ROLLUP(current_b)"))
+        .contains("SELECT NULL", "CURRENT_DATE");
+  }
+
+  @Test
+  void mergeGivesAKeyItsDefaultAndChecksThatItIsNew() throws Exception {
+    String merge = translated("MERGE INTO keyed USING (SELECT 1 AS b) n ON k = b WHEN MATCHED THEN UPDATE SET"
+      + " current_b = b WHEN NOT MATCHED THEN INSERT (current_b) VALUES (b)");
+    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("data.db"));
+        Statement statement = connection.createStatement()) {
+      // Plain SQLite lacks lockstep_error, so the message is returned in place of the key.
+      String sql = merge.replace("lockstep_error", "") + " RETURNING k";
+      for (String key : new String[] {"5", "UNIQUE constraint failed: keyed.k"}) {
+        try (ResultSet rows = statement.executeQuery(sql)) {
+          assertThat(rows.getString(1)).isEqualTo(key);
+        }
+      }
+    }
+  }
+
+  @Test
   void definitionsReturnNoRows() throws Exception {
     String alteration = "ALTER TABLE t ALTER COLUMN a SET NOT NULL";
     assertThat(analyzer.analyze(alteration).statements().get(0).returnsRows()).isFalse();
@@ -156,6 +180,10 @@ final class StandardSqlTest {
         "MERGE INTO t USING r ON t.a = r.a WHEN MATCHED THEN UPDATE SET c = 1 | 42703 | no column"
             + " named c",
         "SELECT a, rank() OVER (ORDER BY a) FROM t GROUP BY ROLLUP(a) | 42 | not supported",
+        "SELECT listagg(DISTINCT a) FROM t | 42 | with DISTINCT",
+        "SELECT listagg(DISTINCT a, ';') WITHIN GROUP (ORDER BY a) FROM t | 42 | with DISTINCT",
+        "SELECT percentile_disc(0.2) WITHIN GROUP (ORDER BY b DESC NULLS LAST) FROM t | 42 |"
+            + " descending",
         "SELECT a, b FROM t GROUP BY ROLLUP(a) | 42 | b is not grouped by",
         "SELECT DISTINCT a FROM t ORDER BY a FETCH FIRST 1 ROW WITH TIES | 42601 | WITH TIES",
         "SELECT EXTRACT(TIMEZONE_HOUR FROM d) FROM t | 42601 | not supported",
@@ -215,6 +243,10 @@ final class StandardSqlTest {
   void largeTextsAreErrors(String part) {
     String text = "SELECT " + part.repeat(900_000 / part.length()) + "1 FETCH FIRST ROW ONLY";
     assertThatThrownBy(() -> analyzer.analyze(text)).isInstanceOf(StatementException.class);
+  }
+
+  private String translated(String text) throws Exception {
+    return analyzer.analyze(text).statements().get(0).sql();
   }
 
   private static String damaged(String text, Random random) {
