@@ -51,6 +51,7 @@
   </changeSet>
   <changeSet id="sequence" author="ann">
     <createSequence sequenceName="order_seq" startValue="1050" incrementBy="50"/>
+    <createSequence sequenceName="countdown" incrementBy="-2"/>
     <createSequence sequenceName="old_seq"/>
     <dropSequence sequenceName="old_seq"/>
     <createSequence sequenceName="altered" startValue="5"/>

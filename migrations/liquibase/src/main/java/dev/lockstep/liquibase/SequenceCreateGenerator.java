@@ -1,6 +1,7 @@
 package dev.lockstep.liquibase;
 
 import java.math.BigInteger;
+import java.util.Objects;
 import liquibase.database.Database;
 import liquibase.exception.ValidationErrors;
 import liquibase.sql.Sql;
@@ -62,7 +63,7 @@ public final class SequenceCreateGenerator extends CreateSequenceGenerator {
     BigInteger start =
         statement.getStartValue() != null
             ? statement.getStartValue()
-            : orOne(increment.signum() > 0 ? statement.getMinValue() : statement.getMaxValue());
+            : Objects.requireNonNullElse(increment.signum() > 0 ? statement.getMinValue() : statement.getMaxValue(), BigInteger.valueOf(increment.signum()));
     return new Sql[] {
       new UnparsedSql(
           "CREATE TABLE " + table + " (next_val BIGINT NOT NULL, increment_by BIGINT NOT NULL)",

@@ -91,6 +91,11 @@ final class AlterTableTest {
   }
 
   @Test
+  void descendingSequenceStartsAtMinusOne() throws SQLException {
+    assertThat(strings("SELECT next_val FROM countdown")).containsExactly("-1");
+  }
+
+  @Test
   void alteredSequenceCountsByItsNewIncrement() throws SQLException {
     assertThat(strings("SELECT next_val || '+' || increment_by FROM altered"))
         .containsExactly("5+7");
