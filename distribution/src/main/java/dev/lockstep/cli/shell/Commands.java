@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -286,8 +287,9 @@ final class Commands {
     long rows;
     OutputFormat format =
         shell.format() == OutputFormat.SPREADSHEET ? OutputFormat.SPREADSHEET : OutputFormat.CSV;
-    try (PrintWriter csv = new PrintWriter(Files.newBufferedWriter(file, StandardCharsets.UTF_8))) {
-      rows = shell.copy(query, format.printer(csv));
+    // The file is opened before the query, which may change rows, but emptied only after it.
+    try (PrintWriter csv = new PrintWriter(Files.newBufferedWriter(file, StandardCharsets.UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND))) {
+      rows = shell.copy(query, () -> { if (Files.isRegularFile(file)) { Files.write(file, new byte[0]); } return format.printer(csv); });
       if (csv.checkError()) {
         throw new CommandException(file + " could not be written completely; is the disk full?");
       }

@@ -30,6 +30,7 @@ final class InteractiveShell {
     try (Terminal terminal = TerminalBuilder.builder().system(true).build();
         Shell shell = new Shell(url, properties, terminal.writer(), format, terminal.writer());
         NameCompleter names = new NameCompleter(shell::connectToAny)) {
+      shell.printWarningsTo(new PrintWriter(System.err, true, terminal.encoding()));
       LineReader reader =
           LineReaderBuilder.builder()
               .terminal(terminal)

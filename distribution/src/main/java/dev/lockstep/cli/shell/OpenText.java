@@ -22,6 +22,11 @@ final class OpenText {
     return closing == 0 && !begun;
   }
 
+  /** Whether a literal or quoted name is still open. */
+  boolean isQuoted() {
+    return closing == '\'' || closing == '"' || closing == '`' || closing == ']';
+  }
+
   /** Notes that the last semicolon did not end the statement, which must therefore be a trigger. */
   void goesOn() {
     trigger = true;

@@ -38,6 +38,9 @@ final class ScriptReader implements Closeable {
   private int openLine = 1;
   private int line;
 
+  /** The LF, CR or CRLF that ended the last line. */
+  private String lineEnding;
+
   ScriptReader(Reader reader) {
     this.reader = new BufferedReader(reader);
   }
@@ -56,8 +59,14 @@ final class ScriptReader implements Closeable {
         openLine = line + 1;
         return new Item(read.strip(), line);
       }
-      open.append(read).append('\n');
-      if (state.read(read + "\n")) {
+      boolean mayEnd = state.read(read + "\n");
+      String ending = state.isQuoted() ? lineEnding : "\n";
+      open.append(read).append(ending);
+      if (ending.equals("\r")) {
+        // A quoted CR is data, and starts no new line.
+        line--;
+      }
+      if (mayEnd) {
         takeEnded();
       }
     }
@@ -77,10 +86,26 @@ final class ScriptReader implements Closeable {
 
   private String readLine() throws IOException {
     try {
-      return reader.readLine();
+      StringBuilder text = new StringBuilder();
+      int next = reader.read();
+      while (next >= 0 && next != '\n' && next != '\r') {
+        text.append((char) next);
+        next = reader.read();
+      }
+      lineEnding = next == '\r' ? readEndingAfterCr() : "\n";
+      return next < 0 && text.isEmpty() ? null : text.toString();
     } catch (CharacterCodingException e) {
       throw new IOException("it is not in UTF-8", e);
     }
+  }
+
+  private String readEndingAfterCr() throws IOException {
+    reader.mark(1);
+    if (reader.read() == '\n') {
+      return "\r\n";
+    }
+    reader.reset();
+    return "\r";
   }
 
   /** Moves the statements in the first {@code length} buffered characters to the ready queue. */

@@ -4,6 +4,7 @@ import dev.lockstep.cli.importer.core.Import;
 import dev.lockstep.cli.importer.core.ImportException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -11,6 +12,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
@@ -41,6 +43,7 @@ final class Shell implements AutoCloseable {
   private final Commands commands = new Commands(this);
   private Connection connection;
   private OutputFormat format;
+  private PrintWriter warnings = new PrintWriter(Writer.nullWriter());
   private boolean timing;
   private boolean inTransaction;
 
@@ -127,6 +130,11 @@ final class Shell implements AutoCloseable {
     timing = chosen;
   }
 
+  /** Sets where the warnings of statements go. By default they are dropped. */
+  void printWarningsTo(PrintWriter writer) {
+    warnings = writer;
+  }
+
   /** Whether an explicit transaction is open. */
   boolean inTransaction() {
     return inTransaction;
@@ -149,6 +157,7 @@ final class Shell implements AutoCloseable {
       statement.setEscapeProcessing(false);
       begin(statement);
       boolean hasRows = statement.execute(sql);
+      printWarnings(statement);
       if (hasRows) {
         print(statement.getResultSet());
       } else if (format.isForPeople()) {
@@ -170,6 +179,13 @@ final class Shell implements AutoCloseable {
           "%,.1f ms%n",
           (System.nanoTime() - began) / (double) TimeUnit.MILLISECONDS.toNanos(1));
     }
+  }
+
+  private void printWarnings(Statement statement) throws SQLException {
+    for (SQLWarning each = statement.getWarnings(); each != null; each = each.getNextWarning()) {
+      warnings.println("warning: " + ValueTexts.shown(each.getMessage()));
+    }
+    warnings.flush();
   }
 
   private void begin(Statement statement) {
@@ -195,12 +211,18 @@ final class Shell implements AutoCloseable {
     }
   }
 
+  /** Provides the printer for a query's rows, once the query has succeeded. */
+  interface PrinterFactory {
+    RowPrinter create() throws IOException;
+  }
+
   /** Sends a query's rows to the printer and returns the row count. */
-  long copy(String sql, RowPrinter printer) throws SQLException {
+  long copy(String sql, PrinterFactory printer) throws SQLException, IOException {
     try (Statement statement = connection.createStatement()) {
       begin(statement);
       try (ResultSet rows = statement.executeQuery(sql)) {
-        return print(rows, printer);
+        printWarnings(statement);
+ return print(rows, printer.create());
       }
     } finally {
       running = null;

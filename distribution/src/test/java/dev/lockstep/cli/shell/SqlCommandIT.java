@@ -50,6 +50,29 @@ final class SqlCommandIT {
   }
 
   @Test
+  void exportReplacesItsFileOnlyIfTheQueryRuns() throws IOException {
+    Path file = Files.writeString(directory.resolve("earlier.csv"), "an earlier export");
+
+    assertThat(sql("-c", "\\export " + file + " SELECT * FROM nowhere").exitCode()).isEqualTo(1);
+    assertThat(file).hasContent("an earlier export");
+
+    sql("-c", "\\export " + file + " SELECT 1 AS n");
+    assertThat(Files.readAllLines(file)).containsExactly("n", "1");
+  }
+
+  @Test
+  void warningsArePrintedButNotForScripts() throws Exception {
+    StringWriter warnings = new StringWriter();
+    try (Shell shell = new Shell(cluster.jdbcUrl(), new Properties(), new PrintWriter(Writer.nullWriter()), OutputFormat.TABLE, null)) {
+      shell.printWarningsTo(new PrintWriter(warnings));
+      shell.run(new ScriptReader.Item("CREATE TABLE warned (id SERIAL PRIMARY KEY)", 1));
+    }
+
+    assertThat(warnings.toString()).startsWith("warning: ").contains("standard");
+    assertThat(sql("-c", "CREATE TABLE unwarned (id SERIAL PRIMARY KEY)").err()).isEmpty();
+  }
+
+  @Test
   void firstErrorEndsTheScript() throws IOException {
     Path file = Files.writeString(directory.resolve("a.sql"), "SELECT 1;\nSELECT\n nothing;\n");
 
