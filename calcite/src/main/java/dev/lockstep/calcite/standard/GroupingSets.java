@@ -247,7 +247,8 @@ final class GroupingSets {
     }
 
     private static boolean isClock(SqlIdentifier identifier) {
-      return identifier.isSimple() && SqlNames.upper(identifier.getSimple()).matches("CURRENT_(DATE|TIME|TIMESTAMP)");
+      return identifier.isSimple()
+          && SqlNames.upper(identifier.getSimple()).matches("CURRENT_(DATE|TIME|TIMESTAMP)");
     }
 
     @Override

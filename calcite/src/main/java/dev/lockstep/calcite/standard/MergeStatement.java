@@ -258,7 +258,8 @@ final class MergeStatement {
     }
     String unique =
         "'UNIQUE constraint failed: " + (table + "." + keys.get(0)).replace("'", "''") + "'";
-    boolean newKeys = inserted != null && (withoutRowid || inserted.keySet().stream().anyMatch(keys::contains));
+    boolean newKeys =
+        inserted != null && (withoutRowid || inserted.keySet().stream().anyMatch(keys::contains));
     return "CASE WHEN "
         + first
         + " IS NOT NULL AND row_number() OVER (PARTITION BY "

@@ -39,7 +39,8 @@ final class OrderItem {
   }
 
   static boolean isDescending(SqlNode item) {
-    return item.getKind() == SqlKind.DESCENDING || (isDirection(item) && isDescending(((SqlBasicCall) item).operand(0)));
+    return item.getKind() == SqlKind.DESCENDING
+        || (isDirection(item) && isDescending(((SqlBasicCall) item).operand(0)));
   }
 
   private static boolean isDirection(SqlNode item) {

@@ -41,7 +41,8 @@ final class StandardSqlTest {
       statement.execute(
           "CREATE TABLE t (id INTEGER PRIMARY KEY, a TEXT, b INT DEFAULT 7, d DATE, \"date\" INT)");
       statement.execute("CREATE TABLE r (a TEXT, b INT)");
-      statement.execute("CREATE TABLE keyed (k INT PRIMARY KEY DEFAULT 5, current_b INT) WITHOUT ROWID");
+      statement.execute(
+          "CREATE TABLE keyed (k INT PRIMARY KEY DEFAULT 5, current_b INT) WITHOUT ROWID");
       statement.execute("CREATE TABLE s (next_val BIGINT, increment_by BIGINT)");
       statement.execute("CREATE TRIGGER r_insert BEFORE INSERT ON r BEGIN SELECT 1; END");
     }
@@ -125,9 +126,12 @@ final class StandardSqlTest {
 
   @Test
   void mergeGivesAKeyItsDefaultAndChecksThatItIsNew() throws Exception {
-    String merge = translated("MERGE INTO keyed USING (SELECT 1 AS b) n ON k = b WHEN MATCHED THEN UPDATE SET"
-      + " current_b = b WHEN NOT MATCHED THEN INSERT (current_b) VALUES (b)");
-    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("data.db"));
+    String merge =
+        translated(
+            "MERGE INTO keyed USING (SELECT 1 AS b) n ON k = b WHEN MATCHED THEN UPDATE SET"
+                + " current_b = b WHEN NOT MATCHED THEN INSERT (current_b) VALUES (b)");
+    try (Connection connection =
+            DriverManager.getConnection("jdbc:sqlite:" + directory.resolve("data.db"));
         Statement statement = connection.createStatement()) {
       // Plain SQLite lacks lockstep_error, so the message is returned in place of the key.
       String sql = merge.replace("lockstep_error", "") + " RETURNING k";

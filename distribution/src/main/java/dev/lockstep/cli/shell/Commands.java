@@ -288,8 +288,22 @@ final class Commands {
     OutputFormat format =
         shell.format() == OutputFormat.SPREADSHEET ? OutputFormat.SPREADSHEET : OutputFormat.CSV;
     // The file is opened before the query, which may change rows, but emptied only after it.
-    try (PrintWriter csv = new PrintWriter(Files.newBufferedWriter(file, StandardCharsets.UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND))) {
-      rows = shell.copy(query, () -> { if (Files.isRegularFile(file)) { Files.write(file, new byte[0]); } return format.printer(csv); });
+    try (PrintWriter csv =
+        new PrintWriter(
+            Files.newBufferedWriter(
+                file,
+                StandardCharsets.UTF_8,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND))) {
+      rows =
+          shell.copy(
+              query,
+              () -> {
+                if (Files.isRegularFile(file)) {
+                  Files.write(file, new byte[0]);
+                }
+                return format.printer(csv);
+              });
       if (csv.checkError()) {
         throw new CommandException(file + " could not be written completely; is the disk full?");
       }

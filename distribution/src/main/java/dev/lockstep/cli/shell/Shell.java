@@ -222,7 +222,7 @@ final class Shell implements AutoCloseable {
       begin(statement);
       try (ResultSet rows = statement.executeQuery(sql)) {
         printWarnings(statement);
- return print(rows, printer.create());
+        return print(rows, printer.create());
       }
     } finally {
       running = null;

@@ -17,7 +17,10 @@ final class ScriptReaderTest {
   @Test
   void literalsKeepTheirLineEndings() throws IOException {
     assertThat(items("-- it's\rSELECT\r\n'a\r\nb\rc';\r\nSELECT 2;\r\n\\q\r"))
-        .containsExactly(new ScriptReader.Item("SELECT\n'a\r\nb\rc'", 2), new ScriptReader.Item("SELECT 2", 5), new ScriptReader.Item("\\q", 6));
+        .containsExactly(
+            new ScriptReader.Item("SELECT\n'a\r\nb\rc'", 2),
+            new ScriptReader.Item("SELECT 2", 5),
+            new ScriptReader.Item("\\q", 6));
   }
 
   @Test

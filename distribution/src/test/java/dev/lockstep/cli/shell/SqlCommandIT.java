@@ -63,7 +63,13 @@ final class SqlCommandIT {
   @Test
   void warningsArePrintedButNotForScripts() throws Exception {
     StringWriter warnings = new StringWriter();
-    try (Shell shell = new Shell(cluster.jdbcUrl(), new Properties(), new PrintWriter(Writer.nullWriter()), OutputFormat.TABLE, null)) {
+    try (Shell shell =
+        new Shell(
+            cluster.jdbcUrl(),
+            new Properties(),
+            new PrintWriter(Writer.nullWriter()),
+            OutputFormat.TABLE,
+            null)) {
       shell.printWarningsTo(new PrintWriter(warnings));
       shell.run(new ScriptReader.Item("CREATE TABLE warned (id SERIAL PRIMARY KEY)", 1));
     }

@@ -63,7 +63,9 @@ public final class SequenceCreateGenerator extends CreateSequenceGenerator {
     BigInteger start =
         statement.getStartValue() != null
             ? statement.getStartValue()
-            : Objects.requireNonNullElse(increment.signum() > 0 ? statement.getMinValue() : statement.getMaxValue(), BigInteger.valueOf(increment.signum()));
+            : Objects.requireNonNullElse(
+                increment.signum() > 0 ? statement.getMinValue() : statement.getMaxValue(),
+                BigInteger.valueOf(increment.signum()));
     return new Sql[] {
       new UnparsedSql(
           "CREATE TABLE " + table + " (next_val BIGINT NOT NULL, increment_by BIGINT NOT NULL)",

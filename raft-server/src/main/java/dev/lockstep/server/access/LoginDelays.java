@@ -126,6 +126,14 @@ public final class LoginDelays {
     return known.size();
   }
 
+  /** Takes back one failure that was counted in advance, for a password that was never checked. */
+  public synchronized void withdrawFailure(String address, String user) {
+    known.computeIfPresent(
+        key(address, user),
+        (key, before) ->
+            before.failures() == 1 ? null : new Failures(before.failures() - 1, before.next()));
+  }
+
   public synchronized void succeeded(String address, String user) {
     known.remove(key(address, user));
   }

@@ -12,6 +12,19 @@ final class LoginDelaysTest {
   private final LoginDelays delays = new LoginDelays();
 
   @Test
+  void withdrawingAFailureLeavesTheOthers() {
+    LoginDelays counted = new LoginDelays();
+    counted.failed("here", "ann", 0);
+    counted.failed("here", "ann", 0);
+
+    counted.withdrawFailure("here", "ann");
+    assertThat(counted.begin("here", "ann", 0)).isPositive();
+
+    counted.withdrawFailure("here", "ann");
+    assertThat(counted.begin("here", "ann", 0)).isZero();
+  }
+
+  @Test
   void attemptsAfterAWrongPasswordWaitOneAfterAnother() {
     assertThat(delays.begin(HOST, "ann", 0)).isZero();
     delays.failed(HOST, "ann", 0);

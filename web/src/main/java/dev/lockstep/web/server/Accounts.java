@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.lockstep.server.access.LoginDelays;
 import dev.lockstep.server.query.Audit;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -25,14 +26,22 @@ final class Accounts {
   private final ClusterAddress cluster;
   private final boolean requiresUsers;
   private final Duration loginLifetime;
-  private final LoginDelays delays = new LoginDelays();
+  private final LoginDelays delays;
   private final LoginQueue logins = new LoginQueue();
   private final SecretKeySpec hashKey = new SecretKeySpec(RandomToken.next().getBytes(UTF_8), HASH);
 
   /** By a keyed hash of the credentials, so the time of a lookup says nothing about a password. */
   private final Map<ByteBuffer, Account> accounts = new HashMap<>();
 
+  private record Lookup(Account account, boolean added) {}
+
   Accounts(ClusterAddress cluster, boolean requiresUsers, Duration loginLifetime) {
+    this(cluster, requiresUsers, loginLifetime, new LoginDelays());
+  }
+
+  Accounts(
+      ClusterAddress cluster, boolean requiresUsers, Duration loginLifetime, LoginDelays delays) {
+    this.delays = delays;
     this.cluster = cluster;
     this.requiresUsers = requiresUsers;
     this.loginLifetime = loginLifetime;
@@ -43,9 +52,17 @@ final class Accounts {
     ByteBuffer key = hash(caller);
     // A remembered password waits too, or a quick answer would tell a guesser that it is right.
     sleep(delayMillis(key, caller.user(), address));
-    Account account = findOrAdd(key, caller, address);
+    Lookup lookup = findOrAdd(key, caller, address);
+    Account account = lookup.account();
     boolean wasKnown = account.isKnown();
-    verify(account, address);
+    try {
+      verify(account, address);
+    } catch (HttpException e) {
+      if (lookup.added() && e.status() == HttpResponseStatus.SERVICE_UNAVAILABLE.code()) {
+        delays.withdrawFailure(address, caller.user());
+      }
+      throw e;
+    }
     delays.succeeded(address, caller.user());
     if (!wasKnown && !account.user().isEmpty()) {
       Audit.loggedIn(account.user(), address, tls);
@@ -88,12 +105,12 @@ final class Accounts {
     }
   }
 
-  private synchronized Account findOrAdd(ByteBuffer key, UserPassword caller, String address)
+  private synchronized Lookup findOrAdd(ByteBuffer key, UserPassword caller, String address)
       throws HttpException {
     Account account = accounts.get(key);
     if (account != null && account.isValid()) {
       account.touch();
-      return account;
+      return new Lookup(account, false);
     }
     if (!caller.user().isEmpty()) {
       // A new password counts as wrong until it is accepted, so parallel guesses wait as well.
@@ -104,7 +121,7 @@ final class Accounts {
     }
     account = new Account(caller, cluster, logins);
     accounts.put(key, account);
-    return account;
+    return new Lookup(account, true);
   }
 
   /** Forgets the passwords that are wrong or no longer used. */
