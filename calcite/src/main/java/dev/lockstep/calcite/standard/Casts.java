@@ -14,13 +14,14 @@ import org.apache.calcite.sql.SqlNumericLiteral;
 import org.apache.calcite.sql.type.SqlTypeName;
 
 /**
- * PostgreSQL's {@code x::type}. SQLite's CAST makes a number of every type that it does not know,
- * so the value is converted by {@link Coercion}: a literal at once, other values by a function.
+ * Translates PostgreSQL's {@code x::type}. SQLite's CAST treats every unknown type as numeric, so
+ * {@link Coercion} converts the value instead: a literal during translation, and other values at
+ * run time through an SQL function.
  */
 final class Casts {
   private Casts() {}
 
-  /** The declared type in upper case if the node is such a cast, else null. */
+  /** Returns the target type in upper case if the node is an {@code x::type} cast, or else null. */
   static String typeOf(SqlNode node) {
     return node.getKind() == SqlKind.ITEM ? ParserText.castType(((SqlCall) node).operand(1)) : null;
   }
@@ -38,7 +39,8 @@ final class Casts {
               : Template.fill("substr(CAST(?1 AS text), 1, ?2)", value, Nodes.number(type.size()));
       case INTEGER, BOOLEAN -> Nodes.integer(converted(value, type));
       case REAL -> Nodes.cast(converted(value, type), SqlTypeName.REAL);
-      // SQLite would divide a whole decimal as an integer. A REAL holds 15 digits.
+      // Cast to REAL, up to the 15 digits that a REAL holds. Otherwise SQLite would use integer
+      // division on a decimal without a fraction.
       case DECIMAL ->
           Template.fill(
               "CASE WHEN ?1 BETWEEN -1e15 AND 1e15 THEN CAST(?1 AS REAL) ELSE ?1 END",

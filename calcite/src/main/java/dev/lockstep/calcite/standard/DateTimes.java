@@ -33,7 +33,9 @@ final class DateTimes {
 
   private DateTimes() {}
 
-  /** {@code DATE '…'}, {@code TIME '…'} and {@code TIMESTAMP '…'} become texts. */
+  /**
+   * Translates {@code DATE '…'}, {@code TIME '…'} and {@code TIMESTAMP '…'} literals to strings.
+   */
   static SqlNode literal(SqlLiteral literal) throws UntranslatableException {
     if (!(literal instanceof SqlUnknownLiteral typed)) {
       return literal;
@@ -56,7 +58,8 @@ final class DateTimes {
   }
 
   /**
-   * A timestamp as the driver stores it. One with a zone is moved to the connection's time zone.
+   * Translates a timestamp literal to the format that the driver stores. A literal with a zone is
+   * converted to the connection's time zone.
    */
   static SqlNode timestamp(String type, String value) throws InvalidStatementException {
     try {
@@ -73,14 +76,20 @@ final class DateTimes {
     }
   }
 
-  /** The moment in UTC if {@link #timestamp} has moved the node to a time zone; else the node. */
+  /**
+   * Undoes the time zone conversion added by {@link #timestamp}, and returns the UTC value. Returns
+   * other nodes unchanged.
+   */
   private static SqlNode inUtc(SqlNode node) {
     return node instanceof SqlCall call && call.operandCount() == 3 && call.operand(2) == LOCAL_TIME
         ? call.operand(1)
         : node;
   }
 
-  /** {@code EXTRACT(EPOCH FROM a - b)} as the difference of two epochs; null for other calls. */
+  /**
+   * Translates {@code EXTRACT(EPOCH FROM a - b)} to a difference of two Unix times. Returns null
+   * for other calls.
+   */
   static SqlNode asTwoEpochs(SqlCall call) throws UntranslatableException {
     if (call.getKind() != SqlKind.EXTRACT
         || !(call.operand(1) instanceof SqlCall minus)
@@ -98,7 +107,10 @@ final class DateTimes {
         moment(minus.operand(1)));
   }
 
-  /** Refuses {@code x::date + 7} and the like, for which SQLite would compute with the year. */
+  /**
+   * Rejects date arithmetic such as {@code x::date + 7}, in which SQLite would read the date string
+   * as a number and use only its year.
+   */
   static void checkArithmetic(SqlCall call) throws UntranslatableException {
     if ((call.getKind() == SqlKind.PLUS || call.getKind() == SqlKind.MINUS)
         && call.operandCount() == 2

@@ -8,7 +8,10 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
-/** {@code (query) AS name(columns)} and {@code table AS name(columns)}. */
+/**
+ * Translates aliases with a column list: {@code (query) AS name(columns)} and {@code table AS
+ * name(columns)}.
+ */
 final class DerivedColumns {
   private DerivedColumns() {}
 

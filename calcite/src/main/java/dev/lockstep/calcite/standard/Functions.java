@@ -95,7 +95,8 @@ final class Functions {
   }
 
   /**
-   * 19.99 * 100 is a little below 1999, so the product is rounded to 15 digits before it is cut.
+   * Returns the SQL template for {@code trunc(x, digits)}. The scaled value is rounded to 15 digits
+   * before truncation, because in floating point 19.99 * 100 is slightly below 1999.
    */
   private static String truncate() {
     String units = "trunc(CAST(printf('%.15g', (?1) * pow(10, ?2)) AS REAL))";
@@ -193,7 +194,10 @@ final class Functions {
     return call.operandCount() == 1 ? call.operand(0) : Nodes.call(name, call.getOperandList());
   }
 
-  /** {@code LISTAGG(x, ',') WITHIN GROUP (ORDER BY …)} and the percentiles. */
+  /**
+   * Translates {@code WITHIN GROUP (ORDER BY …)} for string aggregates such as LISTAGG and for
+   * percentiles.
+   */
   private static SqlNode withinGroup(SqlCall call) throws UntranslatableException {
     SqlCall aggregate = call.operand(0);
     SqlNodeList order = call.operand(1);

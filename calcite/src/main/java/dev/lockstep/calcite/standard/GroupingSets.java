@@ -21,7 +21,7 @@ import org.apache.calcite.sql.util.SqlShuttle;
  * set.
  */
 final class GroupingSets {
-  /** SQLite's own limit of the members of a UNION. */
+  /** The maximum number of grouping sets, which is SQLite's limit on the SELECTs in a UNION. */
   private static final int SETS_MAX = 500;
 
   private static final Set<String> AGGREGATES =

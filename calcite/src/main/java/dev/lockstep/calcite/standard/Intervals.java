@@ -17,9 +17,9 @@ import org.apache.calcite.sql.SqlNode;
 import org.apache.calcite.sql.SqlNumericLiteral;
 
 /**
- * An interval as modifiers of SQLite's date functions.
+ * An SQL interval, represented as modifiers of SQLite's date functions.
  *
- * @param amounts how many of each unit
+ * @param amounts the components of the interval, such as 2 days and 3 hours
  */
 record Intervals(List<Amount> amounts) {
   private static final int YEAR = 1;
@@ -67,7 +67,10 @@ record Intervals(List<Amount> amounts) {
     return null;
   }
 
-  /** An interval whose parts are added in this order, as in PostgreSQL. */
+  /**
+   * Returns an interval that adds first the months, then the days, then the time, as PostgreSQL
+   * does.
+   */
   static Intervals of(long months, long days, long millis) {
     List<Amount> amounts = new ArrayList<>();
     add(amounts, "months", months);
@@ -134,7 +137,7 @@ record Intervals(List<Amount> amounts) {
     }
   }
 
-  /** {@code INTERVAL count UNIT}. */
+  /** Returns the interval for {@code INTERVAL count UNIT}. */
   static Intervals of(SqlNode count, SqlNode qualifier) throws UntranslatableException {
     TimeUnit unit = ((SqlIntervalQualifier) qualifier).getUnit();
     return switch (unit) {

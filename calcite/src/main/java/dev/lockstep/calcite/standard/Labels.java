@@ -59,7 +59,9 @@ final class Labels {
     }
   }
 
-  /** The SELECT that gives the result its columns. */
+  /**
+   * Returns the SELECT that names the query's result columns (the leftmost in a UNION), or null.
+   */
   private static SqlSelect first(SqlNode query) {
     if (query instanceof SqlSelect select) {
       return select;

@@ -92,7 +92,10 @@ final class MergeStatement {
     return updated == null ? insertOnly(inserted) : upsert(updated, inserted);
   }
 
-  /** The new value of each column that is set, or null if matched rows stay as they are. */
+  /**
+   * Returns the SQL value of each column that WHEN MATCHED sets, or null if there is no such
+   * clause.
+   */
   private Map<String, String> updated() throws UntranslatableException, SQLException {
     SqlUpdate update = merge.getUpdateCall();
     if (update == null) {
@@ -114,7 +117,10 @@ final class MergeStatement {
     return values;
   }
 
-  /** The value of each column of a new row, or null if there are no new rows. */
+  /**
+   * Returns the SQL value of each column that WHEN NOT MATCHED inserts, or null if there is no such
+   * clause.
+   */
   private Map<String, String> inserted() throws UntranslatableException, SQLException {
     SqlInsert insert = merge.getInsertCall();
     if (insert == null) {

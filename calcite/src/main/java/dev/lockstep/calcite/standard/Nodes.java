@@ -100,7 +100,7 @@ final class Nodes {
     return SqlStdOperatorTable.AS.createCall(POS, node, name(label));
   }
 
-  /** {@code CASE WHEN c1 THEN v1 … ELSE last END}. */
+  /** Builds {@code CASE WHEN c1 THEN v1 … ELSE last END}. */
   static SqlNode cases(SqlNode... conditionsValuesAndElse) {
     List<SqlNode> when = new ArrayList<>();
     List<SqlNode> then = new ArrayList<>();
@@ -158,12 +158,12 @@ final class Nodes {
     return SqlIdentifier.star(POS);
   }
 
-  /** {@code SELECT * FROM (query)}. */
+  /** Builds {@code SELECT * FROM (query)}. */
   static SqlSelect all(SqlNode query) {
     return select(list(star()), query, null);
   }
 
-  /** {@code WITH name(columns) AS (query) body}. */
+  /** Builds {@code WITH name(columns) AS (query) body}. */
   static SqlWith with(String name, List<String> columns, SqlNode query, SqlNode body) {
     SqlNodeList columnList = list(columns.stream().map(Nodes::name).toList());
     SqlWithItem item = new SqlWithItem(POS, name(name), columnList, query);

@@ -5,7 +5,10 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlLiteral;
 import org.apache.calcite.sql.SqlNode;
 
-/** An item of ORDER BY: an expression inside DESC, NULLS FIRST and NULLS LAST. */
+/**
+ * Helpers for ORDER BY items, which Calcite represents as an expression wrapped in optional DESC,
+ * NULLS FIRST or NULLS LAST nodes.
+ */
 final class OrderItem {
   private OrderItem() {}
 

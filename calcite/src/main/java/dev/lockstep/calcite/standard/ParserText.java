@@ -20,19 +20,22 @@ import org.apache.calcite.sql.SqlNode;
  */
 public record ParserText(String text, List<Slot> slots) {
 
-  /** Marks a subscript that encodes {@code COLLATE name}, which Calcite does not handle. */
+  /**
+   * The marker for {@code x COLLATE name}, which Calcite cannot parse and therefore receives as the
+   * subscript {@code x['lockstep collate name']}.
+   */
   private static final String COLLATE = "lockstep collate ";
 
   /**
-   * Marks a subscript that encodes {@code ::type}. A subscript binds as tightly as PostgreSQL's
-   * cast.
+   * The marker for {@code x::type}, which Calcite receives as the subscript {@code x['lockstep cast
+   * TYPE']}. A subscript binds as tightly as PostgreSQL's cast.
    */
   private static final String CAST = "lockstep cast ";
 
   private static final Pattern INTERVAL_UNIT =
       Pattern.compile("(?i)(YEAR|QUARTER|MONTH|WEEK|DAY|HOUR|MINUTE|SECOND)S?");
 
-  /** What a question mark stands for. */
+  /** The meaning of a {@code ?} placeholder in the normalized statement. */
   public sealed interface Slot permits Parameter, Ties {}
 
   /**
@@ -43,7 +46,8 @@ public record ParserText(String text, List<Slot> slots) {
   public record Parameter(int number) implements Slot {}
 
   /**
-   * The count of {@code FETCH FIRST n ROWS WITH TIES}, which Calcite's parser knows only with ONLY.
+   * The row count of {@code FETCH FIRST n ROWS WITH TIES}. Calcite cannot parse WITH TIES, and
+   * receives {@code FETCH NEXT ? ROWS ONLY} instead.
    *
    * @param count a number, or a parameter as SQLite writes it
    */
@@ -182,7 +186,10 @@ public record ParserText(String text, List<Slot> slots) {
       return number;
     }
 
-    /** Writes the type that begins at an index, and returns the index of its last token. */
+    /**
+     * Writes the type of a {@code ::} cast as a subscript, and returns the index of the type's last
+     * token.
+     */
     private int writeCast(int first) {
       int last = isWord(first + 1, "PRECISION") || isWord(first + 1, "VARYING") ? first + 1 : first;
       if (last + 1 < tokens.size() && tokens.get(last + 1).isSymbol(sql, '(')) {
@@ -237,7 +244,9 @@ public record ParserText(String text, List<Slot> slots) {
       return false;
     }
 
-    /** {@code FETCH {FIRST | NEXT} n {ROW | ROWS} WITH TIES}. */
+    /**
+     * Returns whether {@code FETCH {FIRST | NEXT} n {ROW | ROWS} WITH TIES} starts at this token.
+     */
     private boolean isTies(int fetch) {
       return isWord(fetch + 4, "WITH") && isWord(fetch + 5, "TIES");
     }

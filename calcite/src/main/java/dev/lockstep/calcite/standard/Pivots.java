@@ -16,7 +16,9 @@ import org.apache.calcite.sql.SqlSelect;
 import org.apache.calcite.sql.SqlUnpivot;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
-/** PIVOT, a column for each value, and UNPIVOT, a row for each column. */
+/**
+ * Translates PIVOT, which turns values into columns, and UNPIVOT, which turns columns into rows.
+ */
 final class Pivots {
   private static final String SOURCE = "lockstep_source";
 

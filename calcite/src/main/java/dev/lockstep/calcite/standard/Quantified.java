@@ -24,7 +24,7 @@ final class Quantified {
   private final SqlNode value;
   private final SqlNode rows;
 
-  /** The operands are rewritten already. */
+  /** Creates a translator for a comparison whose operands are already rewritten. */
   Quantified(SqlCall call) {
     SqlQuantifyOperator operator = (SqlQuantifyOperator) call.getOperator();
     this.comparison = operator.comparisonKind;

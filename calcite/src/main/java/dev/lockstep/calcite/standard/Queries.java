@@ -8,7 +8,7 @@ import org.apache.calcite.sql.SqlSelect;
 
 /** Helpers for copying and wrapping queries. */
 final class Queries {
-  /** The common table expression that a translation puts around a query. */
+  /** The name of the common table expression in which translations wrap a query. */
   static final String INNER = "lockstep_rows";
 
   private Queries() {}

@@ -28,7 +28,7 @@ final class QueryRewriter {
   private final boolean plain;
   private SqlNodeList orderOutside;
 
-  /** The parts of the SELECT are rewritten already. */
+  /** Translates a SELECT whose clauses are already rewritten. */
   QueryRewriter(Rewriter rewriter, SqlSelect select, SqlNodeList order)
       throws UntranslatableException, SQLException {
     this.rewriter = rewriter;
@@ -44,8 +44,8 @@ final class QueryRewriter {
   }
 
   /**
-   * Whether all rows are one group because of HAVING alone. SQLite sees that only if the query also
-   * selects an aggregate.
+   * Returns whether the query has HAVING, but no GROUP BY and no aggregate in its select list.
+   * Standard SQL then treats all rows as one group, whereas SQLite requires a selected aggregate.
    */
   private static boolean isOneGroup(SqlSelect select) {
     return select.getHaving() != null

@@ -185,12 +185,15 @@ final class Rewriter {
     return node == null ? null : rewrite(node);
   }
 
-  /** The labels of a rewritten query's columns, from SQLite itself. */
+  /** Returns the column labels of a rewritten query, by having SQLite compile the query. */
   List<String> columns(SqlNode query) throws UntranslatableException, SQLException {
     return schema.labels(dialect.write(query));
   }
 
-  /** The names of the columns that a SELECT reads from; none if SQLite cannot tell. */
+  /**
+   * Returns the column names of a SELECT's FROM clause, or an empty set if SQLite cannot determine
+   * them.
+   */
   Set<String> sourceColumns(SqlSelect select) throws SQLException {
     Set<String> names = new TreeSet<>(SqlNames.ORDER);
     if (select.getFrom() == null) {

@@ -26,7 +26,9 @@ final class SqliteDialect extends SqliteSqlDialect {
   private final List<ParserText.Slot> slots;
 
   /**
-   * @param slots what the question marks of the statement stand for
+   * Creates the dialect for one statement.
+   *
+   * @param slots the meaning of each {@code ?} placeholder in the statement
    */
   SqliteDialect(List<ParserText.Slot> slots) {
     super(CONTEXT);
@@ -40,7 +42,9 @@ final class SqliteDialect extends SqliteSqlDialect {
     return writer.toString();
   }
 
-  /** Whether a question mark is the count of WITH TIES. */
+  /**
+   * Returns whether the placeholder at this index stands for the row count of FETCH … WITH TIES.
+   */
   boolean isTies(int slot) {
     return slots.get(slot) instanceof ParserText.Ties;
   }
@@ -108,7 +112,10 @@ final class SqliteDialect extends SqliteSqlDialect {
     }
   }
 
-  /** Calcite would quote the types that it does not know, such as TIMESTAMPTZ. */
+  /**
+   * Writes a CAST with an unquoted type name. Calcite would quote types that it does not know, such
+   * as TIMESTAMPTZ.
+   */
   private void writeCast(SqlWriter writer, SqlCall call) {
     if (!(call.operand(1) instanceof SqlDataTypeSpec type)
         || !(type.getTypeNameSpec() instanceof SqlUserDefinedTypeNameSpec)

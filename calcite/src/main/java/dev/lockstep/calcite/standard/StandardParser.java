@@ -8,9 +8,9 @@ import org.apache.calcite.sql.parser.SqlParser;
 import org.apache.calcite.sql.parser.babel.SqlBabelParserImpl;
 import org.apache.calcite.sql.validate.SqlConformanceEnum;
 
-/** Calcite's most liberal parser, told to leave names as they are written. */
+/** Parses SQL with Calcite's most permissive parser (Babel), preserving the case of identifiers. */
 public final class StandardParser {
-  /** Longer than any name in a text of 1 MiB. */
+  /** The maximum identifier length, large enough for any name in 1 MiB of SQL. */
   private static final int NAME_LENGTH_MAX = 1 << 20;
 
   private static final SqlParser.Config CONFIG =

@@ -22,7 +22,7 @@ final class CalciteText {
   /** The date modifier that makes {@code unixepoch} return a real instead of an integer. */
   static final String SUBSECOND = "subsec";
 
-  /** The only schema. */
+  /** The name of the database's only schema, which is stripped from qualified names. */
   private static final String SCHEMA = "MAIN";
 
   private static final String TEXT_LITERAL = "'s'";
@@ -114,7 +114,10 @@ final class CalciteText {
     hasFrom = outer;
   }
 
-  /** Returns the index of the next token. */
+  /**
+   * Writes the construct that starts at token {@code i}, and returns the index of the token after
+   * it.
+   */
   private int writeNext(int i, int to) throws UntypedException {
     switch (sql.type(i)) {
       case WORD -> {
@@ -201,7 +204,8 @@ final class CalciteText {
       return i + 2;
     }
     if (sql.is(i, '~')) {
-      // Unary minus has the precedence of ~ and also maps integers to integers.
+      // Substitute unary minus for ~: it has the same precedence and also maps integers to
+      // integers.
       out.append(" - ");
       return i + 1;
     }
@@ -220,7 +224,10 @@ final class CalciteText {
     return pair ? i + 2 : i + 1;
   }
 
-  /** {@code FROM (table AS alias)}: only SQLite allows the parentheses. */
+  /**
+   * Returns whether the parentheses enclose just a table, as in {@code FROM (table AS alias)},
+   * which SQLite allows but Calcite does not.
+   */
   private boolean isTable(int open, int behind) {
     boolean place = sql.isWord(open - 1, "FROM") || sql.isWord(open - 1, "JOIN");
     for (int i = open + 1; place && i < behind - 1; i++) {

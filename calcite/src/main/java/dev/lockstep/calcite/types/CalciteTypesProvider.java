@@ -3,7 +3,7 @@ package dev.lockstep.calcite.types;
 import dev.lockstep.sql.types.ExpressionTypes;
 import dev.lockstep.sql.types.SqlCatalog;
 
-/** Offers Calcite's validator, whose classes are loaded when it is first needed. */
+/** Provides type inference based on Calcite's validator, whose classes are loaded on first use. */
 public final class CalciteTypesProvider implements ExpressionTypes.Provider {
   @Override
   public ExpressionTypes of(SqlCatalog catalog) {

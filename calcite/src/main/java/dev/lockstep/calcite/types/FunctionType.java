@@ -174,7 +174,8 @@ record FunctionType(
     fixed(ANY, List.of(TEXT), "json_extract", "jsonb_extract");
     fixed(ANY, List.of(ANY), "fts5", "fts5_insttoken", "fts3_tokenizer", "optimize");
     fixed(ANY, List.of(ANY), "load_extension", "sqlite_log", "lockstep_error");
-    // The conversions and the standard mode. The types of most depend on the value of an argument.
+    // Lockstep's functions for conversions and the standard mode. Most are typed ANY, because their
+    // result type depends on the value of an argument.
     fixed(TEXT, List.of(TEXT), "lockstep_upper", "lockstep_lower", "lockstep_glob");
     fixed(TEXT, List.of(ANY), "lockstep_time_text", "lockstep_ilike");
     fixed(ANY, List.of(ANY), "lockstep_as", "lockstep_cast", "lockstep_comparand", "lockstep_fits");
@@ -188,7 +189,7 @@ record FunctionType(
     fixed(TEXT, List.of(TEXT), "->");
   }
 
-  /** Whether the function has an entry. */
+  /** Returns whether a signature is registered for the function. */
   static boolean knows(String name) {
     return KNOWN.containsKey(SqlNames.lower(name));
   }

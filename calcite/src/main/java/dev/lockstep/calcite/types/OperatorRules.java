@@ -121,7 +121,10 @@ final class OperatorRules {
     return new Result(ValueType.INTEGER, true);
   }
 
-  /** {@code x IN (…)}: the values are compared with x. */
+  /**
+   * The rule for {@code x IN (…)}: parameters take their type from the other operands, as in a
+   * comparison.
+   */
   Result in(Arguments arguments) {
     meetEachOther(arguments, true);
     return new Result(ValueType.INTEGER, true);
@@ -223,12 +226,15 @@ final class OperatorRules {
     };
   }
 
-  /** Only type names containing BLOB have blob affinity; BINARY has numeric affinity. */
+  /**
+   * Returns the result type of a cast to a binary type. Only names containing BLOB have blob
+   * affinity in SQLite; BINARY has numeric affinity.
+   */
   private static ValueType blob(String declaration) {
     return SqlNames.upper(declaration).contains("BLOB") ? ValueType.BLOB : ValueType.NUMERIC;
   }
 
-  /** {@code CASE [x] WHEN … THEN … ELSE … END}. */
+  /** Converts a CASE expression to a call whose result has the common type of the branches. */
   SqlNode caseOf(SqlCase node, TypedTree.Expressions expressions)
       throws UntypedException, SQLException {
     List<SqlNode> operands = new ArrayList<>();

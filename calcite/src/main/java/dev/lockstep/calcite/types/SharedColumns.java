@@ -23,7 +23,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  * in the first table, whereas the standard and Calcite put them first.
  */
 final class SharedColumns {
-  /** Finds the table of a name, or null. */
+  /** Looks up a table by name, and returns null if there is none. */
   @FunctionalInterface
   interface Tables {
     CatalogTable table(String name) throws SQLException;

@@ -78,7 +78,7 @@ class TypedOperator extends SqlFunction {
     this.scalars = scalars;
   }
 
-  /** A value without operands. */
+  /** Returns a placeholder expression with the given type and nullability. */
   static SqlNode constant(ValueType type, boolean nullable) {
     Result result = new Result(type, nullable);
     return new TypedOperator("value", arguments -> result).createCall(SqlParserPos.ZERO);

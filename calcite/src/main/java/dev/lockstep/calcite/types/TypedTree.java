@@ -51,10 +51,10 @@ final class TypedTree {
   private final OperatorRules rules;
   private final boolean conditioned;
 
-  /** Tables that the statement names, by their names. */
+  /** The tables that the statement refers to, keyed by name. */
   private final Map<String, CatalogTable> tables = new TreeMap<>(SqlNames.ORDER);
 
-  /** Names of common table expressions, in lower case: tables of these names are hidden. */
+  /** The lower-case names of common table expressions, which shadow tables of the same name. */
   private final Set<String> commonNames = new HashSet<>();
 
   private List<ParserText.Slot> slots = List.of();
@@ -86,7 +86,9 @@ final class TypedTree {
   }
 
   /**
-   * @param targets columns that the query's result is stored in
+   * Converts a query's syntax tree to use SQLite's type rules.
+   *
+   * @param targets the columns in which the query's result is stored
    */
   SqlNode convert(SqlNode query, List<ParserText.Slot> itsSlots, List<CatalogTable.Column> targets)
       throws UntypedException, SQLException {
@@ -232,7 +234,7 @@ final class TypedTree {
         || call.getOperandList().stream().anyMatch(TypedTree::aggregates);
   }
 
-  /** Whether there is a column outside of aggregates. */
+  /** Returns whether the expression refers to a column outside any aggregate call. */
   private static boolean namesColumns(SqlNode node) {
     if (node instanceof SqlNodeList list) {
       return list.stream().anyMatch(TypedTree::namesColumns);

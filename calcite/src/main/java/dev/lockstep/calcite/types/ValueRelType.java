@@ -37,7 +37,7 @@ final class ValueRelType extends RelDataTypeImpl {
     return SqlTypeName.BIGINT;
   }
 
-  /** All values can be compared in SQLite. */
+  /** Returns ANY, because SQLite can compare values of all types with each other. */
   @Override
   public RelDataTypeFamily getFamily() {
     return SqlTypeFamily.ANY;

@@ -2,11 +2,11 @@ package dev.lockstep.calcite.types;
 
 import dev.lockstep.sql.types.NumberedText;
 
-/** The text of a view's definition. */
+/** Extracts the query from a CREATE VIEW statement. */
 final class ViewText {
   private ViewText() {}
 
-  /** The query behind {@code CREATE VIEW name [(columns)] AS}. */
+  /** Returns the query that follows {@code CREATE VIEW name [(columns)] AS}. */
   static String query(String definition) {
     NumberedText text = NumberedText.of(definition);
     int as = text.find(0, text.size(), "AS");

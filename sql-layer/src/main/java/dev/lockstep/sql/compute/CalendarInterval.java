@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** An INTERVAL. Days count as microseconds, because every day of UTC has 24 hours. */
+/** An SQL INTERVAL value. Days are stored as microseconds, because every UTC day has 24 hours. */
 public record CalendarInterval(long months, long micros) {
   public static final long SECOND_MICROS = 1_000_000;
   static final long MINUTE_MICROS = 60 * SECOND_MICROS;
@@ -95,7 +95,7 @@ public record CalendarInterval(long months, long micros) {
     }
   }
 
-  /** A text that {@link #parse} reads. */
+  /** Formats this interval so that {@link #parse} can read it. */
   String text() {
     return months + " months " + micros + " us";
   }

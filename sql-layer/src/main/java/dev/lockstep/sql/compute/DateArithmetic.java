@@ -64,7 +64,7 @@ final class DateArithmetic {
         : CalendarInterval.parse(text);
   }
 
-  /** The LocalDate, LocalTime or LocalDateTime that a text spells. */
+  /** Parses a string to a LocalDate, LocalTime or LocalDateTime, depending on its format. */
   static Object moment(String text) throws InvalidValueException {
     if (text.indexOf(':') == 2) {
       return Timestamps.parse("2000-01-01 " + text).toLocalTime();
@@ -73,7 +73,7 @@ final class DateArithmetic {
     return text.length() <= DATE_LENGTH ? moment.toLocalDate() : moment;
   }
 
-  /** Orders the operands of commutative operators. */
+  /** Returns a sort key that puts the operands of a commutative operator in a canonical order. */
   private static int rank(Object operand) {
     return List.of(LocalDate.class, LocalTime.class, CalendarInterval.class, BigDecimal.class)
         .indexOf(operand.getClass());
@@ -100,7 +100,10 @@ final class DateArithmetic {
   }
 
   /**
-   * @param dynamic whether the result's type is open, so that microseconds would pass for days
+   * Subtracts an interval, a number of days, a date or a time.
+   *
+   * @param dynamic whether the result type is not known statically. A difference in microseconds is
+   *     then rejected, because it could be mistaken for days
    */
   private static Object minus(Object left, Object right, boolean dynamic)
       throws InvalidValueException {

@@ -13,7 +13,7 @@ import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.IsoFields;
 
-/** EXTRACT and {@code date_trunc}, with PostgreSQL's names of fields. */
+/** Implements EXTRACT and {@code date_trunc}, with PostgreSQL's field names. */
 final class DateFields {
   private static final int NANOS_PER_MICRO = 1000;
 
@@ -56,7 +56,7 @@ final class DateFields {
     };
   }
 
-  /** The timestamp at which the unit begins that contains a date or timestamp. */
+  /** Truncates a date or timestamp to the start of the given unit, and returns a timestamp. */
   static String truncate(String unit, String text) throws InvalidValueException {
     LocalDateTime moment = Timestamps.parse(text);
     LocalDateTime day = moment.truncatedTo(ChronoUnit.DAYS);

@@ -18,7 +18,10 @@ final class ExactSum extends Function.Window {
   private long count;
   private long approximateCount;
 
-  /** Reported with the result, because sqlite-jdbc cannot fail in the middle of a group. */
+  /**
+   * An error caused by an input row, or null. The error is raised only when the result is
+   * requested, because sqlite-jdbc cannot fail in the middle of a group.
+   */
   private InvalidValueException failure;
 
   ExactSum(boolean average) {

@@ -18,7 +18,7 @@ final class Formula {
 
   private Formula() {}
 
-  /** The first argument is the formula. */
+  /** Evaluates the formula in {@code arguments[0]} with the remaining arguments as its operands. */
   static Object evaluate(Object[] arguments) throws InvalidValueException {
     if (arguments.length == 0
         || !(arguments[0] instanceof String formula)

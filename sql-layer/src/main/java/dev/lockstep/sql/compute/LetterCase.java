@@ -13,7 +13,7 @@ public enum LetterCase {
   UPPER,
   LOWER;
 
-  /** What to add to a code point. */
+  /** The offset from each code point to its upper-case form, indexed by code point. */
   private static final int[] TO_UPPER = read("upper");
 
   private static final int[] TO_LOWER = read("lower");

@@ -5,15 +5,15 @@ import dev.lockstep.sql.value.InvalidValueException;
 
 /** Turns patterns of LIKE into patterns of SQLite's GLOB, which tells upper from lower case. */
 public final class LikePattern {
-  /** PostgreSQL's escape character where a statement names none. */
+  /** The escape character of a LIKE without an ESCAPE clause, as in PostgreSQL. */
   public static final String DEFAULT_ESCAPE = "\\";
 
   private LikePattern() {}
 
   /**
-   * The pattern of GLOB that matches the same texts.
+   * Converts a LIKE pattern to the equivalent GLOB pattern.
    *
-   * @param escape one character, or the empty text for none
+   * @param escape the escape character, or an empty string for none
    */
   public static String toGlob(String pattern, String escape) throws InvalidValueException {
     if (escape.codePointCount(0, escape.length()) > 1) {

@@ -14,9 +14,9 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import org.sqlite.Function;
 
-/** The list of the functions that rewritten statements call. */
+/** Registers the SQL functions that statements call after rewriting for the standard mode. */
 public final class StandardFunctions {
-  /** The number of arguments of a function that takes any number. */
+  /** The argument count that registers a function as variadic. */
   private static final int VARIADIC = -1;
 
   private static final int SCALE_MAX = 1000;
@@ -47,14 +47,16 @@ public final class StandardFunctions {
     strict.add("lockstep_field", 2, a -> DateFields.extract(text(a[0]), text(a[1])));
     strict.add("lockstep_date_trunc", 2, a -> DateFields.truncate(text(a[0]), text(a[1])));
     strict.add("lockstep_time_text", 1, a -> withoutTrailingZeros(text(a[0])));
-    // The table is loaded here, where a lack of memory is not a statement's error.
+    // LetterCase loads its tables here, so that running out of memory while loading cannot become
+    // the error of a statement.
     for (LetterCase letterCase : LetterCase.values()) {
       strict.add(
           "lockstep_" + SqlNames.lower(letterCase.name()), 1, a -> letterCase.apply(text(a[0])));
     }
     strict.add("lockstep_glob", 2, a -> LikePattern.toGlob(text(a[0]), text(a[1])));
 
-    // SQLite compiles a statement with these before the rewriter replaces them.
+    // Placeholders: SQLite must be able to compile calls of these functions before the rewriter
+    // replaces the calls.
     scalars.add("lockstep_ilike", 0, StandardFunctions::notRewritten);
     scalars.add("lockstep_interval", 1, StandardFunctions::notRewritten);
     scalars.add("lockstep_extract", 2, StandardFunctions::notRewritten);
@@ -72,7 +74,7 @@ public final class StandardFunctions {
         Refusal.UNSUPPORTED, "ILIKE, INTERVAL, EXTRACT and trunc() cannot be used in this place");
   }
 
-  /** The greatest or least of the values that are not NULL. */
+  /** Returns the greatest ({@code direction} 1) or least (-1) of the non-null values. */
   private static Object extreme(Object[] values, int direction) throws InvalidValueException {
     Object best = null;
     for (Object value : values) {
@@ -92,7 +94,7 @@ public final class StandardFunctions {
     return TypedNumber.ofAny(left).value().compareTo(TypedNumber.ofAny(right).value());
   }
 
-  /** A decimal as a text, filled with zeros up to a scale. */
+  /** Formats a decimal with at least {@code scale} fractional digits, padding with zeros. */
   private static String digits(Object value, Object scale) throws InvalidValueException {
     if (!(scale instanceof Long digits) || digits < 0 || digits > SCALE_MAX) {
       throw invalidArgument("a scale must be between 0 and " + SCALE_MAX);

@@ -8,16 +8,22 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 
 /**
- * A number during a calculation, with PostgreSQL's arithmetic for its type.
+ * An intermediate result of a calculation, with PostgreSQL's arithmetic for its type.
  *
- * @param value exact also for a floating-point number
- * @param approximate whether digits were lost before, so that the result may be rounded too
+ * @param value the exact value, even of a floating-point number
+ * @param approximate whether an earlier operation may have lost digits, which permits rounding the
+ *     final result
  */
 record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
-  /** An operation has the later kind of its two operands. */
+  /**
+   * The numeric types, from narrowest to widest. A result has the wider type of its two operands.
+   */
   enum Kind {
     INTEGER,
-    /** A decimal whose type the statement does not show. It is told from integers as a REAL. */
+    /**
+     * A decimal whose type is known only at run time. SQLite receives it as a REAL even if it is
+     * whole, to distinguish it from an integer.
+     */
     DYNAMIC_DECIMAL,
     DECIMAL,
     FLOAT
@@ -26,17 +32,24 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
   private static final MathContext RESULT_DIGITS =
       new MathContext(Decimals.DIGITS_MAX, RoundingMode.HALF_UP);
 
-  /** Limits the work of one operation. */
+  /**
+   * The maximum precision and scale of an intermediate result, which bounds an operation's cost.
+   */
   private static final int DIGITS_MAX = 2000;
 
-  /** A quotient has 15 digits, of which the last few may be zeros. */
+  /**
+   * The precision from which a decimal is assumed to be a rounded quotient. A quotient has 15
+   * digits, but trailing zeros may have been stripped.
+   */
   private static final int QUOTIENT_DIGITS_MIN = 11;
 
   static TypedNumber integer(long value) {
     return new TypedNumber(Kind.INTEGER, BigDecimal.valueOf(value), false);
   }
 
-  /** A value of an integer expression, which SQLite turns into a REAL when it overflows. */
+  /**
+   * Wraps the value of an integer expression. Fails for a REAL, which SQLite produces on overflow.
+   */
   static TypedNumber ofInteger(Object value) throws InvalidValueException {
     if (value instanceof Long integer) {
       return integer(integer);
@@ -148,7 +161,7 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
     return new TypedNumber(kind, value.setScale(0, toEven ? RoundingMode.HALF_EVEN : mode), false);
   }
 
-  /** Rounds to a decimal with so many digits after the point. */
+  /** Rounds to a decimal with {@code digits} fractional digits. */
   TypedNumber toScale(TypedNumber digits, RoundingMode mode) throws InvalidValueException {
     if (digits.value.abs().compareTo(BigDecimal.valueOf(DIGITS_MAX)) > 0) {
       throw outOfRange("cannot round to more than " + DIGITS_MAX + " digits");
@@ -167,7 +180,9 @@ record TypedNumber(Kind kind, BigDecimal value, boolean approximate) {
     return this;
   }
 
-  /** The Long or Double for SQLite. Fails if that would lose digits of an exact number. */
+  /**
+   * Returns this number as a Long or Double for SQLite. Fails if an exact number would lose digits.
+   */
   Object result() throws InvalidValueException {
     if (kind == Kind.INTEGER) {
       return value.longValue();

@@ -13,7 +13,7 @@ public record ErrorLocation(int start, int end, List<String> meant) {
   /** No position and no suggestions. */
   public static final ErrorLocation UNKNOWN = new ErrorLocation(-1, -1, List.of());
 
-  /** Longer texts are cut in messages. */
+  /** The maximum number of characters of SQL that an error message quotes. */
   private static final int QUOTED_CHARS_MAX = 64;
 
   public ErrorLocation {

@@ -1,8 +1,11 @@
 package dev.lockstep.sql.error;
 
-/** Makes the errors of statements that SQLite would accept and Lockstep does not. */
+/** Creates the exceptions for statements that SQLite would accept but Lockstep rejects. */
 public final class Refusal {
-  /** Not supported: {@code 0A000} would make connection pools drop the connection. */
+  /**
+   * The SQLSTATE for unsupported features. The standard {@code 0A000} is avoided, because it makes
+   * connection pools drop the connection.
+   */
   public static final String UNSUPPORTED = SqlState.NOT_SUPPORTED.code();
 
   public static final String NOT_ALLOWED = SqlState.INSUFFICIENT_PRIVILEGE.code();

@@ -12,8 +12,8 @@ import org.sqlite.SQLiteException;
 /**
  * Distinguishes statement errors, which are identical on every node, from faults of a single node.
  *
- * <p>Source: sqlite.org/rescode.html. A code counts as the statement's only if the statement and
- * the database's content alone decide it.
+ * <p>A result code (sqlite.org/rescode.html) counts as a statement error only if it depends solely
+ * on the statement and the database's content.
  */
 public final class SqlErrors {
   private static final int PRIMARY_CODE_MASK = 0xff;
@@ -27,7 +27,10 @@ public final class SqlErrors {
   /** The unforgeable error message of a function that notices an interrupt before SQLite does. */
   public static final String INTERRUPTED = "interrupted: " + UUID.randomUUID();
 
-  /** SQLite's words for SQLITE_TOOBIG, which a function in Java cannot return as a code. */
+  /**
+   * SQLite's message for SQLITE_TOOBIG. Functions written in Java fail with this message, because
+   * they cannot return the code.
+   */
   public static final String TOO_BIG = "string or blob too big";
 
   private record Wording(String beginning, String part, String sqlState) {
@@ -113,7 +116,10 @@ public final class SqlErrors {
 
   private SqlErrors() {}
 
-  /** Classifies an exception of sqlite-jdbc; one without a result code of SQLite is a fault. */
+  /**
+   * Classifies an exception from sqlite-jdbc. An exception without an SQLite result code counts as
+   * a node fault.
+   */
   public static SqlFailure classify(SQLException failure) {
     if (!(failure instanceof SQLiteException sqlite)) {
       return new SqlFailure(
@@ -227,7 +233,7 @@ public final class SqlErrors {
       // expression whose value changed reports CORRUPT_INDEX. If the disk is at fault after all,
       // this node's digest will differ from the others'.
       case SQLITE_CORRUPT_VTAB, SQLITE_CORRUPT_INDEX -> SqlFailure.Kind.STATEMENT;
-      // An R*Tree table that a statement writes while the same statement reads it.
+      // SQLite reports this code when a statement writes an R*Tree table that it is also reading.
       case SQLITE_LOCKED_VTAB -> SqlFailure.Kind.STATEMENT;
       case SQLITE_ERROR_RETRY, SQLITE_ERROR_SNAPSHOT -> SqlFailure.Kind.FAULT;
       // SQLite reports this code when the disk has no room to grow the WAL index.
@@ -265,7 +271,7 @@ public final class SqlErrors {
       case SQLITE_CONSTRAINT_FOREIGNKEY -> SqlState.FOREIGN_KEY_VIOLATION.code();
       case SQLITE_CONSTRAINT_CHECK -> SqlState.CHECK_VIOLATION.code();
       case SQLITE_CONSTRAINT_DATATYPE -> SqlState.INVALID_CAST.code();
-      case SQLITE_LOCKED_VTAB -> SqlState.OBJECT_IN_USE.code(); // object in use
+      case SQLITE_LOCKED_VTAB -> SqlState.OBJECT_IN_USE.code();
       case UNKNOWN_ERROR -> SqlState.INTERNAL_ERROR.code();
       default -> primarySqlState(code, message);
     };
@@ -299,7 +305,7 @@ public final class SqlErrors {
     return SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION.code();
   }
 
-  /** Undoes sqlite-jdbc's {@code [CODE] explanation (SQLite's message)}. */
+  /** Extracts SQLite's message from sqlite-jdbc's format {@code [CODE] explanation (message)}. */
   private static String cleanMessage(String decorated, SQLiteErrorCode code) {
     String before = "[" + code.name() + "] " + code.message + " (";
     if (decorated.startsWith(before) && decorated.endsWith(")")) {

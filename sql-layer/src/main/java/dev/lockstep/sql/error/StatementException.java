@@ -42,9 +42,9 @@ public final class StatementException extends Exception {
   }
 
   /**
-   * As {@link #located}.
+   * Returns a copy with the error position appended to the message.
    *
-   * @param base where the statement begins in the text
+   * @param base the offset of the failed statement in {@code text}
    */
   public StatementException locatedAt(String text, int base) {
     String description = place.describe(text, base);

@@ -45,7 +45,10 @@ public final class ColumnDeclarations {
     return words.replaceEach(replacements::get);
   }
 
-  /** The warning for a definition with decimals or dates in SQLite's mode; null if it has none. */
+  /**
+   * Returns a warning if a DDL statement declares a decimal, date or timestamp column, which
+   * SQLite's mode does not enforce. Returns null otherwise.
+   */
   public static String warning(String sql) {
     Words words = Words.of(sql);
     for (Words.Range column : columns(words)) {
@@ -71,7 +74,7 @@ public final class ColumnDeclarations {
     return null;
   }
 
-  /** The index of the word that asks for numbers, or -1. */
+  /** Returns the token index of the column's SERIAL, AUTO_INCREMENT or IDENTITY keyword, or -1. */
   private static int numbering(Words words, Words.Range column) {
     int type = column.begin() + 1;
     if (words.isOneOf(type, SERIAL_TYPES)) {
@@ -86,7 +89,7 @@ public final class ColumnDeclarations {
     return -1;
   }
 
-  /** The columns that a statement defines with more than a name. */
+  /** Returns the token ranges of the column definitions that have a type or a constraint. */
   private static List<Words.Range> columns(Words words) {
     List<Words.Range> items = List.of();
     if (words.are(0, "CREATE", "TABLE")) {

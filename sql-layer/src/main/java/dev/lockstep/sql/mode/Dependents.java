@@ -13,9 +13,9 @@ import java.util.BitSet;
 import java.util.stream.IntStream;
 
 /**
- * Keeps stored expressions valid. Views, triggers, checks and indexes are stored as they were
- * rewritten for the types of their columns. So those types must not change under them, whether by
- * ALTER TABLE or because another table takes the name.
+ * Rejects schema changes that would invalidate stored expressions. Views, triggers, checks and
+ * indexes are stored in a form that was rewritten for the types of their columns. Those types must
+ * therefore not change, whether by ALTER TABLE or because another table takes over the name.
  */
 final class Dependents {
 
@@ -78,13 +78,19 @@ final class Dependents {
         || IntStream.range(1, words.size()).anyMatch(i -> takesAllColumns(words, i));
   }
 
-  /** Arithmetic on integers is stored as written, and would be wrong for decimals. */
+  /**
+   * Returns whether the SQL has an arithmetic operator. Integer arithmetic is stored as written,
+   * and would be wrong if a column became a decimal.
+   */
   private static boolean hasArithmetic(Words words) {
     return IntStream.range(0, words.size())
         .anyMatch(i -> "+-*/%".chars().anyMatch(operator -> words.isSymbol(i, (char) operator)));
   }
 
-  /** {@code SELECT *}, or an INSERT without a list of columns. */
+  /**
+   * Returns whether the token is the star of {@code SELECT *}, or the INTO of an INSERT without a
+   * column list.
+   */
   private static boolean takesAllColumns(Words words, int index) {
     return (words.isSymbol(index, '*')
             && (words.are(index + 1, "FROM") || words.isSymbol(index + 1, ',')))
@@ -107,7 +113,9 @@ final class Dependents {
                 || words.isSymbol(index + 1, '(')));
   }
 
-  /** The rewriter computes with casts and with functions of its own. */
+  /**
+   * Returns whether the SQL may have been rewritten, that is, has a cast or a Lockstep function.
+   */
   private static boolean isRewritten(Words words) {
     return names(words, "CAST") || SqlNames.lower(words.sql()).contains("lockstep_");
   }

@@ -21,11 +21,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The statements that switch a database to the standard mode, as one write. They test all stored
- * values, and then replace the definitions. No value is changed, and no table is copied.
+ * Generates the statements that switch a database to the standard mode in one write. The statements
+ * validate all stored values and then replace the stored DDL. No value is changed, and no table is
+ * copied.
  */
 public final class ModeSwitch {
-  /** SQLite limits the depth of an expression, so a wide table is scanned several times. */
+  /**
+   * The maximum number of value checks in one table scan. SQLite limits the depth of an expression,
+   * so a wide table needs several scans.
+   */
   private static final int TESTS_PER_SCAN = 100;
 
   private final Connection connection;
@@ -39,7 +43,9 @@ public final class ModeSwitch {
   }
 
   /**
-   * @throws StatementException if a definition has no equivalent in the standard mode
+   * Returns the statements that switch the database to the standard mode.
+   *
+   * @throws StatementException if a schema object has no equivalent in the standard mode
    */
   public static List<String> statements(Connection connection)
       throws StatementException, SQLException {
@@ -108,7 +114,10 @@ public final class ModeSwitch {
     }
   }
 
-  /** Aggregates over a table, each of which gives a line about rows that do not fit. */
+  /**
+   * Returns one aggregate expression for each rule that the table's rows must satisfy. Each
+   * expression yields a message with the number of violating rows, or an empty string.
+   */
   private static List<String> reports(String name, TypedTable table) {
     List<String> reports = new ArrayList<>();
     for (CatalogTable.Column column : table.columns()) {
@@ -141,7 +150,10 @@ public final class ModeSwitch {
             Words.string("\n  " + problem + " in "), condition, Words.string(" rows" + advice));
   }
 
-  /** Fails with all reports, or else deletes the empty ones. */
+  /**
+   * Returns a statement that fails with the collected messages about invalid values, if there are
+   * any. Otherwise the statement empties the table that collects the messages.
+   */
   private static String failureIfMisfits() {
     String heading =
         new InvalidValueException(

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * Where a database records that it is in the standard mode. The record is the existence of an
- * internal table. So the mode is replicated and transactional, belongs to every copy of the schema,
- * and renews all caches that depend on the schema.
+ * Records whether a database is in the standard mode, through the existence of an internal table.
+ * As part of the schema, the mode is replicated, transactional and included in every copy, and a
+ * mode change invalidates all schema caches.
  */
 public final class SqlMode {
   /** The first format of the log that has the standard mode. */
@@ -23,7 +23,10 @@ public final class SqlMode {
 
   static final String TABLE = "sqlite_lockstep_mode";
 
-  /** The table has rows only during the switch, which collects the misfits there. */
+  /**
+   * The statements that create the internal table. The table has rows only during the mode switch,
+   * which uses it to collect messages about invalid values.
+   */
   static final List<String> CREATION =
       List.of(
           "PRAGMA writable_schema = ON",

@@ -15,7 +15,7 @@ import java.util.List;
  * @param table the table or view that an index or trigger belongs to; otherwise the name again
  */
 public record StoredDefinition(String type, String name, String table, String sql) {
-  /** Ordinary tables: no virtual tables, and none of the tables behind them. */
+  /** Returns the ordinary tables, excluding virtual tables and their shadow tables. */
   static List<StoredDefinition> tables(Connection connection) throws SQLException {
     return read(
         connection,
@@ -52,7 +52,7 @@ public record StoredDefinition(String type, String name, String table, String sq
     return "DROP " + type + " " + Words.name(name);
   }
 
-  /** How messages name it. */
+  /** Returns the type and name of this object, for error messages. */
   String label() {
     return type + " " + name;
   }

@@ -18,7 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What CREATE, ALTER and DROP of tables become in the standard mode, for one state of the schema.
+ * Rewrites and checks CREATE, ALTER and DROP TABLE for the standard mode. An instance is valid for
+ * one version of the schema.
  */
 public final class TypedDefinitions implements ColumnTyping {
   private final SchemaReader schema;
@@ -34,9 +35,9 @@ public final class TypedDefinitions implements ColumnTyping {
   }
 
   /**
-   * Refuses a definition that would change the types under a view or trigger.
+   * Rejects a DDL statement that would change column types on which a view or trigger depends.
    *
-   * @param newName the name that the statement gives to a table or view, or the empty text
+   * @param newName the name that the statement gives to a table or view, or an empty string
    */
   public void checkDependents(String sql, String newName) throws StatementException, SQLException {
     Words words = Words.of(sql);
@@ -48,9 +49,9 @@ public final class TypedDefinitions implements ColumnTyping {
   }
 
   /**
-   * The statements for a definition that SQLite has compiled.
+   * Rewrites a DDL statement that SQLite has already compiled.
    *
-   * @return null unless it is CREATE TABLE or ALTER TABLE
+   * @return the statements to run instead, or null unless the statement is CREATE or ALTER TABLE
    */
   public List<String> rewrite(String sql) throws StatementException, SQLException {
     Words words = Words.of(sql);
@@ -69,7 +70,7 @@ public final class TypedDefinitions implements ColumnTyping {
         : List.of(new TypedTable(sql, rewriter).sql());
   }
 
-  /** SQLite also takes a string for a table's name. */
+  /** Returns the token index after a table name, which may be qualified or a string literal. */
   private static int afterName(Words words, int name) {
     return name + (words.isSymbol(name + 1, '.') ? 3 : 1);
   }
@@ -94,7 +95,10 @@ public final class TypedDefinitions implements ColumnTyping {
         column, typed.words().text(typed.columns().get(typed.columns().size() - 1).tokens()));
   }
 
-  /** SQLite's own CREATE TABLE … AS would declare dates and decimals as NUM. */
+  /**
+   * Splits CREATE TABLE … AS into a typed CREATE TABLE and an INSERT, because SQLite would declare
+   * date and decimal columns as NUM.
+   */
   private List<String> tableFromQuery(Words words, int as) throws StatementException, SQLException {
     RewrittenStatement query = rewriter.rewrite(words.text(as + 1, words.size()));
     List<String> labels;

@@ -30,7 +30,7 @@ final class TypedTable {
   private final StatementRewriter rewriter;
   private final CatalogTable catalogTable;
 
-  /** The edits, by the places of the original text. */
+  /** The CREATE TABLE statement with the edits so far, addressed by their original offsets. */
   private final EditedText edited;
 
   private final List<String> changedChecks = new ArrayList<>();
@@ -47,7 +47,7 @@ final class TypedTable {
     this.rewriter = rewriter;
     this.edited = new EditedText(createTable);
     this.catalogTable = catalogTable();
-    // A sequence is recognised by the exact text of its columns.
+    // Leave the table of a sequence unchanged: it is recognised by the exact SQL of its columns.
     if (!SequenceUpdate.isSequence(createTable)) {
       for (TableElements.Clause clause : table.clauses()) {
         rewrite(clause);
@@ -93,7 +93,10 @@ final class TypedTable {
     return new CatalogTable(name, columns, null, words.sql(), strict, false);
   }
 
-  /** Adds the constraints directly behind the type, where no constraint's name applies to them. */
+  /**
+   * Adds a column's type check and, for a key column, NOT NULL. Both go directly after the type, so
+   * that they cannot inherit the name of an earlier constraint.
+   */
   private void constrain(TableElements.Column column) {
     CatalogTable.Column facts = catalogTable.column(column.name());
     if (facts.rowid()) {
@@ -152,7 +155,7 @@ final class TypedTable {
   private void rewriteDefault(int begin, int end, String column)
       throws StatementException, SQLException {
     boolean parenthesized = words.isSymbol(begin, '(');
-    // SQLite takes a name in this place for a text.
+    // SQLite treats an identifier after DEFAULT as a string literal.
     boolean isName =
         words.tokens().get(begin).isName()
             && !words.isOneOf(
@@ -179,7 +182,7 @@ final class TypedTable {
       if (unconverted.callsNodeFunctions()) {
         throw notPortable("the generated column " + name + "." + column, "declare it STORED");
       }
-      // Without the conversion, the column's check refuses the values that would need one.
+      // Omit the conversion. The column's CHECK then rejects values that need converting.
       value = unconverted;
     }
     if (!isSameExpression(unconverted.sql(), original)) {
@@ -207,7 +210,7 @@ final class TypedTable {
             + advice);
   }
 
-  /** The index of a clause's first word behind its name. */
+  /** Returns the index of a clause's first token after the optional {@code CONSTRAINT name}. */
   private static int keyword(TableElements.Clause clause) {
     return clause.tokens().begin() + (clause.name() == null ? 0 : 2);
   }

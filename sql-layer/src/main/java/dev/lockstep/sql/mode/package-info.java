@@ -1,2 +1,2 @@
-/** The standard SQL mode: the switch, and what it changes in the definitions of tables. */
+/** Switches a database to the standard SQL mode, and rewrites table definitions for that mode. */
 package dev.lockstep.sql.mode;

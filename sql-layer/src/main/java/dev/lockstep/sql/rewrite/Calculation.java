@@ -31,16 +31,22 @@ record Calculation(
     boolean mayOverflow,
     boolean repeatable) {
 
-  /** The target of the cast to units. It names the scale that the text relies on. */
+  /**
+   * The type name in a cast of a decimal to a scaled integer (such as cents). The type's argument
+   * records the scale that the SQL relies on.
+   */
   static final String UNITS_TYPE = "LOCKSTEP_INTEGER_UNITS";
 
-  /** Fails with "integer overflow" in every SQLite. */
+  /** An SQL expression that fails with "integer overflow" in every build of SQLite. */
   static final String OVERFLOW = "abs(-9223372036854775808)";
 
   private static final int UNITS_SCALE_MAX = 12;
   private static final int SCALE_MAX = 300;
 
-  /** Twice as many must stay below the limits of SQLite and of lockstep_number(). */
+  /**
+   * The maximum number of arguments of a formula that may still be extended. Two such formulas
+   * combined must stay within the limits of SQLite and of lockstep_number().
+   */
   private static final int ARGUMENTS_MAX = 45;
 
   private static final int FORMULA_CHARACTERS_MAX = 1500;
@@ -54,7 +60,10 @@ record Calculation(
     }
   }
 
-  /** The calculation that led to an operand, or one that begins with the operand. */
+  /**
+   * Returns the calculation that produced the operand. If there is none or it is too large to
+   * extend, starts a new calculation from the operand.
+   */
   static Calculation of(Operand operand) {
     Calculation before = operand.calculation();
     if (before != null
@@ -95,7 +104,7 @@ record Calculation(
     return "CAST(" + whole + " AS " + UNITS_TYPE + "(" + type.scale() + "))";
   }
 
-  /** A Long or a BigDecimal. */
+  /** Returns the calculation for a constant, which must be a Long or a BigDecimal. */
   static Calculation constant(Number number) {
     BigDecimal value =
         number instanceof BigDecimal decimal ? decimal : BigDecimal.valueOf(number.longValue());
@@ -109,7 +118,9 @@ record Calculation(
     return new Calculation(type, value.toPlainString() + point, List.of(), units, false, true);
   }
 
-  /** The decimal of which an integer expression gives the units. */
+  /**
+   * Returns the calculation for a decimal whose unscaled value is the SQL expression {@code units}.
+   */
   static Calculation ofUnits(String units, int scale, boolean repeatable) {
     String unit = scale == 0 ? "1." : BigDecimal.ONE.movePointLeft(scale).toPlainString();
     OperandType type = OperandType.decimal(scale, OperandType.LONG_MAGNITUDE.movePointLeft(scale));
@@ -153,7 +164,9 @@ record Calculation(
         : OperandType.decimal(scale, magnitude);
   }
 
-  /** Whether a division by this can neither fail nor overflow. */
+  /**
+   * Returns whether this is a constant other than 0 and -1, and thus a divisor that cannot fail.
+   */
   boolean isNonZeroConstant() {
     return arguments.isEmpty()
         && !formula.contains(" ")
@@ -247,7 +260,7 @@ record Calculation(
         : "(" + units + " * " + powerOfTen(scale - type.scale()) + ")";
   }
 
-  /** Whether every value of a type can be turned into units and back without loss. */
+  /** Returns whether every value of the type converts to a scaled integer and back without loss. */
   private static boolean isRepresentable(OperandType type) {
     return type.magnitude().compareTo(representable(type.scale())) <= 0;
   }

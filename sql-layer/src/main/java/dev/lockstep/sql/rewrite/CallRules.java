@@ -13,11 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Gives calls their types, and rewrites those that mean something else in SQLite. */
+/**
+ * Infers the result types of function calls, and rewrites calls whose meaning in SQLite differs
+ * from PostgreSQL's.
+ */
 final class CallRules {
   private static final int REPEATED_ARGUMENTS_MAX = 4;
 
-  /** The functions that stay as they are and have a fixed type. All others have the type ANY. */
+  /** The fixed result types of functions that need no rewriting. The default is ANY. */
   private static final Map<String, OperandType> RESULTS = new HashMap<>();
 
   static {
@@ -65,7 +68,10 @@ final class CallRules {
     Arrays.stream(names.split(" ")).forEach(name -> RESULTS.put(name, type));
   }
 
-  /** SQLite has not checked the number of arguments in a view or trigger. */
+  /**
+   * Rewrites a function call and infers its type. The argument count may be wrong, because SQLite
+   * does not check calls inside a new view or trigger.
+   */
   Operand call(Expression node, List<Operand> arguments) throws StatementException {
     if (arguments.isEmpty()) {
       return unchanged(node, arguments);
@@ -142,7 +148,9 @@ final class CallRules {
     return context.keep(node, type);
   }
 
-  /** The results among pairs of a condition and a result, which a last result may follow. */
+  /**
+   * Returns the results from a list of condition-result pairs with an optional final ELSE result.
+   */
   static List<Operand> results(List<Operand> branches) {
     return IntStream.range(0, branches.size())
         .filter(i -> i % 2 == 1 || i == branches.size() - 1)
@@ -164,7 +172,8 @@ final class CallRules {
   }
 
   private Operand changeCase(Expression node, Operand text) throws StatementException {
-    // The usual default of random keys has only ASCII letters, and should work in other programs.
+    // Keep SQLite's function: hex() yields only ASCII, and the common column default
+    // lower(hex(randomblob(n))) should also work in other programs.
     if (text.node().isCallOf("hex")) {
       return context.keep(node, OperandType.TEXT);
     }
@@ -176,7 +185,7 @@ final class CallRules {
   private Operand concatenate(Expression node, List<Operand> parts) throws StatementException {
     for (Operand part : parts) {
       Operand text = casts.toText(part);
-      // These functions of PostgreSQL write booleans as t and f.
+      // PostgreSQL's concatenation functions write booleans as t and f.
       context.put(
           part.is(Kind.BOOLEAN)
               ? text.with("substr(" + text.sql() + ", 1, 1)", text.type())
@@ -201,7 +210,7 @@ final class CallRules {
     return type;
   }
 
-  /** GREATEST or LEAST, which ignore NULL, unlike SQLite's {@code max} and {@code min}. */
+  /** Rewrites GREATEST or LEAST, which ignore NULL, unlike SQLite's {@code max} and {@code min}. */
   private Operand extreme(Expression node, String function, List<Operand> arguments)
       throws StatementException {
     Operand call = context.keep(node, orderedType(arguments));

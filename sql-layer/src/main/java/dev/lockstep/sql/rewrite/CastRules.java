@@ -24,8 +24,9 @@ final class CastRules {
   }
 
   /**
-   * Converts a literal now, a parameter when it is bound, and anything else by a function. The
-   * first two stay bare, so that the plan and the locked key ranges stay the same.
+   * Returns SQL for the operand converted to a type. A literal is converted now, a parameter when
+   * it is bound, and any other expression by an SQL function. Wrapping literals and parameters in a
+   * function would change the query plan and the locked key ranges.
    */
   String convert(Operand operand, ColumnType type, Use use, String column)
       throws StatementException {
@@ -58,7 +59,7 @@ final class CastRules {
   }
 
   /**
-   * The value that a column gets.
+   * Converts an operand for assignment to a column.
    *
    * @param checked whether the column's CHECK fails the statement for a number that is too large
    */
@@ -75,7 +76,7 @@ final class CastRules {
       return operand.with(convert(operand, target, Use.ASSIGN, column), type);
     }
     Operand value = approach(operand, type);
-    // A generated column cannot call our functions, so it leaves all it can to the CHECK.
+    // A generated column cannot call Lockstep's functions, so rely on the CHECK where possible.
     boolean inTable = context.destination == Destination.TABLE;
     if (fits(value.type(), type, type.isNumber() ? checked : inTable)
         || (inTable && type.isNumber() && value.type().isUntyped())) {
@@ -106,7 +107,10 @@ final class CastRules {
     return new Operand(node, TypeMarker.around(sql, type), type);
   }
 
-  /** SQLite would make a number of every type that it does not know. */
+  /**
+   * Rewrites a cast to a binary or JSON type, and rejects casts to unknown types, which SQLite
+   * would treat as numeric.
+   */
   private Operand castToUnchecked(Expression node, Operand operand) throws StatementException {
     return switch (SqlNames.upper(node.name()).replaceFirst("(?s)\\s*\\(.*", "")) {
       case "BLOB" -> context.keep(node, OperandType.ANY);
@@ -165,7 +169,9 @@ final class CastRules {
         && sum.operand(1).name().chars().allMatch(Character::isDigit);
   }
 
-  /** Whether all values of one type are values of another as they are. */
+  /**
+   * Returns whether every value of type {@code from} is valid for {@code to} without conversion.
+   */
   private static boolean fits(OperandType from, OperandType to, boolean sizeChecked) {
     boolean small = sizeChecked || from.magnitude().compareTo(to.magnitude()) <= 0;
     return switch (to.kind()) {
@@ -183,7 +189,7 @@ final class CastRules {
     };
   }
 
-  /** An operand in a form that SQLite turns into the same text as PostgreSQL. */
+  /** Rewrites an operand so that SQLite converts it to the same string as PostgreSQL would. */
   Operand toText(Operand operand) throws StatementException {
     TypeErrors.refuseInterval(operand.type());
     int scale = Math.max(0, operand.type().scale());
@@ -199,7 +205,9 @@ final class CastRules {
     };
   }
 
-  /** Makes an integer expression fail where SQLite would go on with a rounded REAL. */
+  /**
+   * Makes an integer expression fail on overflow, where SQLite would continue with a rounded REAL.
+   */
   Operand withoutOverflow(Operand operand) {
     return operand.type().mayOverflow()
         ? Calculation.of(operand).write(operand.node(), true)

@@ -35,7 +35,7 @@ final class ChangeRewriter {
     this.outer = queries.with(target.with(), scope);
   }
 
-  /** Returns the columns of RETURNING. */
+  /** Rewrites an INSERT, and returns the columns of its RETURNING clause. */
   Relation insert(StatementTree.Insert insert) throws StatementException, SQLException {
     List<String> names =
         insert.columns().isEmpty()
@@ -43,7 +43,8 @@ final class ChangeRewriter {
             : insert.columns();
     QueryTree rows = insert.rows();
     if (rows != null && rows.hasIndependentResults()) {
-      // Converted in place, a value is rounded only once, and a parameter stays bare.
+      // Convert each value in place, so that it is rounded only once and parameters need no
+      // wrapping function.
       NameScope scope = queries.with(rows.with(), outer);
       for (QueryTree.Select row : rows.selects()) {
         assign(names, RowOperand.of(queries.values(row, scope)));
@@ -60,7 +61,8 @@ final class ChangeRewriter {
 
   private void upsert(StatementTree.Upsert upsert) throws StatementException, SQLException {
     NameScope scope = scopeOfTable(target.alias());
-    // SQLite finds the index only if its expressions are written in the same way.
+    // Rewrite the conflict target like an index definition: SQLite finds the index only if the
+    // expressions are identical.
     Destination destination = context.destination;
     context.destination = Destination.TABLE;
     expressions.rewriteAll(upsert.index(), scope);
@@ -70,7 +72,7 @@ final class ChangeRewriter {
     expressions.rewriteAll(upsert.clauses(), scope);
   }
 
-  /** Returns the columns of RETURNING. */
+  /** Rewrites an UPDATE or DELETE, and returns the columns of its RETURNING clause. */
   Relation update(StatementTree.Update update) throws StatementException, SQLException {
     NameScope joined = new NameScope(outer);
     List<Expression> conditions = queries.from(update.from(), joined, outer);
@@ -99,7 +101,8 @@ final class ChangeRewriter {
   }
 
   private void assign(List<String> names, RowOperand row) throws StatementException, SQLException {
-    // OR IGNORE skips a row that fails a CHECK, and triggers inherit it from their statement.
+    // Under OR IGNORE, a failed CHECK skips the row instead of raising an error. A trigger may
+    // inherit OR IGNORE from the statement that fires it.
     boolean checked =
         !target.orIgnore() && context.destination != Destination.TRIGGER && table.view() == null;
     for (int i = 0; i < Math.min(names.size(), row.width()); i++) {

@@ -40,7 +40,10 @@ final class CommonTableType {
     return result;
   }
 
-  /** The recursive part sees the kinds of the first SELECT, but its values may grow. */
+  /**
+   * Returns the column types to assume for a recursive reference: the types of the first SELECT,
+   * widened because values may grow with each iteration.
+   */
   private Relation assumeForRecursion() throws StatementException {
     if (firstSelect == null) {
       throw Refusal.of(SqlState.INVALID_RECURSION, "circular reference: " + table.name());

@@ -25,8 +25,9 @@ final class ComparisonRules {
   }
 
   /**
-   * Converts the operands of a comparison of the first with the others, in the text too. A column
-   * stays as it is where that is possible, so that its index is used.
+   * Converts the operands of a comparison to a common type, and updates the SQL. The first operand
+   * is compared with each of the others. Columns stay unconverted where possible, so that SQLite
+   * can use their indexes.
    */
   List<Operand> compare(String operator, List<Operand> operands) throws StatementException {
     Operand anchor = anchor(operands);
@@ -47,7 +48,7 @@ final class ComparisonRules {
     return converted;
   }
 
-  /** The operand whose type the others take. */
+  /** Returns the operand to whose type the other operands are converted. */
   private static Operand anchor(List<Operand> operands) {
     Operand first = operands.get(0);
     if (!first.type().isUntyped() && (first.column() != null || operands.size() > 2)) {
@@ -61,7 +62,10 @@ final class ComparisonRules {
             .thenComparing(operand -> operand.type().kind()));
   }
 
-  /** A computed text may spell a date, because SQLite's date functions return texts. */
+  /**
+   * Returns whether the operand can be compared with values of the type. A string expression is
+   * compatible with dates, because SQLite's date functions return strings.
+   */
   private static boolean isCompatible(Operand operand, OperandType type) {
     if (type.isInterval()) {
       return operand.is(type.kind()) || operand.is(Kind.NULL);
@@ -74,7 +78,8 @@ final class ComparisonRules {
   private Operand adapt(Operand operand, OperandType type, String column)
       throws StatementException {
     if (operand.is(Kind.TIMESTAMP) && type.is(Kind.DATE)) {
-      // The text of any later moment sorts between the texts of two dates.
+      // Only midnight must be shortened to a date. Any other timestamp already sorts correctly
+      // between two date strings.
       return operand.marked("replace(" + operand.sql() + ", ' 00:00:00', '')", type);
     } else if (operand.is(Kind.DATE) && type.is(Kind.TIMESTAMP)) {
       return operand.marked("(" + operand.sql() + ") || ' 00:00:00'", type);
@@ -89,14 +94,17 @@ final class ComparisonRules {
     if (operand.adapts()
         || longLiteral
         || (spelled && !operand.is(type.kind()) && !operand.is(Kind.NULL))) {
-      // PostgreSQL reads a literal as a date, and ignores its time of day.
+      // PostgreSQL casts a literal that is compared with a date, dropping the time of day.
       Use use = type.is(Kind.DATE) && operand.is(Form.STRING) ? Use.CAST : Use.COMPARE;
       return operand.with(casts.convert(operand, type.toColumnType(), use, column), type);
     }
     return operand;
   }
 
-  /** Converts alternative values to their common type, in the text too, and returns the type. */
+  /**
+   * Converts alternatives, such as the branches of a CASE, to their common type, updates the SQL,
+   * and returns that type.
+   */
   OperandType unify(List<Operand> alternatives) throws StatementException {
     OperandType common = commonType(alternatives);
     if (common.isUntyped()) {
@@ -122,7 +130,7 @@ final class ComparisonRules {
     return result;
   }
 
-  /** Whether only an operand's value tells what it stands for. */
+  /** Returns whether the operand's actual type is known only at run time, from its value. */
   private static boolean isOpen(Operand operand) {
     return operand.is(Kind.ANY) || operand.is(Kind.TEXT);
   }
@@ -142,7 +150,7 @@ final class ComparisonRules {
     return common;
   }
 
-  /** What is still known of a type after a value of unknown size and scale has joined it. */
+  /** Widens a type so that it also covers a value of unknown size and scale. */
   private static OperandType withUnknownValue(OperandType type, Operand value) {
     return switch (type.kind()) {
       case BOOLEAN -> value.adapts() ? type : OperandType.ANY;

@@ -16,15 +16,15 @@ import java.util.Map;
 
 /** Rewrites the operators and functions of dates, times and intervals. */
 final class DateTimeRules {
-  /** Where a field stands in the stored text, as arguments of {@code substr}. */
+  /** The position and length of each field in a stored date, as arguments of {@code substr}. */
   private static final Map<String, String> DATE_FIELDS =
       Map.of("year", "1, 4", "month", "6, 2", "day", "9, 2");
 
-  /** The fields with fractions, and the microseconds of their unit. */
+  /** Maps each EXTRACT field that can have a fraction to the length of its unit in microseconds. */
   private static final Map<String, Long> FRACTIONAL_FIELDS =
       Map.of("epoch", 1_000_000L, "second", 1_000_000L, "millisecond", 1_000L);
 
-  /** How a field is computed from the microseconds of a duration. */
+  /** Maps each EXTRACT field to the SQL suffix that computes it from a duration in microseconds. */
   private static final Map<String, String> DURATION_FIELDS =
       Map.of(
           "epoch", "",
@@ -33,7 +33,7 @@ final class DateTimeRules {
           "minute", " / 60000000 % 60",
           "microsecond", " % 60000000");
 
-  /** The type of a difference of two moments, which has fewer than 24 hours besides its days. */
+  /** The type of the difference of two timestamps or times: whole days plus less than 24 hours. */
   private static final OperandType DIFFERENCE = OperandType.DURATION.withScale(0);
 
   private static final OperandType FIELD = OperandType.decimal(0, OperandType.largest(8, 0));
@@ -50,12 +50,15 @@ final class DateTimeRules {
     return operand.type().isMoment() || operand.type().isInterval();
   }
 
-  /** An untyped value as a date. A timestamp fails, because it would change the result's type. */
+  /**
+   * Converts an untyped operand to a date. A timestamp value fails at run time, because it would
+   * change the type of the result.
+   */
   static Operand requireDate(Operand operand) {
     return operand.marked(call("m+n", operand.sql(), "0"), OperandType.DATE);
   }
 
-  /** A cast to INTERVAL. */
+  /** Rewrites a cast to INTERVAL. */
   Operand interval(Expression node, Operand operand) throws StatementException {
     Operand result = operand.at(node, "(" + operand.sql() + ")");
     if (operand.type().isInterval()) {
@@ -78,7 +81,7 @@ final class DateTimeRules {
     return interval.at(node, sql).marked(sql, interval.type());
   }
 
-  /** An operator of which at least one operand {@link #isTemporal}. */
+  /** Rewrites an arithmetic operation in which at least one operand is a date, time or interval. */
   Operand arithmetic(Expression node, Operand first, Operand second) throws StatementException {
     String operator = node.name();
     if (first.is(Kind.NULL) || second.is(Kind.NULL)) {
@@ -108,7 +111,7 @@ final class DateTimeRules {
     } else if (operator.equals("*")) {
       return operand.with(operand.sql(), OperandType.NUMERIC);
     } else if (other.is(Kind.TIME) && operator.equals("+") && !operand.is(Form.STRING)) {
-      // A date and an interval would both fit, and give different types.
+      // Ambiguous: the operand could be a date or an interval, and the result types differ.
       return operand;
     } else if (other.isMoment() && operator.equals("+")) {
       return operand.with(
@@ -125,7 +128,9 @@ final class DateTimeRules {
         casts.convert(operand, type.toColumnType(), ParameterCoercion.Use.CAST, null), type);
   }
 
-  /** Null if there is no such operator with the operands in this order. */
+  /**
+   * Returns the result type, or null if the operator is undefined for these types in this order.
+   */
   private static OperandType resultType(OperandType left, String operator, OperandType right) {
     int scale = Math.max(OperandType.TIMESTAMP.scale(), Math.max(left.scale(), right.scale()));
     OperandType timestamp = OperandType.TIMESTAMP.withScale(scale);
@@ -162,7 +167,10 @@ final class DateTimeRules {
     return "lockstep_datetime('" + operation + "', " + left + ", " + right + ")";
   }
 
-  /** Days in a slower form that other programs can compute too; null for other operations. */
+  /**
+   * Returns SQL for date - date or date ± days that uses only SQLite's built-in functions, or null
+   * for other operations. This form is slower, but other programs can evaluate it.
+   */
   private static String inPlainSqlite(Operand left, String operator, Operand right) {
     if (left.is(Kind.DATE) && right.is(Kind.DATE)) {
       return "julianday(" + left.sql() + ") - julianday(" + right.sql() + ")";
@@ -181,7 +189,7 @@ final class DateTimeRules {
     return null;
   }
 
-  /** EXTRACT, whose result is a decimal as in PostgreSQL. */
+  /** Rewrites EXTRACT. The result is a decimal, as in PostgreSQL. */
   Operand extract(Expression node, Operand name, Operand source) throws StatementException {
     if (!(name.literal() instanceof String written)) {
       throw Refusal.unsupported("the field of date_part must be a literal");
@@ -192,7 +200,8 @@ final class DateTimeRules {
       return new Operand(node, TypeMarker.around(wholeField(field, source), FIELD), FIELD);
     }
     String micros = wholeField(field.equals("epoch") ? field : "microsecond", source);
-    // A quotient, because an epoch with microseconds has 16 digits and may have to be rounded.
+    // Use a division, which may round: an epoch with microseconds has 16 digits, one more than a
+    // decimal keeps.
     return Calculation.of(new Operand(node, micros, OperandType.BIGINT))
         .apply("/", Calculation.constant(BigDecimal.valueOf(unitMicros).setScale(6)))
         .write(node, context.isPortable());
@@ -220,7 +229,7 @@ final class DateTimeRules {
       return OperandType.DATE;
     }
     for (Operand argument : arguments) {
-      // This modifier writes ".000", which is not the stored spelling.
+      // The subsec modifier can append ".000", which the stored format of times never has.
       if (argument.literal() instanceof String text && SqlNames.lower(text).startsWith("subsec")) {
         return OperandType.TEXT;
       }

@@ -110,7 +110,8 @@ final class ExpressionRewriter {
       String advice = mayPassForText ? "; a text needs single quotes" : "";
       throw Refusal.of(Refusal.NO_SUCH_COLUMN, "no such column: " + sql + advice);
     } else if (mayPassForText && context.destination != Destination.TABLE) {
-      // In backticks SQLite checks the name too, also against tables whose columns we do not know.
+      // Quote with backticks, so that SQLite rejects an unknown name instead of reading it as a
+      // string. This also covers tables whose columns the rewriter does not know.
       sql = "`" + node.name().replace("`", "``") + "`";
     }
     return new Operand(node, sql, column.type(), null, column.label(), null);

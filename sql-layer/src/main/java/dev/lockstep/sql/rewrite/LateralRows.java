@@ -28,7 +28,10 @@ final class LateralRows {
         : null;
   }
 
-  /** The columns of {@code json_each}, and a hidden one for the JSON path of each value. */
+  /**
+   * Returns the columns of {@code json_each} plus one hidden column for each packed value, named
+   * after the value's JSON path.
+   */
   static Relation withElements(Relation jsonEach, Relation rows) {
     List<Relation.Column> columns = new ArrayList<>(jsonEach.columns());
     for (int i = 0; i < rows.columns().size(); i++) {
@@ -37,7 +40,10 @@ final class LateralRows {
     return new Relation(columns, true);
   }
 
-  /** The value that a {@code CASE … ELSE json_extract(row, path) END} unpacks; otherwise null. */
+  /**
+   * Returns the column of a LATERAL subquery that a {@code CASE … ELSE json_extract(row, path) END}
+   * unpacks, or null for any other CASE.
+   */
   static Relation.Column elementReadBy(Expression choice, NameScope scope) {
     Expression last = choice.operand(choice.operands().size() - 1).ungrouped();
     return last.isCallOf("json_extract")

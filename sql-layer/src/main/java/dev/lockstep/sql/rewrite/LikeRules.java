@@ -10,8 +10,9 @@ import dev.lockstep.sql.value.InvalidValueException;
 import java.util.List;
 
 /**
- * Rewrites LIKE and ILIKE to GLOB, because SQLite's LIKE ignores the case of exactly A to Z. For a
- * text with the collation NOCASE that is right, so its LIKE stays.
+ * Rewrites LIKE and ILIKE to GLOB, because SQLite's LIKE always ignores the case of A to Z, and
+ * never of other letters. LIKE is kept for operands with the NOCASE collation, where that behavior
+ * is correct.
  */
 final class LikeRules {
   private LikeRules() {}
@@ -62,7 +63,10 @@ final class LikeRules {
     };
   }
 
-  /** A literal pattern lets SQLite search its prefix in an index. */
+  /**
+   * Translates a constant LIKE pattern to a GLOB literal, whose prefix SQLite can look up in an
+   * index.
+   */
   private static String literal(String pattern, String escape) throws StatementException {
     try {
       return Coercion.literal(LikePattern.toGlob(pattern, escape));

@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The names that an expression can use: those of its own query, then those of the queries around.
- */
+/** The names visible to an expression: first in its own query, then in the enclosing queries. */
 final class NameScope {
   private static final Set<String> ROWID = Set.of("rowid", "oid", "_rowid_");
 
@@ -20,14 +18,16 @@ final class NameScope {
   private final List<Entry> entries = new ArrayList<>();
   private final Map<String, CommonTableType> commonTables = new HashMap<>();
 
-  /** The columns that need no qualifier. A column of USING is there once. */
+  /** The columns that need no qualifier. A column named in a USING clause appears only once. */
   private final List<Column> columns = new ArrayList<>();
 
   private Relation aliases = Relation.UNKNOWN;
   private boolean complete = true;
 
   /**
-   * @param outer null for a statement
+   * Creates an empty scope.
+   *
+   * @param outer the enclosing scope, or null at the top level of a statement
    */
   NameScope(NameScope outer) {
     this.outer = outer;
@@ -58,7 +58,7 @@ final class NameScope {
     columns.set(columns.indexOf(column), column.withType(type));
   }
 
-  /** Makes the query's results visible, for the clauses behind its list of results. */
+  /** Makes the aliases of the select list visible to the clauses that follow the list. */
   void setAliases(Relation results) {
     aliases = results;
   }
@@ -67,7 +67,7 @@ final class NameScope {
     commonTables.put(SqlNames.lower(name), table);
   }
 
-  /** Null if no WITH clause defines the name. */
+  /** Returns the common table expression with this name, or null if no WITH clause defines it. */
   CommonTableType commonTable(String name) {
     CommonTableType table = commonTables.get(SqlNames.lower(name));
     return table != null || outer == null ? table : outer.commonTable(name);

@@ -20,7 +20,8 @@ final class NumberRules {
 
   Operand literal(Expression node) {
     if (Operand.parseNumber(node.name()) instanceof Number number) {
-      // Calculations read the literal itself. Elsewhere SQLite rounds a long one.
+      // SQLite rounds a literal of more than 15 digits, so its scale is unknown. Exact calculations
+      // are unaffected, because they parse the literal themselves.
       boolean rounded =
           number instanceof BigDecimal decimal && decimal.precision() > Decimals.DIGITS_MAX;
       return context.keep(
@@ -46,7 +47,7 @@ final class NumberRules {
       if (type.is(Kind.INTEGER) || (type.is(Kind.REAL) && !divides) || staysDynamic(type)) {
         return context.keep(node, type);
       } else if (type.is(Kind.REAL) && operator.equals("/")) {
-        // Both values may be integers, as in coalesce(weight, 1) / 2.
+        // Avoid integer division: both values may be integers, as in coalesce(weight, 1) / 2.
         String sql = "CAST(" + left.sql() + " AS REAL) / " + right.sql();
         return new Operand(node, TypeMarker.around(sql, type), type);
       }
@@ -54,7 +55,10 @@ final class NumberRules {
     return write(node, result);
   }
 
-  /** A table's definition cannot call our functions, and has no parameters that need them. */
+  /**
+   * Returns whether untyped arithmetic is left to SQLite. That is the case in table definitions,
+   * which cannot call Lockstep's functions and have no parameters that would need them.
+   */
   private boolean staysDynamic(OperandType type) {
     return type.is(Kind.ANY) && context.destination == Destination.TABLE;
   }
@@ -67,7 +71,11 @@ final class NumberRules {
         && node.operand(1).name().equals("0");
   }
 
-  /** The minus sign or {@code abs}; the step is {@code negate} or {@code abs}. */
+  /**
+   * Rewrites unary minus or {@code abs}.
+   *
+   * @param step {@code negate} or {@code abs}
+   */
   Operand changeSign(Expression node, String step, Operand operand) throws StatementException {
     requireNumber(node, operand);
     OperandType type = operand.type();
@@ -83,7 +91,10 @@ final class NumberRules {
     return write(node, value.then(step, value.type(), units));
   }
 
-  /** {@code floor} or {@code ceil}. As in PostgreSQL, an integer gives a floating-point number. */
+  /**
+   * Rewrites {@code floor} or {@code ceil}. As in PostgreSQL, an integer argument gives a
+   * floating-point result.
+   */
   Operand toWhole(Expression node, String step, Operand operand) throws StatementException {
     requireNumber(node, operand);
     OperandType type =
@@ -96,7 +107,7 @@ final class NumberRules {
         : write(node, value.then(step, type, null));
   }
 
-  /** {@code round} or {@code trunc}, with one or two arguments. */
+  /** Rewrites {@code round} or {@code trunc} with one or two arguments. */
   Operand toScale(Expression node, String step, List<Operand> arguments) throws StatementException {
     Operand operand = arguments.get(0);
     requireNumber(node, operand);
@@ -117,7 +128,7 @@ final class NumberRules {
         node, value.then(Calculation.of(arguments.get(1)), step, OperandType.NUMERIC, null));
   }
 
-  /** Powers, roots and logarithms are decimals of 15 digits if their arguments are decimals. */
+  /** Rewrites a power, root or logarithm. Decimal arguments give a decimal result of 15 digits. */
   Operand transcendental(Expression node, List<Operand> arguments) throws StatementException {
     for (Operand argument : arguments) {
       requireNumber(node, argument);
@@ -153,7 +164,8 @@ final class NumberRules {
           type.is(Kind.DECIMAL) ? type.withMagnitude(OperandType.UNBOUNDED) : OperandType.ANY;
       return new Operand(node, TypeMarker.around(context.renamed(node, "lockstep_sum"), sum), sum);
     }
-    // The formula runs once for a group, and is shorter than the check in plain SQL.
+    // Prefer lockstep_number() unless the SQL must be portable: the call runs only once per group,
+    // and is shorter than an overflow check in plain SQL.
     boolean repeatable = context.isPortable() && units.isRepeatable();
     return write(node, Calculation.ofUnits(units.sql(), type.scale(), repeatable));
   }
@@ -176,7 +188,10 @@ final class NumberRules {
     return write(node, Calculation.of(units).apply("*", unit));
   }
 
-  /** An aggregate over the whole units of its argument; null if the argument has none. */
+  /**
+   * Rewrites an aggregate to work on its argument as a scaled integer (such as cents). Returns null
+   * if the argument has no such form.
+   */
   private Operand overUnits(Expression aggregate, Operand term) {
     String units = Calculation.of(term).units();
     if (units == null) {

@@ -23,7 +23,7 @@ record Operand(
     String column,
     String constant) {
 
-  /** Keeps repetitions inside repetitions from growing without bounds. */
+  /** The maximum length of SQL that may be duplicated. Limits the growth of nested expressions. */
   static final int REPEATED_CHARACTERS_MAX = 1000;
 
   private static final Set<String> VOLATILE =
@@ -35,7 +35,7 @@ record Operand(
     this(node, sql, type, null, null, null);
   }
 
-  /** The same value as the value of another node. */
+  /** Returns a copy of this operand with another syntax node and SQL string. */
   Operand at(Expression other, String text) {
     return new Operand(other, text, type, calculation, column, constant);
   }
@@ -44,7 +44,7 @@ record Operand(
     return new Operand(node, text, other);
   }
 
-  /** A computed value that takes this one's place, with a {@link TypeMarker}. */
+  /** Returns a replacement for this operand, with the given SQL wrapped in a {@link TypeMarker}. */
   Operand marked(String text, OperandType other) {
     return with(TypeMarker.around(text, other), other);
   }
@@ -69,7 +69,10 @@ record Operand(
         : is(Form.NUMBER) ? parseNumber(node.ungrouped().name()) : null;
   }
 
-  /** A Long or a BigDecimal; null for hexadecimal and extreme numbers, which are left to SQLite. */
+  /**
+   * Parses a numeric literal to a Long or BigDecimal. Returns null for hexadecimal and extreme
+   * numbers, which are left to SQLite.
+   */
   static Object parseNumber(String written) {
     String digits = written.replace("_", "");
     if (!DECIMAL.matcher(digits).matches()) {
@@ -82,7 +85,10 @@ record Operand(
     return integer ? (Object) number.longValue() : number.setScale(Math.max(0, number.scale()));
   }
 
-  /** Whether the text may be written twice: it is cheap, constant, and has no parameter. */
+  /**
+   * Returns whether the operand's SQL may be duplicated: it is short, and has no parameter,
+   * subquery or volatile function.
+   */
   boolean isRepeatable() {
     return sql.length() <= REPEATED_CHARACTERS_MAX
         && (node == null || !node.contains(Operand::prohibitsRepetition));

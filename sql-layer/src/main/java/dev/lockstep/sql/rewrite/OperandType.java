@@ -17,10 +17,15 @@ import java.math.RoundingMode;
  * @param ignoresCase whether the collation is NOCASE
  */
 record OperandType(Kind kind, int size, int scale, BigDecimal magnitude, boolean ignoresCase) {
-  /** Of two kinds of numbers, or of DATE and TIMESTAMP, the later one holds both. */
+  /**
+   * The type families. Order matters: among numeric kinds, and between DATE and TIMESTAMP, the
+   * constant declared later is the common type.
+   */
   enum Kind {
     NULL,
-    /** Only the value tells: a parameter, a column without a type, or a part of JSON. */
+    /**
+     * The type is known only at run time, as for a parameter, an untyped column or a JSON element.
+     */
     ANY,
     BOOLEAN,
     INTEGER,
@@ -68,7 +73,7 @@ record OperandType(Kind kind, int size, int scale, BigDecimal magnitude, boolean
     return new OperandType(kind, UNLIMITED, UNLIMITED, UNBOUNDED);
   }
 
-  /** What the CHECK of a column of this type guarantees. */
+  /** Returns the static type of a column, with the bounds that its CHECK constraint guarantees. */
   static OperandType of(ColumnType type) {
     return switch (type.kind()) {
       case BOOLEAN -> new OperandType(Kind.BOOLEAN, Integer.SIZE, 0, BigDecimal.ONE);
@@ -114,7 +119,10 @@ record OperandType(Kind kind, int size, int scale, BigDecimal magnitude, boolean
     return kind == other;
   }
 
-  /** Booleans count, because frameworks write them as 0 and 1 for SQLite. */
+  /**
+   * Returns whether this is an integer or a boolean. Frameworks write booleans as 0 and 1 for
+   * SQLite.
+   */
   boolean isInteger() {
     return kind == Kind.INTEGER || kind == Kind.BOOLEAN;
   }
@@ -135,12 +143,12 @@ record OperandType(Kind kind, int size, int scale, BigDecimal magnitude, boolean
     return kind == Kind.DURATION || kind == Kind.PERIOD;
   }
 
-  /** Whether a value may stand for one of any other type. */
+  /** Returns whether this is ANY, TEXT or NULL, whose values may represent any other type. */
   boolean isUntyped() {
     return kind == Kind.ANY || kind == Kind.TEXT || kind == Kind.NULL;
   }
 
-  /** Whether SQLite may have turned this integer into a REAL. */
+  /** Returns whether this integer may exceed 64 bits, in which case SQLite turns it into a REAL. */
   boolean mayOverflow() {
     return kind == Kind.INTEGER && magnitude.compareTo(LONG_MAGNITUDE) > 0;
   }
@@ -164,7 +172,7 @@ record OperandType(Kind kind, int size, int scale, BigDecimal magnitude, boolean
     return one == UNLIMITED || other == UNLIMITED ? UNLIMITED : Math.max(one, other);
   }
 
-  /** The digits that the largest value of a decimal with a scale has. */
+  /** Returns the number of digits of this decimal type's largest value. The scale must be known. */
   int precision() {
     return Math.max(1, magnitude.precision() - magnitude.scale() + scale);
   }
@@ -188,7 +196,7 @@ record OperandType(Kind kind, int size, int scale, BigDecimal magnitude, boolean
     };
   }
 
-  /** The name for messages. */
+  /** Returns the name of this type for error messages. */
   String description() {
     return isInterval() ? "interval" : is(Kind.ANY) ? "unknown" : SqlNames.lower(kind.name());
   }

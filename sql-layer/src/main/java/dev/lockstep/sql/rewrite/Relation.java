@@ -27,13 +27,13 @@ record Relation(List<Column> columns, boolean complete) {
       return new Column(name, label, other, hidden);
     }
 
-    /** The column as an operand that the statement does not spell. */
+    /** Returns this column as an operand without a syntax node, as for an expanded {@code *}. */
     Operand operand(String sql) {
       return new Operand(null, sql, type, null, label, null);
     }
   }
 
-  /** The first column of a name; null if there is none. */
+  /** Returns the first column with the given name, or null. */
   Column column(String name) {
     for (Column column : columns) {
       if (SqlNames.same(column.name(), name)) {

@@ -14,9 +14,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The state of one pass over one text. */
+/** The state of one rewriting pass over an SQL string. */
 final class RewriteContext {
-  /** Where the rewritten text goes. */
+  /** The place where the rewritten SQL is used or stored. */
   enum Destination {
     STATEMENT,
     VIEW,
@@ -31,7 +31,9 @@ final class RewriteContext {
 
   private final Set<Integer> unconvertedParameters;
 
-  /** For each parameter, how each of its occurrences wants it converted; null for not at all. */
+  /**
+   * Maps each parameter number to the conversion that each occurrence needs, or to null for none.
+   */
   private final Map<Integer, Map<Span, ParameterCoercion>> parameters = new TreeMap<>();
 
   /**
@@ -43,17 +45,25 @@ final class RewriteContext {
     this.unconvertedParameters = unconvertedParameters;
   }
 
-  /** Whether other programs need the text to read the file, so that it should be plain SQLite. */
+  /**
+   * Returns whether the SQL should avoid Lockstep's functions, because it is stored in the schema
+   * and other programs must evaluate it to read the file.
+   */
   boolean isPortable() {
     return destination == Destination.VIEW || destination == Destination.TABLE;
   }
 
-  /** A node whose own text stays, with its operands as they have been rewritten. */
+  /**
+   * Returns a node as an operand without rewriting the node itself. Edits to its children are
+   * included.
+   */
   Operand keep(Expression node, OperandType type) {
     return new Operand(node, text.current(node.span()), type);
   }
 
-  /** Writes an operand into the text, in the place of its node. */
+  /**
+   * Replaces the SQL of the operand's syntax node with the operand's SQL, and returns the operand.
+   */
   Operand put(Operand operand) {
     if (operand.node() != null) {
       text.replace(operand.node().span(), operand.sql());
@@ -61,7 +71,7 @@ final class RewriteContext {
     return operand;
   }
 
-  /** The current text of a call with another function's name. */
+  /** Returns the current SQL of a call, with the function name replaced. */
   String renamed(Expression call, String function) {
     String sql = text.current(call.span());
     return function + sql.substring(SqlTokens.of(sql).get(0).end());
@@ -71,7 +81,10 @@ final class RewriteContext {
     occurrences(parameter).putIfAbsent(parameter.span(), null);
   }
 
-  /** Asks for the conversion of a bound value; false if the text must convert the value itself. */
+  /**
+   * Requests that a parameter be converted when it is bound. Returns false if that is impossible,
+   * in which case the SQL must do the conversion.
+   */
   boolean convertParameter(
       Expression parameter, ColumnType type, ParameterCoercion.Use use, String column) {
     int number = Integer.parseInt(parameter.name());

@@ -28,7 +28,10 @@ final class SchemaTypes {
     this.catalog = catalog;
   }
 
-  /** SQLite lets a view or trigger name a table that does not exist yet, but we need its types. */
+  /**
+   * Returns a table or view, and fails if there is none. SQLite lets a view or trigger refer to a
+   * missing table, but the rewriter needs the column types.
+   */
   CatalogTable table(String name) throws StatementException, SQLException {
     CatalogTable table = catalog.table(name);
     if (table == null) {
@@ -78,7 +81,7 @@ final class SchemaTypes {
   ColumnType targetType(CatalogTable table, String name) throws StatementException, SQLException {
     CatalogTable.Column column = table.column(name);
     if (column == null) {
-      // The rowid, which SQLite checks itself.
+      // The name refers to the rowid, whose type SQLite checks itself.
       return ColumnType.ANY;
     }
     return table.view() == null
@@ -86,7 +89,10 @@ final class SchemaTypes {
         : relation(table.name()).column(name).type().toColumnType();
   }
 
-  /** The view was rewritten when it was created, so only the types of this pass are kept. */
+  /**
+   * Infers the column types of a view by rewriting its query. The resulting SQL is discarded,
+   * because the view was already rewritten when it was created.
+   */
   private Relation ofView(CatalogTable view) throws StatementException, SQLException {
     SqliteParser parser = new SqliteParser(view.view());
     QueryTree query = ((StatementTree.CreateView) parser.parseStatement()).query();

@@ -66,7 +66,10 @@ final class SelectRewriter {
     return result;
   }
 
-  /** A key of ORDER BY may name the results of any SELECT of a UNION. */
+  /**
+   * Returns the first scope in which all columns of an ORDER BY key resolve. The key may refer to
+   * any SELECT of a UNION.
+   */
   private static NameScope scopeOfKey(Expression key, List<NameScope> scopes) {
     for (NameScope scope : scopes) {
       if (!key.contains(
@@ -150,7 +153,9 @@ final class SelectRewriter {
         : Relation.UNKNOWN;
   }
 
-  /** The columns of a table or view, on whose types the text now relies. */
+  /**
+   * Returns the columns of a table or view, and records that the statement depends on their types.
+   */
   Relation table(String name) throws StatementException, SQLException {
     context.tables.add(SqlNames.lower(name));
     return schema.relation(name);
@@ -229,7 +234,10 @@ final class SelectRewriter {
     return new Relation(columns, first.complete());
   }
 
-  /** SQLite labels an expression with its text, so a rewritten one needs an alias. */
+  /**
+   * Preserves the labels of rewritten result columns by adding aliases. SQLite would otherwise use
+   * the rewritten SQL as the label.
+   */
   private void keepLabels(List<Output> outputs) {
     for (Output output : outputs) {
       Expression node = output.expression();

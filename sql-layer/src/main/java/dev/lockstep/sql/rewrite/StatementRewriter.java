@@ -30,8 +30,9 @@ public final class StatementRewriter {
   }
 
   /**
-   * Rewrites a query, a change, or the definition of a view, trigger or index. Other statements
-   * come back unchanged. So do queries of the schema, because tools write those for SQLite.
+   * Rewrites a query, a DML statement, or CREATE VIEW, TRIGGER or INDEX. Other statements are
+   * returned unchanged, as are queries of SQLite's catalog, which tools write for SQLite's
+   * semantics.
    *
    * @param sql one statement after {@link StandardSyntax#desugar}
    */
@@ -149,7 +150,8 @@ public final class StatementRewriter {
   private static boolean callsNodeFunctions(String sql) {
     List<SqlToken> tokens = SqlTokens.of(sql);
     for (int i = 0; i + 1 < tokens.size(); i++) {
-      // The rewriter writes functions in lower case, and the types of markers in upper case.
+      // Match case-sensitively: function names are lower case, whereas the LOCKSTEP_ type names in
+      // casts are upper case.
       if (sql.startsWith("lockstep_", tokens.get(i).start())
           && sql.startsWith("(", tokens.get(i).end())) {
         return true;

@@ -5,7 +5,7 @@ import dev.lockstep.sql.error.SqlState;
 import dev.lockstep.sql.error.StatementException;
 import dev.lockstep.sql.value.InvalidValueException;
 
-/** The refusals of statements whose types do not fit, with PostgreSQL's SQLSTATEs. */
+/** Creates the exceptions for type errors, with PostgreSQL's SQLSTATEs. */
 final class TypeErrors {
 
   private TypeErrors() {}
@@ -31,7 +31,7 @@ final class TypeErrors {
     return Refusal.of(cause.sqlState(), cause.getMessage());
   }
 
-  /** Intervals exist only inside expressions. */
+  /** Throws if the type is an interval. Intervals are supported only as intermediate results. */
   static void refuseInterval(OperandType type) throws StatementException {
     if (type.isInterval()) {
       throw Refusal.unsupported(

@@ -32,7 +32,9 @@ final class TypeMarker {
     return suffix == null ? sql : "CAST(" + sql + " AS LOCKSTEP_" + type.kind() + suffix + ")";
   }
 
-  /** The type that the target of a cast marks; null if the cast is no marker. */
+  /**
+   * Parses the type name of a marker cast. Returns null if the name belongs to an ordinary cast.
+   */
   static OperandType read(String typeName) {
     Matcher name = NAME.matcher(typeName);
     if (!name.matches()) {

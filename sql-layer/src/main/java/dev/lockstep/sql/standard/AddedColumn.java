@@ -5,14 +5,15 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * {@code ADD COLUMN} with a computed default such as {@code CURRENT_TIMESTAMP}. SQLite compiles the
- * statement, but fails if the table has rows.
+ * Translates {@code ADD COLUMN} with a computed default such as {@code CURRENT_TIMESTAMP}. SQLite
+ * compiles such a statement, but fails to run it if the table has rows.
  */
 final class AddedColumn {
   private AddedColumn() {}
 
   /**
-   * The statements that rebuild the table, or null if SQLite needs no help.
+   * Returns the statements that rebuild the table with the new column, or null if SQLite can run
+   * the statement itself.
    *
    * @param words an ALTER TABLE that SQLite has compiled
    */

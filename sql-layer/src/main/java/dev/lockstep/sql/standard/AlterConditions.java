@@ -45,7 +45,9 @@ final class AlterConditions {
   }
 
   /**
-   * Returns a no-op DDL statement. The name must be unused or a table's, so that no index has it.
+   * Returns a DDL statement that does nothing, by dropping a nonexistent index.
+   *
+   * @param table a name that no index has: a table's name or an unused name
    */
   static String nothing(String table) {
     return "DROP INDEX IF EXISTS " + Words.name(table);

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Says what to write in place of common SQL that has no translation. */
+/** Suggests replacements for common SQL constructs that cannot be translated. */
 final class Alternatives {
   /**
    * Advice for one construct.
@@ -71,7 +71,10 @@ final class Alternatives {
 
   private Alternatives() {}
 
-  /** The advice for a statement that SQLite has refused with a message, or null. */
+  /**
+   * Returns advice for a statement that SQLite rejected with {@code message}, or null if there is
+   * none.
+   */
   static String advice(Words words, String message) {
     if (message.startsWith("Cannot add a UNIQUE") || message.startsWith("Cannot add a PRIMARY")) {
       return "add the column first, then ADD UNIQUE (column) or ADD PRIMARY KEY (column)";

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Translates {@code ALTER TABLE … ALTER COLUMN … SET DEFAULT} and {@code DROP DEFAULT}. Rows
- * written before the column was added take their value from the default. So all rows are rewritten
- * first, and then the table's stored definition is changed.
+ * Translates {@code ALTER TABLE … ALTER COLUMN … SET DEFAULT} and {@code DROP DEFAULT}. Rows older
+ * than the column store no value for it and read the current default. To preserve their values, all
+ * rows are rewritten before the table's stored definition changes.
  */
 final class ChangedDefault {
   private final Words table;

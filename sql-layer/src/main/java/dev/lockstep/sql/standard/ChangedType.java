@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** {@code ALTER TABLE … ALTER [COLUMN] name [SET DATA] TYPE type [USING expression]}. */
+/** Translates {@code ALTER TABLE … ALTER [COLUMN] name [SET DATA] TYPE type [USING expression]}. */
 final class ChangedType {
   private final TableDefinition present;
   private final TableElements table;
@@ -47,7 +47,8 @@ final class ChangedType {
       throws UntranslatableException, SQLException {
     ColumnType type = ColumnType.ofColumn(declaration, true);
     boolean wasRowid = column.name().equals(table.rowidAlias());
-    // The rowid has 64 bits already, and only the word INTEGER keeps it numbering the rows.
+    // A rowid column keeps its declaration: it already has 64 bits, and any type name but INTEGER
+    // would end its automatic numbering.
     String changed =
         wasRowid && type.kind() == ColumnType.Kind.INTEGER ? present.sql() : withType(declaration);
     boolean isRowid = column.name().equals(new TableElements(changed).rowidAlias());
@@ -69,7 +70,8 @@ final class ChangedType {
     String value = Words.name(column.name());
     if (!using.isEmpty()) {
       value = expression(using);
-      // The analyzer applies its rules to the first statement only. WHERE admits no aggregates.
+      // Put the USING expression into a dummy first statement, because the analyzer checks only the
+      // first. Placing it in WHERE also rejects aggregates.
       String probe = Words.name(schema.unusedName(present.name() + "_using"));
       statements.add(
           "CREATE TABLE %s AS SELECT 1 FROM %s WHERE %s IS NULL LIMIT 0"
@@ -77,7 +79,7 @@ final class ChangedType {
       statements.add("DROP TABLE " + probe);
     }
     if (type.kind() == ColumnType.Kind.TEXT && schema.typing() != ColumnTyping.NONE) {
-      // Only the old type tells that 1 is 'true' or '1.00'.
+      // Cast while the old type is known: it decides whether a stored 1 becomes 'true' or '1.00'.
       value = "CAST(" + value + " AS TEXT)";
     }
     value = schema.typing().expression(present.name(), value);
@@ -104,8 +106,8 @@ final class ChangedType {
   }
 
   /**
-   * The value, or an error for a text such as '007'. In a column of a type that SQLite does not
-   * know, such as JSON or an enum, that text would become the number 7.
+   * Wraps an expression so that it fails for strings such as '007'. In a column of a type unknown
+   * to SQLite, such as JSON or an enum, that string would become the number 7.
    */
   private String keepingTexts(String value) {
     String error =
@@ -139,7 +141,7 @@ final class ChangedType {
         && type.kind() != ColumnType.Kind.ANY;
   }
 
-  /** The expression after USING in SQLite's dialect. */
+  /** Translates the USING expression to SQLite's dialect. */
   private String expression(String using) throws UntranslatableException, SQLException {
     Words words = Words.of("(" + using + ")");
     if (words.close(0) != words.size() - 1
@@ -150,7 +152,7 @@ final class ChangedType {
     if (table.clause(TableElements.Kind.GENERATED, column.name()) != null) {
       throw new UntranslatableException("USING for a generated column");
     }
-    // SQLite would store a misspelled name in double quotes as a text.
+    // Use backticks: SQLite would read a misspelled name in double quotes as a string literal.
     String value =
         words.replaceEach(
             i -> words.is(i, SqlToken.Type.QUOTED) ? Words.name(words.unquoted(i)) : null);

@@ -7,7 +7,7 @@ import java.sql.SQLException;
  * generates.
  */
 public interface ColumnTyping {
-  /** SQLite's mode adds nothing. */
+  /** The hooks for SQLite's mode, which add no type checks. */
   ColumnTyping NONE = new ColumnTyping() {};
 
   /** Returns the CREATE TABLE statement with checks and conversions added for its column types. */
@@ -15,7 +15,7 @@ public interface ColumnTyping {
     return createTable;
   }
 
-  /** An expression over the present columns of a table, as the mode computes it. */
+  /** Rewrites an expression over a table's current columns according to the SQL mode. */
   default String expression(String table, String expression)
       throws InvalidStatementException, SQLException {
     return expression;

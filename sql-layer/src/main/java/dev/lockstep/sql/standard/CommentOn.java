@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * {@code COMMENT ON}. The comment on a table or on its column becomes an SQL comment in the table's
- * definition. Comments on other objects are not kept.
+ * Translates {@code COMMENT ON}. A comment on a table or column is stored as an SQL comment in the
+ * CREATE TABLE statement. Comments on other objects are discarded.
  */
 final class CommentOn {
   private static final String OPEN = " /* COMMENT ";

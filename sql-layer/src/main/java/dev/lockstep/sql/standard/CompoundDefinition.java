@@ -10,12 +10,15 @@ import java.util.List;
  * the schema left by its predecessor.
  */
 final class CompoundDefinition {
-  /** Each action is analysed in time proportional to the schema, and cannot be cancelled. */
+  /**
+   * The maximum number of actions in one ALTER TABLE. Analysing an action takes time proportional
+   * to the size of the schema, and cannot be cancelled.
+   */
   private static final int ACTIONS_MAX = 200;
 
   private CompoundDefinition() {}
 
-  /** The parts, or null for a statement that is not compound. */
+  /** Splits a compound statement into simple statements. Returns null if it is not compound. */
   static List<String> split(Words words, SchemaReader schema)
       throws InvalidStatementException, SQLException {
     if (words.are(0, "CREATE", "OR", "REPLACE", "VIEW")) {
@@ -34,14 +37,18 @@ final class CompoundDefinition {
     List<String> parts = new ArrayList<>();
     parts.add("DROP VIEW IF EXISTS " + view);
     parts.add("CREATE " + words.text(3, words.size()));
-    // SQLite accepts a view with unknown names, which must not replace a working view.
+    // Query the new view to validate it. Otherwise SQLite would let a view with unknown names
+    // replace a working view.
     parts.add("CREATE TABLE " + probe + " AS SELECT 1 FROM " + view + " LIMIT 0");
     parts.add("DROP TABLE " + probe);
     schema.triggers(words.unquoted(end - 1)).forEach(trigger -> parts.add(trigger.sql()));
     return parts;
   }
 
-  /** {@code ALTER TABLE t ADD a INT, DROP b}. */
+  /**
+   * Splits {@code ALTER TABLE t ADD a INT, DROP b} into one statement per action. Returns null
+   * unless there are several actions.
+   */
   private static List<String> actions(Words words) throws InvalidStatementException {
     int name = words.are(2, "IF", "EXISTS") ? 4 : 2;
     int first =

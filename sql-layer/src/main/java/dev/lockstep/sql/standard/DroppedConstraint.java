@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * {@code ALTER TABLE … DROP CONSTRAINT}, {@code DROP FOREIGN KEY} and {@code DROP PRIMARY KEY}.
- * SQLite itself drops only CHECK and NOT NULL.
+ * Translates {@code ALTER TABLE … DROP CONSTRAINT}, {@code DROP FOREIGN KEY} and {@code DROP
+ * PRIMARY KEY}. SQLite itself can drop only CHECK and NOT NULL constraints.
  */
 final class DroppedConstraint {
   private final TableDefinition present;
@@ -74,7 +74,7 @@ final class DroppedConstraint {
     return ifExists ? List.of(AlterConditions.nothing(present.name())) : leftToSqlite(name);
   }
 
-  /** What PostgreSQL and the driver's metadata call a key that was declared without a name. */
+  /** Returns the names that PostgreSQL and the driver's metadata generate for an unnamed key. */
   private Stream<String> impliedNames(Clause key) {
     String name = present.name();
     String withColumns = name + "_" + String.join("_", key.columns());
@@ -106,7 +106,10 @@ final class DroppedConstraint {
         "ALTER TABLE " + Words.name(present.name()) + " DROP CONSTRAINT " + Words.name(name));
   }
 
-  /** A foreign key whose parent key is gone would make every write to its table fail. */
+  /**
+   * Throws if a foreign key needs the key that is being dropped. Without the parent key, every
+   * write to the referencing table would fail.
+   */
   private void requireUnreferenced(List<String> key, boolean primary)
       throws InvalidStatementException, SQLException {
     List<List<String>> keys = new ArrayList<>(schema.uniqueIndexes(present.name()).values());

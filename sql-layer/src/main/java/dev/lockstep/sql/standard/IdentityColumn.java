@@ -67,7 +67,10 @@ final class IdentityColumn {
     return null;
   }
 
-  /** {@code GENERATED {ALWAYS | BY DEFAULT [ON NULL]} AS IDENTITY [(…)]} in a column, or null. */
+  /**
+   * Returns the token range of a column's {@code GENERATED {ALWAYS | BY DEFAULT [ON NULL]} AS
+   * IDENTITY [(…)]} clause, or null.
+   */
   private static Words.Range identity(Words words, Words.Range item) {
     for (int i = item.begin() + 1; i < item.end(); i++) {
       if (words.are(i, "GENERATED")) {

@@ -196,7 +196,10 @@ public final class SchemaReader {
     return references;
   }
 
-  /** The columns of each index that CREATE UNIQUE INDEX has made for all rows, by its name. */
+  /**
+   * Returns the columns of each non-partial index created by CREATE UNIQUE INDEX, keyed by index
+   * name.
+   */
   Map<String, List<String>> uniqueIndexes(String table) throws SQLException {
     Map<String, List<String>> indexes = new TreeMap<>(SqlNames.ORDER);
     for (List<String> row :
@@ -209,9 +212,7 @@ public final class SchemaReader {
     return indexes;
   }
 
-  /**
-   * Another table with a foreign key to a table, or a view that names it; null if there is none.
-   */
+  /** Returns the name of another table or a view that refers to the given table, or null. */
   String dependent(String table) throws SQLException {
     try (PreparedStatement statement =
             connection.prepareStatement(

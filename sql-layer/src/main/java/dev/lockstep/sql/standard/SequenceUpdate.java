@@ -19,7 +19,10 @@ public final class SequenceUpdate {
   public static final String IS_SEQUENCE =
       "type = 'table' AND sql GLOB '* " + Sequences.COLUMNS + "'";
 
-  /** The clauses that allocate one value. SQLite turns an overflowing sum into a REAL. */
+  /**
+   * The SET and RETURNING clauses that allocate one value. They detect overflow by the sum's type,
+   * which SQLite changes to REAL.
+   */
   private static final String TAKES_ONE =
       " SET next_val = iif(typeof(next_val + increment_by) = 'real', lockstep_error('"
           + AT_ITS_END
@@ -32,7 +35,10 @@ public final class SequenceUpdate {
 
   private SequenceUpdate() {}
 
-  /** The test of {@link #IS_SEQUENCE} for the text of a CREATE TABLE. */
+  /**
+   * Returns whether a CREATE TABLE statement defines a sequence, by the same test as {@link
+   * #IS_SEQUENCE}.
+   */
   public static boolean isSequence(String createTable) {
     return createTable.endsWith(" " + Sequences.COLUMNS);
   }

@@ -22,7 +22,7 @@ final class Sequences {
 
   private Sequences() {}
 
-  /** {@code CREATE SEQUENCE [IF NOT EXISTS] name …}. */
+  /** Translates {@code CREATE SEQUENCE [IF NOT EXISTS] name …}. */
   static List<String> create(Words words, SchemaReader schema)
       throws UntranslatableException, SQLException {
     int name = words.are(2, "IF", "NOT", "EXISTS") ? 5 : 2;
@@ -49,7 +49,7 @@ final class Sequences {
             .formatted(sequence, NEXT, INCREMENT, options.start(), options.increment(), sequence));
   }
 
-  /** {@code DROP SEQUENCE [IF EXISTS] name [IF EXISTS] [RESTRICT]}. */
+  /** Translates {@code DROP SEQUENCE [IF EXISTS] name [IF EXISTS] [RESTRICT]}. */
   static List<String> drop(Words words, SchemaReader schema)
       throws UntranslatableException, SQLException {
     int name = words.are(2, "IF", "EXISTS") ? 4 : 2;
@@ -66,7 +66,7 @@ final class Sequences {
     return List.of("DROP TABLE " + (ifExists ? "IF EXISTS " : "") + words.text(name, end));
   }
 
-  /** {@code ALTER SEQUENCE name {RESTART WITH n | INCREMENT BY n} …}. */
+  /** Translates {@code ALTER SEQUENCE name {RESTART WITH n | INCREMENT BY n} …}. */
   static List<String> alter(Words words, SchemaReader schema)
       throws UntranslatableException, SQLException {
     int end = words.afterName(2);
@@ -198,7 +198,7 @@ final class Sequences {
         boolean plain =
             words.is(index + 2, SqlToken.Type.STRING)
                 && (close == index + 3
-                    // As PostgreSQL writes it: 's'::regclass.
+                    // Also accept PostgreSQL's nextval('s'::regclass).
                     || close == index + 6 && words.isSymbol(index + 3, ':'));
         return plain
             ? new Call(NextValueFunction.sequence(words.unquoted(index + 2)), close + 1)

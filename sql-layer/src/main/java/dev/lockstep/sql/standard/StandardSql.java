@@ -118,9 +118,10 @@ public final class StandardSql {
   }
 
   /**
-   * Translates a part of a statement, or returns the part unchanged if it is no standard SQL.
+   * Translates a fragment of a statement, or returns it unchanged if it is not standard SQL.
    *
-   * @param frame the tokens that make a statement of the part when they precede it
+   * @param frame a prefix, such as {@code SELECT}, that turns the fragment into a complete
+   *     statement
    */
   static String fragment(String frame, String part, SchemaReader schema)
       throws UntranslatableException, SQLException {
@@ -132,7 +133,7 @@ public final class StandardSql {
     return words.text(Words.of(frame).size(), words.size());
   }
 
-  /** The statement without the N of {@code N'text'}: all texts are Unicode. */
+  /** Removes the N from {@code N'text'} literals, since all strings are Unicode anyway. */
   private static String withoutNationalPrefixes(Words words) {
     return words.replaceEach(
         i ->
@@ -175,7 +176,10 @@ public final class StandardSql {
     }
   }
 
-  /** The parts of a compound definition, to be analysed in their order; else null. */
+  /**
+   * Splits a compound DDL statement into statements that must be analysed in order. Returns null if
+   * it is not compound.
+   */
   public static List<String> parts(String sql, Connection connection)
       throws StatementException, SQLException {
     try {
@@ -185,7 +189,10 @@ public final class StandardSql {
     }
   }
 
-  /** The DELETE of a TRUNCATE with a guard for the rows of other tables; null if it needs none. */
+  /**
+   * Makes the DELETE that replaces a TRUNCATE fail instead of cascading to other tables. Returns
+   * null if it cannot cascade.
+   */
   public static String guardedTruncation(String delete, Connection connection) throws SQLException {
     return Truncation.guarded(Words.of(delete), new SchemaReader(connection));
   }

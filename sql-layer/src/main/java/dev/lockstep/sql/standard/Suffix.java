@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * ON CONFLICT and RETURNING behind an INSERT, UPDATE or DELETE. Calcite does not know these
- * clauses, so their contents are translated apart from the statement.
+ * Translates the ON CONFLICT and RETURNING clauses of an INSERT, UPDATE or DELETE. Calcite cannot
+ * parse these clauses, so their contents are translated separately.
  */
 final class Suffix {
   private Suffix() {}
@@ -32,12 +32,15 @@ final class Suffix {
     return Math.min(at, words.size());
   }
 
-  /** The statement with numbered parameters, which keep their meaning in its separate parts. */
+  /**
+   * Numbers the statement's parameters explicitly, so that its clauses can be translated
+   * separately.
+   */
   static Words numbered(Words words) {
     return Words.of(NumberedText.of(words.sql(), words.tokens()).text());
   }
 
-  /** The clauses from an index on, in SQLite's dialect. */
+  /** Translates the clauses that start at token {@code first} to SQLite's dialect. */
   static String translate(Words words, int first, SchemaReader schema)
       throws UntranslatableException, SQLException {
     List<String> clauses = new ArrayList<>();

@@ -20,7 +20,9 @@ public record TableDefinition(String name, String sql) {
     return sql.substring(0, words.tokens().get(open(words)).start());
   }
 
-  /** The definition from the columns on, with one more constraint. */
+  /**
+   * Returns the CREATE TABLE statement from its opening parenthesis on, with a constraint added.
+   */
   String with(String constraint) {
     Words words = Words.of(sql);
     int open = open(words);
@@ -78,20 +80,28 @@ public record TableDefinition(String name, String sql) {
         "DROP TABLE " + check);
   }
 
-  /** {@link #replacedBy} with the checks that must precede it. */
+  /**
+   * Returns the statements of {@link #replacedBy}, with checks of the new syntax and against
+   * concurrent changes to the table.
+   */
   List<String> checkedAndReplacedBy(String changed, SchemaReader schema)
       throws InvalidStatementException, SQLException {
     checkSyntax(changed, schema);
     return Stream.concat(requireUnchanged(schema).stream(), replacedBy(changed).stream()).toList();
   }
 
-  /** Compiles a new definition. One that SQLite cannot read would make the database unreadable. */
+  /**
+   * Checks that SQLite can compile the changed CREATE TABLE statement. Storing an invalid statement
+   * would make the database unreadable.
+   */
   public void checkSyntax(String changed, SchemaReader schema)
       throws InvalidStatementException, SQLException {
     schema.check(new TableDefinition(name, changed).renamed(schema.unusedName(name + "_new")));
   }
 
-  /** The definition under another name, which also qualifies the columns in its checks. */
+  /**
+   * Returns the CREATE TABLE statement with the table renamed, also in qualified column references.
+   */
   String renamed(String newName) {
     Words body = Words.of(sql.substring(beginning().length()));
     return "CREATE TABLE "

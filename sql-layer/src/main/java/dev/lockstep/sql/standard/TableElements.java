@@ -64,7 +64,7 @@ public final class TableElements {
     for (int begin = first; begin < limit; ) {
       boolean named = words.are(begin, "CONSTRAINT");
       int keyword = named ? begin + 2 : begin;
-      // SQLite accepts a name without a constraint.
+      // SQLite accepts "CONSTRAINT name" with no constraint after it.
       int end =
           words.are(keyword, "CONSTRAINT")
               ? keyword
@@ -202,7 +202,10 @@ public final class TableElements {
     return isInteger && !words.contains(key.tokens(), "PRIMARY", "KEY", "DESC") ? key.name() : null;
   }
 
-  /** A name of the rowid that no column hides, or null. */
+  /**
+   * Returns the first of rowid, _rowid_ and oid that is not a column's name. Returns null if there
+   * is none, or the table has no rowid.
+   */
   String rowidName() {
     return Stream.of("rowid", "_rowid_", "oid")
         .filter(
@@ -213,13 +216,13 @@ public final class TableElements {
         .orElse(null);
   }
 
-  /** The statement with one more column. */
+  /** Returns the CREATE TABLE statement with a column definition appended. */
   public String withColumn(String definition) {
     int end = columns.get(columns.size() - 1).tokens().end();
     return words.replace(new Words.Range(end, end), ", " + definition);
   }
 
-  /** The statement without a clause. */
+  /** Returns the CREATE TABLE statement with the given clause removed. */
   String without(Clause clause) {
     int begin = clause.tokens().begin();
     int end = clause.tokens().end();

@@ -67,7 +67,10 @@ final class TableRebuild {
     return this;
   }
 
-  /** Makes the rebuild fail on NULL in the primary key, which SQLite would keep or number. */
+  /**
+   * Makes the rebuild fail on NULL in the primary key. SQLite would store the NULL or replace it
+   * with a new rowid.
+   */
   TableRebuild requireKeyValues() {
     for (TableElements.Clause key : changed.clauses(TableElements.Kind.PRIMARY_KEY)) {
       for (String column : key.columns()) {
@@ -87,7 +90,8 @@ final class TableRebuild {
       statements.addAll(rebuild());
       return statements;
     }
-    // Rows that were written without foreign keys may violate them already.
+    // Fail only if the number of violations grows: rows written while foreign keys were off may
+    // violate them already.
     String before = Words.name(schema.unusedName(present.name() + "_violations"));
     String violations =
         children.stream()
@@ -140,7 +144,8 @@ final class TableRebuild {
   private List<String> copyTo(String target) throws InvalidStatementException {
     String alias = changed.rowidAlias();
     String rowid = alias == null && changed.rowidName() != null ? changed.rowidName() + ", " : "";
-    // A constraint's own ON CONFLICT clause could drop rows. An index could change their order.
+    // OR ABORT overrides a constraint's ON CONFLICT clause, which could drop rows. NOT INDEXED
+    // preserves the row order.
     String copy =
         "INSERT OR ABORT INTO %s (%s) SELECT %s FROM %s NOT INDEXED"
             .formatted(
@@ -151,7 +156,8 @@ final class TableRebuild {
     if (alias == null) {
       return List.of(copy);
     }
-    // After the greatest rowid SQLite chooses rowids at random, so replicas would differ.
+    // Reject the maximum rowid: once it is used, SQLite picks new rowids at random, and replicas
+    // would diverge.
     String error =
         TableDefinition.error(
             SqlState.SEQUENCE_LIMIT_EXCEEDED.code(),
@@ -162,7 +168,10 @@ final class TableRebuild {
             .formatted(target, Words.name(alias), error, Long.MAX_VALUE));
   }
 
-  /** Keeps the greater AUTOINCREMENT counter, and removes the outdated statistics. */
+  /**
+   * Returns statements that keep the greater of the old and new AUTOINCREMENT counters, and delete
+   * the table's outdated statistics.
+   */
   private List<String> updateSqliteTables(String newTable) throws SQLException {
     String table = Words.string(present.name());
     List<String> statements = new ArrayList<>();
@@ -184,7 +193,8 @@ final class TableRebuild {
   }
 
   /**
-   * Renames a table and the indexes of its keys. ALTER TABLE would also rename references to it.
+   * Returns an UPDATE of {@code sqlite_schema} that renames a table and its automatic indexes.
+   * Unlike ALTER TABLE, the UPDATE leaves references to the table unchanged.
    */
   private static String rename(String from, String to, String definition) {
     return ("UPDATE sqlite_schema SET tbl_name = %2$s, sql = iif(type = 'table', %3$s, NULL),"

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** {@code TRUNCATE [TABLE] name [CONTINUE IDENTITY]}. */
+/** Translates {@code TRUNCATE [TABLE] name [CONTINUE IDENTITY]} to DELETE. */
 final class Truncation {
   private Truncation() {}
 

@@ -131,7 +131,7 @@ public record Words(String sql, List<SqlToken> tokens) {
   public String replace(Range range, String replacement) {
     int end = tokens.get(range.end() - 1).end();
     int begin = range.size() == 0 ? end : tokens.get(range.begin()).start();
-    // A word may directly follow a parenthesis, as in "CHAR(3)NOT NULL".
+    // Add a space if a word follows directly, as when replacing the type in "CHAR(3)NOT NULL".
     String gap = end < sql.length() && Character.isLetter(sql.charAt(end)) ? " " : "";
     return sql.substring(0, begin) + replacement + gap + sql.substring(end);
   }

@@ -5,8 +5,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * A statement's text with replacements. Spans always refer to the original text. A replacement
- * supersedes those inside its span, so a tree is rewritten from the leaves up.
+ * An SQL string with pending replacements. Spans always refer to the original string. A replacement
+ * supersedes earlier replacements inside its span, which allows rewriting a syntax tree bottom-up.
  */
 public final class EditedText {
   private record Replacement(int end, String text) {}

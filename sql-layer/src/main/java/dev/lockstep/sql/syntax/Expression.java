@@ -21,19 +21,25 @@ public record Expression(
     List<Expression> clauses,
     QueryTree query) {
 
-  /** The syntactic forms. Keywords in names are in upper case, functions in lower case. */
+  /**
+   * The kinds of expression node. A node's name has keywords in upper case and function names in
+   * lower case.
+   */
   public enum Form {
     NULL,
-    /** The name is the number as written, with its minus sign. */
+    /** A numeric literal. The node's name is the number as written, including any minus sign. */
     NUMBER,
-    /** The name is the text without quotes. */
+    /** A string literal. The node's name is the string without quotes. */
     STRING,
     BLOB,
-    /** The name is the parameter's number, from 1. */
+    /** A bind parameter. The node's name is the parameter's 1-based number. */
     PARAMETER,
     /** CURRENT_DATE, CURRENT_TIME or CURRENT_TIMESTAMP. */
     NOW,
-    /** A column or an alias. TRUE and FALSE are names too, as in SQLite. */
+    /**
+     * A reference to a column or alias. As in SQLite, TRUE and FALSE are also parsed as such
+     * references.
+     */
     COLUMN,
     /** {@code *} or {@code table.*} in a list of results. */
     STAR,
@@ -44,12 +50,12 @@ public record Expression(
     COLLATE,
     /** A prefix {@code +} or {@code -}. */
     SIGN,
-    /** {@code + - * / %}. */
+    /** An arithmetic operator: {@code + - * / %}. */
     ARITHMETIC,
-    /** {@code & | << >> ~}. */
+    /** A bitwise operator: {@code & | << >> ~}. */
     BITWISE,
     CONCATENATION,
-    /** {@code ->} and {@code ->>}. */
+    /** A JSON extraction operator: {@code ->} or {@code ->>}. */
     JSON_PATH,
     /** Compares the first operand with the others: {@code = < IS BETWEEN IN} and their kin. */
     COMPARISON,
@@ -57,14 +63,22 @@ public record Expression(
     LIKE,
     /** AND, OR, NOT, tests for NULL, GLOB, MATCH and REGEXP. */
     PREDICATE,
-    /** Pairs of WHEN and THEN, then ELSE if there is one. */
+    /**
+     * {@code CASE WHEN …}. The operands are the WHEN and THEN pairs, followed by the optional ELSE.
+     */
     SEARCHED_CASE,
-    /** The value to compare, then the operands of a {@link #SEARCHED_CASE}. */
+    /**
+     * {@code CASE x WHEN …}. The operands are {@code x}, followed by the same operands as in a
+     * {@link #SEARCHED_CASE}.
+     */
     SIMPLE_CASE,
-    /** The name is the type as written. */
+    /** A cast. The node's name is the target type as written. */
     CAST,
     CALL,
-    /** A window's definition. The name is RANGE if the last operand is measured by an offset. */
+    /**
+     * A window definition, whose operands are the PARTITION BY and ORDER BY keys. If the frame has
+     * an offset, the node's name is the frame type, such as RANGE.
+     */
     WINDOW,
     SUBQUERY,
     EXISTS

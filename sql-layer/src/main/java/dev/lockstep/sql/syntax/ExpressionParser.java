@@ -26,7 +26,7 @@ final class ExpressionParser {
 
   private record Operator(String symbol, int precedence, Form form) {}
 
-  /** An operator stands before those that it begins with. */
+  /** The binary operators in matching order: {@code <=} must come before its prefix {@code <}. */
   private static final List<Operator> OPERATORS =
       List.of(
           new Operator("||", CONCATENATION, Form.CONCATENATION),
@@ -80,7 +80,7 @@ final class ExpressionParser {
     }
   }
 
-  /** Expressions with commas between them. Skips the directions of ORDER BY. */
+  /** Parses a comma-separated list of expressions, skipping sort options such as DESC. */
   List<Expression> list() throws StatementException {
     List<Expression> list = new ArrayList<>();
     do {
@@ -91,12 +91,15 @@ final class ExpressionParser {
     return list;
   }
 
-  /** The expressions of a clause; none unless its keywords come next. */
+  /**
+   * Parses the expressions of the clause that starts with the given keywords. Returns an empty list
+   * if the keywords do not come next.
+   */
   List<Expression> clause(String... keywords) throws StatementException {
     return tokens.accept(keywords) ? list() : List.of();
   }
 
-  /** A list in parentheses, which may be empty. */
+  /** Parses a parenthesized list of expressions, which may be empty. */
   List<Expression> arguments() throws StatementException {
     tokens.expect("(");
     List<Expression> list = tokens.at(")") ? List.of() : list();
@@ -104,7 +107,10 @@ final class ExpressionParser {
     return list;
   }
 
-  /** Null if no operator of this precedence or a higher one comes next. */
+  /**
+   * Parses an operator and its remaining operands after {@code left}. Returns null unless an
+   * operator of at least {@code precedenceMin} comes next.
+   */
   private Expression infix(Expression left, int precedenceMin) throws StatementException {
     int start = left.span().start();
     if (tokens.type() == SqlToken.Type.SYMBOL) {
@@ -164,7 +170,7 @@ final class ExpressionParser {
     return Expression.of(form, tokens.since(left.span().start()), not + word, operands);
   }
 
-  /** The right side of IN. */
+  /** Parses the right side of IN: a list, a subquery or a table name. */
   private List<Expression> members() throws StatementException {
     if (!tokens.at("(")) {
       QueryTree table = queries.wholeTable();
@@ -305,7 +311,9 @@ final class ExpressionParser {
     return new Expression(Form.CALL, tokens.since(start), name, null, arguments, clauses, null);
   }
 
-  /** A window's definition in parentheses. The offsets of its frame are its clauses. */
+  /**
+   * Parses a parenthesized window definition. The frame offsets become the node's {@code clauses}.
+   */
   Expression window() throws StatementException {
     int start = tokens.start();
     tokens.expect("(");

@@ -20,7 +20,7 @@ final class QueryParser {
   private static final Set<String> JOIN_WORDS =
       Set.of("NATURAL", "LEFT", "RIGHT", "FULL", "OUTER", "INNER", "CROSS");
 
-  /** Keywords that may stand where an alias without AS could. */
+  /** Keywords that must not be mistaken for an alias without AS. */
   private static final Set<String> NO_ALIASES =
       Set.of(
           ("FROM WHERE GROUP HAVING ORDER LIMIT UNION INTERSECT EXCEPT ON USING JOIN INDEXED NOT"
@@ -60,7 +60,7 @@ final class QueryParser {
     return query(tokens.start(), with());
   }
 
-  /** The rest of a query whose WITH clause has been read. */
+  /** Parses the rest of a query after its WITH clause. */
   QueryTree query(int start, List<CommonTable> with) throws StatementException {
     List<Select> selects = new ArrayList<>();
     boolean afterUnionOrExcept = false;

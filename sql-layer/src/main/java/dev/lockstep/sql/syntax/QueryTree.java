@@ -15,7 +15,7 @@ public record QueryTree(
     List<Expression> orderBy,
     List<Expression> limits) {
 
-  /** A common table expression. The list of columns is empty if the query names them. */
+  /** A common table expression. {@code columns} is empty if there is no explicit column list. */
   public record CommonTable(String name, List<String> columns, QueryTree query) {}
 
   /**
@@ -38,7 +38,7 @@ public record QueryTree(
   public record Join(
       Source source, String alias, boolean natural, List<String> using, Expression on) {}
 
-  /** What FROM takes rows from. */
+  /** A source of rows in a FROM clause. */
   public sealed interface Source {}
 
   /** A table, view, common table or table-valued function. The schema may be null. */
@@ -50,7 +50,10 @@ public record QueryTree(
   /** Joins in parentheses. */
   public record Nested(List<Join> joins) implements Source {}
 
-  /** Whether all results are spelled out, and no other part of the query depends on them. */
+  /**
+   * Returns whether the result expressions can be edited in place: there is no {@code *}, and no
+   * other part of the query depends on them.
+   */
   public boolean hasIndependentResults() {
     Select first = selects.get(0);
     return selects.stream().allMatch(Select::isValues)

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Parses one statement or expression in SQLite's dialect. It keeps only what names and types depend
- * on, and relies on SQLite to have checked the syntax.
+ * Parses one statement or expression in SQLite's dialect. The tree has only the parts needed for
+ * name resolution and type inference. SQLite must already have checked the syntax.
  */
 public final class SqliteParser {
   private final TokenCursor tokens;
@@ -24,7 +24,10 @@ public final class SqliteParser {
     expressions = queries.expressions;
   }
 
-  /** The statement behind any EXPLAIN; null if it is no kind of {@link StatementTree}. */
+  /**
+   * Parses the statement, skipping any EXPLAIN prefix. Returns null if {@link StatementTree} has no
+   * type for the statement.
+   */
   public StatementTree parseStatement() throws StatementException {
     tokens.accept("EXPLAIN");
     tokens.accept("QUERY", "PLAN");

@@ -23,10 +23,13 @@ import java.util.stream.IntStream;
  * <p>The translation by Calcite knows these constructs too, but its output has lost their types.
  */
 public final class StandardSyntax {
-  /** {@code a ILIKE b} becomes {@code a LIKE lockstep_ilike() || b}. */
+  /**
+   * The placeholder function that marks ILIKE: {@code a ILIKE b} becomes {@code a LIKE
+   * lockstep_ilike() || b}.
+   */
   public static final String ILIKE_MARKER = "lockstep_ilike";
 
-  /** A cast to INTERVAL that both SQLite and Calcite can parse. */
+  /** The placeholder function for a cast to INTERVAL, which both SQLite and Calcite can parse. */
   private static final String INTERVAL_MARKER = "lockstep_interval";
 
   private static final Pattern RENAMED_FUNCTION =
@@ -37,11 +40,14 @@ public final class StandardSyntax {
       List.of("YEAR", "MONTH", "DAY", "HOUR", "MINUTE", "SECOND");
   private static final Set<String> MORE_UNITS = words("QUARTER WEEK MILLISECOND MICROSECOND");
 
-  /** A name behind one of these is a table or an index, even if a parenthesis follows. */
+  /**
+   * Tokens after which a name denotes an object such as a table or index, and not a function, even
+   * if a parenthesis follows.
+   */
   private static final Set<String> BEFORE_OBJECTS =
       words("INTO TABLE VIEW INDEX EXISTS REFERENCES WITH RECURSIVE AS .");
 
-  /** Keywords behind which an expression begins. */
+  /** Keywords that are followed by an expression. */
   private static final Set<String> BEFORE_EXPRESSIONS =
       words(
           "SELECT DISTINCT ALL WHERE HAVING ON BY AND OR NOT IS IN BETWEEN LIKE ILIKE GLOB REGEXP"
@@ -55,12 +61,14 @@ public final class StandardSyntax {
   /** For each parenthesis, CASE and END the index of its counterpart; otherwise -1. */
   private final int[] partners;
 
-  /** The first token of each replaced construct, by its last token. */
+  /**
+   * Maps the index of the last token of each replaced construct to the index of its first token.
+   */
   private final Map<Integer, Integer> constructs = new HashMap<>();
 
   private StandardSyntax(String sql) {
     this.sql = sql;
-    // SQLite's tokenizer would take the type behind "::" for a named parameter.
+    // Mask "::", because SQLite's tokenizer would read ":type" as a named parameter.
     this.tokens = SqlTokens.of(sql.replace("::", "^^"));
     this.text = new EditedText(sql);
     this.partners = new int[tokens.size()];
@@ -69,7 +77,10 @@ public final class StandardSyntax {
     pair("CASE", "END");
   }
 
-  /** The text without the constructs. Malformed ones stay, so that SQLite reports them. */
+  /**
+   * Replaces standard constructs such as {@code ::} and INTERVAL by casts and function calls.
+   * Malformed constructs are left for SQLite to report.
+   */
   public static String desugar(String sql) {
     StandardSyntax syntax = new StandardSyntax(sql);
     int next = 0;
@@ -79,7 +90,10 @@ public final class StandardSyntax {
     return syntax.text.current();
   }
 
-  /** The label of a result without an alias: its text with the functions' usual names. */
+  /**
+   * Returns the label of a result column without an alias: its SQL, without the {@code lockstep_}
+   * prefix that {@link #desugar} adds to function names.
+   */
   public static String label(String desugared) {
     return RENAMED_FUNCTION.matcher(desugared).replaceAll("");
   }
@@ -96,7 +110,10 @@ public final class StandardSyntax {
     }
   }
 
-  /** Like the methods that it calls, returns the last token that is dealt with. */
+  /**
+   * Replaces the construct at token {@code i}, if any. This method and its helpers return the index
+   * of the last token consumed.
+   */
   private int desugarAt(int i) {
     if (is(i - 1, "AS") && is(i + 1, "(") && is(typeEnd(i), "ZONE")) {
       return replace(i, typeEnd(i), typeName(i, typeEnd(i)));
@@ -125,7 +142,7 @@ public final class StandardSyntax {
     return is(i - 1, "ON") && is(0, "CREATE") && (is(1, "INDEX") || is(2, "INDEX"));
   }
 
-  /** Tells the operator from a column or an alias of that name. */
+  /** Returns whether the word ILIKE at this index is the operator, and not a column or alias. */
   private boolean isIlike(int i) {
     int left = is(i - 1, "NOT") ? i - 2 : i - 1;
     return (is(left, ")") || isAtom(left))
@@ -151,7 +168,10 @@ public final class StandardSyntax {
             : "CAST(" + operand + " AS " + typeName(colon + 2, last) + ")");
   }
 
-  /** The first token of the primary expression that ends with a token; -1 if there is none. */
+  /**
+   * Returns the index of the first token of the primary expression that ends at {@code last}, or
+   * -1.
+   */
   private int operandStart(int last) {
     int end = last;
     while (true) {
@@ -178,7 +198,10 @@ public final class StandardSyntax {
     return is(last + 2, "TIME") && is(last + 3, "ZONE") ? last + 3 : last;
   }
 
-  /** SQLite allows no words behind a precision, so WITH TIME ZONE becomes part of the name. */
+  /**
+   * Returns a type name in a form that SQLite can parse. SQLite allows no words after a precision,
+   * so {@code TIMESTAMP(3) WITH TIME ZONE} becomes {@code TIMESTAMPTZ(3)}.
+   */
   private String typeName(int first, int last) {
     if (last - first < 3 || !is(last, "ZONE")) {
       return text.original(span(first, last));
@@ -213,7 +236,7 @@ public final class StandardSyntax {
       String ago = is(first + 1, "-") ? " ago" : "";
       return replaceValue(first, last, intervalOf(withUnits(unquoted(value).strip(), unit) + ago));
     } else if (is(value, "(") || (isAtom(value) && !is(value, "AS"))) {
-      // The count stays in place, because it may contain further constructs.
+      // In INTERVAL n DAY, replace only the keywords, because n may itself need desugaring.
       text.replace(span(first, first), "(");
       text.replace(span(valueEnd + 1, valueEnd + 1), "* " + intervalOf("1 " + unit) + ")");
       constructs.put(valueEnd + 1, first);
@@ -237,7 +260,9 @@ public final class StandardSyntax {
     return INTERVAL_MARKER + "(" + Coercion.literal(value) + ")";
   }
 
-  /** SQLite takes an expression as a default only in parentheses. */
+  /**
+   * Replaces tokens with an expression, adding the parentheses that SQLite requires after DEFAULT.
+   */
   private int replaceValue(int first, int last, String value) {
     return replace(first, last, is(first - 1, "DEFAULT") ? "(" + value + ")" : value);
   }

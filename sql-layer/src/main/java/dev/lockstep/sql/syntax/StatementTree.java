@@ -48,14 +48,14 @@ public sealed interface StatementTree {
       implements StatementTree {}
 
   /**
-   * The beginning of a statement that changes rows.
+   * The target table of an INSERT, UPDATE or DELETE, with the statement's WITH clause.
    *
    * @param alias the table's name if it has no alias
    * @param orIgnore whether rows that violate a constraint are skipped
    */
   record Target(List<QueryTree.CommonTable> with, String table, String alias, boolean orIgnore) {}
 
-  /** An entry of SET. */
+  /** One assignment in a SET clause. */
   record Assignment(List<String> columns, Expression value) {}
 
   /**

@@ -22,7 +22,7 @@ final class TokenCursor {
     this.keywords = tokens.stream().map(token -> keyword(sql, token)).toArray(String[]::new);
   }
 
-  /** A word in upper case or a symbol; the empty text for other tokens. */
+  /** Returns a word or symbol token in upper case, or an empty string for any other token. */
   static String keyword(String sql, SqlToken token) {
     return token.type() == SqlToken.Type.WORD || token.type() == SqlToken.Type.SYMBOL
         ? SqlNames.upper(sql.substring(token.start(), token.end()))
@@ -56,7 +56,9 @@ final class TokenCursor {
     return true;
   }
 
-  /** Whether the text goes on with these characters, each of which may be a token. */
+  /**
+   * Returns whether the remaining SQL starts with these characters, which may span several tokens.
+   */
   boolean atCharacters(String characters) {
     return sql.startsWith(characters, start());
   }
@@ -114,7 +116,7 @@ final class TokenCursor {
     return atEnd() ? sql.length() : tokens.get(position).start();
   }
 
-  /** From a place in the text to the end of the last token that was read. */
+  /** Returns the span from offset {@code start} to the end of the last consumed token. */
   Span since(int start) {
     return new Span(start, Math.max(start, tokens.get(position - 1).end()));
   }

@@ -17,7 +17,10 @@ public final class NearestNames {
 
   private NearestNames() {}
 
-  /** The nearest of the names, in alphabetical order; none if all are too different. */
+  /**
+   * Returns the names most similar to {@code wrong} in alphabetical order. The list is empty if no
+   * name is close, or too many are.
+   */
   public static List<String> nearest(String wrong, Collection<String> names) {
     if (wrong.length() > CHARS_MAX) {
       return List.of();

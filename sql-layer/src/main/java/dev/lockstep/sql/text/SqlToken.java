@@ -11,13 +11,16 @@ public record SqlToken(Type type, int start, int end) {
   public enum Type {
     /** A keyword or an unquoted name. */
     WORD,
-    /** A name in double quotes, backticks or brackets; in double quotes perhaps a string. */
+    /**
+     * A name in double quotes, backticks or brackets. SQLite may read a double-quoted name as a
+     * string.
+     */
     QUOTED,
     /** A string or blob literal. */
     STRING,
     NUMBER,
     VARIABLE,
-    /** One character of anything else. */
+    /** Any other single character, such as an operator or a parenthesis. */
     SYMBOL
   }
 

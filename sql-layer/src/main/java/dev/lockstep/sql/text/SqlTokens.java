@@ -22,7 +22,8 @@ public final class SqlTokens {
   }
 
   /**
-   * As {@link #of}, but {@code ::type} is two symbols and a word. SQLite sees a parameter there.
+   * Tokenizes like {@link #of}, but reads {@code ::type} as two symbols and a word, where SQLite
+   * would see a named parameter.
    */
   public static List<SqlToken> withCasts(String text) {
     // Tokens hold only offsets, so they are valid for the original text too.

@@ -36,7 +36,10 @@ public record StatementShape(String sql, List<SqlToken> tokens, StatementKind ki
     };
   }
 
-  /** The verb stands outside the parentheses of the common table expressions. */
+  /**
+   * Returns the token index of the main verb, such as SELECT, after a WITH clause, or 0 if there is
+   * none.
+   */
   private static int verbAfterWith(String sql, List<SqlToken> tokens) {
     int depth = 0;
     for (int i = 1; i < tokens.size(); i++) {
@@ -52,7 +55,7 @@ public record StatementShape(String sql, List<SqlToken> tokens, StatementKind ki
             return i;
           }
           case "REPLACE" -> {
-            // Otherwise it is the name of a common table expression.
+            // Without INTO, REPLACE is the name of a common table expression.
             if (word(sql, tokens, i + 1).equals("INTO")) {
               return i;
             }
@@ -64,7 +67,10 @@ public record StatementShape(String sql, List<SqlToken> tokens, StatementKind ki
     return 0;
   }
 
-  /** The word at an index in upper case; empty if there is none or it is no bare word. */
+  /**
+   * Returns the token at the index in upper case if it is an unquoted word, or else an empty
+   * string.
+   */
   public String word(int index) {
     return word(sql, tokens, index);
   }
@@ -87,8 +93,8 @@ public record StatementShape(String sql, List<SqlToken> tokens, StatementKind ki
   }
 
   /**
-   * For each parenthesis that opens, the index of the one that closes it, or that of the last token
-   * if none does.
+   * Returns an array that maps the token index of each opening parenthesis to the index of its
+   * closing parenthesis, or of the last token if it is unclosed.
    */
   public int[] endsOfParentheses() {
     int[] ends = new int[tokens.size()];

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Cuts a text into its statements. sqlite-jdbc prepares the first statement of a text and ignores
- * the rest in silence, so every text passes through here.
+ * Splits an SQL string into statements. Every SQL string must be split, because sqlite-jdbc
+ * prepares only the first statement and silently ignores the rest.
  *
  * <p>The rules are those of SQLite's {@code sqlite3_complete()}: a semicolon ends a statement, but
  * CREATE TRIGGER ends only at {@code ; END ;}. The END of a CASE never follows a semicolon.
@@ -47,15 +47,15 @@ public final class StatementSplitter {
   }
 
   /**
-   * Where a statement begins in its text.
+   * Returns the offset in {@code text} at which a statement begins.
    *
-   * @param index its index among those of {@link #split}
+   * @param index the statement's position in the result of {@link #split}
    */
   public static int startOf(String text, int index) {
     return startsOf(text).get(index);
   }
 
-  /** Where the statements of {@link #split} begin in their text. */
+  /** Returns the start offset in {@code text} of each statement that {@link #split} finds. */
   public static List<Integer> startsOf(String text) {
     StatementSplitter splitter = new StatementSplitter(text);
     splitter.split();
@@ -89,7 +89,10 @@ public final class StatementSplitter {
     recogniseTrigger(token);
   }
 
-  /** [EXPLAIN [QUERY PLAN | LOCKSTEP]] CREATE [TEMP | TEMPORARY] TRIGGER. */
+  /**
+   * Tracks whether the statement starts with {@code [EXPLAIN [QUERY PLAN | LOCKSTEP]] CREATE [TEMP
+   * | TEMPORARY] TRIGGER}.
+   */
   private void recogniseTrigger(SqlToken token) {
     boolean explain =
         !create

@@ -6,10 +6,11 @@ import java.util.List;
 /**
  * A table, virtual table, table-valued function or view.
  *
- * @param name as declared
- * @param columns all of them in their order
- * @param view the text of the view's definition; null if it is none
- * @param createTable the definition of an ordinary table; null for others and for SQLite's schema
+ * @param name the name as declared
+ * @param columns all columns, in order
+ * @param view the CREATE VIEW statement, or null if this is not a view
+ * @param createTable the CREATE TABLE statement of an ordinary table; null for other objects and
+ *     for SQLite's schema table
  */
 public record CatalogTable(
     String name,

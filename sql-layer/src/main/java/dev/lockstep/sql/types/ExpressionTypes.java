@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Infers the types of expressions for one schema. Not thread-safe. */
 public interface ExpressionTypes {
-  /** Found by {@link java.util.ServiceLoader}. */
+  /** A factory for {@link ExpressionTypes}, loaded by {@link java.util.ServiceLoader}. */
   interface Provider {
     ExpressionTypes of(SqlCatalog catalog);
   }

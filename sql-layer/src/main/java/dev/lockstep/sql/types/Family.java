@@ -9,7 +9,7 @@ public enum Family {
   NULL,
   BOOLEAN,
   INTEGER,
-  /** Values are INTEGER or REAL. */
+  /** Numbers that SQLite stores as INTEGER or REAL, depending on the value. */
   NUMERIC,
   REAL,
   TEXT,
@@ -49,7 +49,10 @@ public enum Family {
     return named != null ? named : byAffinity(upper);
   }
 
-  /** SQLite's own rules, in their order (sqlite.org/datatype3.html, section 3.1). */
+  /**
+   * Returns the family of a type name by SQLite's affinity rules (sqlite.org/datatype3.html,
+   * section 3.1).
+   */
   private static Family byAffinity(String upper) {
     if (upper.contains("INT")) {
       return INTEGER;

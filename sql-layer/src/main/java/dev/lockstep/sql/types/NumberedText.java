@@ -68,7 +68,10 @@ public record NumberedText(String text, List<SqlToken> tokens) {
     return index >= 0 && index < tokens.size() && tokens.get(index).isSymbol(text, symbol);
   }
 
-  /** Whether the symbol stands directly behind the token before, as in {@code ||}. */
+  /**
+   * Returns whether the token is the given symbol and follows the previous token without a gap,
+   * like the second bar of {@code ||}.
+   */
   public boolean follows(int index, char symbol) {
     return is(index, symbol) && tokens.get(index).start() == tokens.get(index - 1).end();
   }
@@ -83,7 +86,7 @@ public record NumberedText(String text, List<SqlToken> tokens) {
     return text.substring(token.start(), token.end());
   }
 
-  /** The tokens from one index to before another, as they are written. */
+  /** Returns the source text of the tokens from {@code from} inclusive to {@code to} exclusive. */
   public String source(int from, int to) {
     return from >= to ? "" : text.substring(tokens.get(from).start(), tokens.get(to - 1).end());
   }
@@ -98,7 +101,7 @@ public record NumberedText(String text, List<SqlToken> tokens) {
     return Integer.parseInt(source(index).substring(1));
   }
 
-  /** The index behind the parenthesis that closes the one at {@code open}. */
+  /** Returns the token index after the closing parenthesis that matches {@code open}. */
   public int behind(int open) {
     int depth = 0;
     for (int i = open; i < tokens.size(); i++) {
@@ -111,7 +114,10 @@ public record NumberedText(String text, List<SqlToken> tokens) {
     return tokens.size();
   }
 
-  /** The first place outside of parentheses that is one of these words, or {@code to}. */
+  /**
+   * Returns the index of the first top-level token that is one of the words or an unmatched closing
+   * parenthesis, or {@code to} if there is none.
+   */
   public int find(int from, int to, String... words) {
     for (int i = from; i < to; i++) {
       if (is(i, '(')) {

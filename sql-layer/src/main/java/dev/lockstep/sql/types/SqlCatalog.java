@@ -10,10 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The tables and views of one state of a database's schema, each read when it is first asked for.
- * For one thread at a time.
- */
+/** A lazily loaded cache of the tables and views in one version of a schema. Not thread-safe. */
 public final class SqlCatalog {
   /** Values of the {@code hidden} column of pragma_table_xinfo. */
   private static final int HIDDEN = 1;
@@ -29,7 +26,7 @@ public final class SqlCatalog {
     this.connection = connection;
   }
 
-  /** The table of a name, letter case ignored; null if SQLite knows none. */
+  /** Returns the table or view with this name, ignoring case, or null if there is none. */
   public CatalogTable table(String name) throws SQLException {
     String key = SqlNames.lower(name);
     CatalogTable table = tables.get(key);
@@ -75,7 +72,7 @@ public final class SqlCatalog {
             "SELECT strict, type = 'virtual' FROM pragma_table_list(?) WHERE schema = 'main'")) {
       statement.setString(1, name);
       try (ResultSet row = statement.executeQuery()) {
-        // Table-valued functions are not listed.
+        // pragma_table_list has no row for a table-valued function.
         boolean listed = row.next();
         return new CatalogTable(
             declared[0],
@@ -88,7 +85,10 @@ public final class SqlCatalog {
     }
   }
 
-  /** The name as declared, the definition of a view, and that of a table. */
+  /**
+   * Returns three strings: the name as declared, the CREATE VIEW statement or null, and the CREATE
+   * TABLE statement or null.
+   */
   private String[] declared(String name) throws SQLException {
     try (PreparedStatement statement =
         connection.prepareStatement(
@@ -104,8 +104,8 @@ public final class SqlCatalog {
   }
 
   /**
-   * The INTEGER PRIMARY KEY; null if there is none. INTEGER PRIMARY KEY DESC, by an old mistake of
-   * SQLite, is not the rowid but has an index.
+   * Returns the name of the table's rowid alias (its INTEGER PRIMARY KEY), or null. Because of an
+   * old SQLite bug, INTEGER PRIMARY KEY DESC is an ordinary indexed column and does not count.
    */
   private String rowid(String name) throws SQLException {
     try (PreparedStatement statement =

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class TypeInference {
   private static final Logger LOG = LoggerFactory.getLogger(TypeInference.class);
 
-  /** Null if Calcite is not installed. */
+  /** The provider of Calcite's type inference, or null if Calcite is not installed. */
   private static final ExpressionTypes.Provider PROVIDER =
       ServiceLoader.load(ExpressionTypes.Provider.class, TypeInference.class.getClassLoader())
           .findFirst()
@@ -33,7 +33,7 @@ public final class TypeInference {
   private final SqlCatalog catalog;
   private final SchemaSource schema;
 
-  /** Null until Calcite is needed. */
+  /** Calcite's type inference, created on first use. */
   private ExpressionTypes calcite;
 
   public TypeInference(SqlCatalog catalog, SchemaSource schema) {
@@ -42,11 +42,11 @@ public final class TypeInference {
   }
 
   /**
-   * The types of a statement that SQLite has compiled.
+   * Infers the column and parameter types of a statement that SQLite has compiled.
    *
-   * @param columnCount result columns that SQLite says it has
+   * @param columnCount the number of result columns reported by SQLite
    * @param parameterCount the greatest parameter number
-   * @throws SQLException a fault of this node
+   * @throws SQLException on a failure of this node, as opposed to an error in the statement
    */
   public StatementTypes of(String sql, int columnCount, int parameterCount) throws SQLException {
     ParameterTypes parameters = new ParameterTypes();

@@ -31,7 +31,7 @@ public final class TypedQueries {
   private final Map<Integer, CatalogTable.Column> stored = new HashMap<>();
   private String columns;
 
-  /** The WITH clause, the table, and the name by which it is known. */
+  /** The statement's WITH clause, or an empty string. */
   private String with = "";
 
   private CatalogTable table;
@@ -62,7 +62,7 @@ public final class TypedQueries {
     return sources;
   }
 
-  /** Parameters that are stored in a column as they are. */
+  /** Maps the number of each parameter that is assigned directly to a column to that column. */
   Map<Integer, CatalogTable.Column> stored() {
     return stored;
   }
@@ -91,7 +91,7 @@ public final class TypedQueries {
     return verb;
   }
 
-  /** Reads {@code [main.]table [AS alias]}; returns the index behind it. */
+  /** Parses {@code [main.]table [AS alias]}, and returns the index of the next token. */
   private int table(int start) throws SQLException {
     int name = sql.is(start + 1, '.') ? start + 2 : start;
     if (!sql.isName(name)) {
@@ -162,7 +162,7 @@ public final class TypedQueries {
     if (set < to) {
       int where = sql.find(set, to, "WHERE");
       assignments(set + 1, where);
-      // The columns of "excluded" have the same types as the table's.
+      // Drop the "excluded." qualifier: the table's own columns have the same types.
       String condition = where < to ? withoutExcluded(where, to) : "";
       assigned(condition);
     }
@@ -187,7 +187,7 @@ public final class TypedQueries {
     }
   }
 
-  /** The next comma outside of parentheses. */
+  /** Returns the index of the next comma outside parentheses, or {@code to} if there is none. */
   private int comma(int from, int to) {
     for (int i = from; i < to; i++) {
       if (sql.is(i, '(')) {
@@ -199,7 +199,7 @@ public final class TypedQueries {
     return to;
   }
 
-  /** {@code a = 1, b = b + 1, (c, d) = (…)}. */
+  /** Parses a SET list such as {@code a = 1, b = b + 1, (c, d) = (…)}. */
   private void assignments(int from, int to) {
     int start = from;
     while (start < to) {
@@ -285,7 +285,10 @@ public final class TypedQueries {
     }
   }
 
-  /** Makes a query of the assignments so far and a condition. */
+  /**
+   * Adds a SELECT of the collected assignments with the given WHERE clause, from which their
+   * parameter types can be inferred.
+   */
   private void assigned(String condition) {
     boolean conditionMatters = condition.indexOf('?') >= 0;
     if (assignments.isEmpty() && !conditionMatters) {

@@ -18,7 +18,7 @@ public record ValueType(String declaration, Family family) {
 
   public static final ValueType NULL = new ValueType(ANY_NAME, Family.NULL);
 
-  /** Values that fit 32 bits. */
+  /** The type of integers that fit 32 bits. */
   public static final ValueType INTEGER = new ValueType("INTEGER", Family.INTEGER);
 
   public static final ValueType BIGINT = new ValueType("BIGINT", Family.INTEGER);

@@ -28,7 +28,7 @@ public final class Coercion {
   private Coercion() {}
 
   /**
-   * The value that a column of the type stores.
+   * Converts a value to the form in which a column of the given type stores it.
    *
    * @param column the column's name for messages; may be null
    */
@@ -44,7 +44,9 @@ public final class Coercion {
     }
   }
 
-  /** As {@link #assign}, but a long text is cut, and every integer is a boolean. */
+  /**
+   * Converts like {@link #assign}, but truncates long strings and accepts any integer as a boolean.
+   */
   public static Object cast(Object value, ColumnType type) throws InvalidValueException {
     if (type.kind() == ColumnType.Kind.BOOLEAN && value instanceof Long integer) {
       return integer == 0 ? 0L : 1L;
@@ -57,8 +59,8 @@ public final class Coercion {
   }
 
   /**
-   * The value in the form in which SQLite compares it rightly with stored values of the type. The
-   * type's size and scale do not apply.
+   * Converts a value so that SQLite compares it correctly with stored values of the type. The
+   * type's size and scale are not enforced.
    *
    * @param column the column's name for messages; may be null
    */
@@ -67,7 +69,8 @@ public final class Coercion {
     if (value == null) {
       return null;
     }
-    // A time with nanoseconds must find the row in which it was stored with microseconds.
+    // Round times as on assignment, so that a value with nanoseconds matches the row that stored it
+    // with microseconds.
     int secondScale = Math.max(type.scale(), ColumnType.SECOND_SCALE);
     try {
       return switch (type.kind()) {
@@ -148,7 +151,7 @@ public final class Coercion {
     return integer;
   }
 
-  /** Null if the number does not fit 64 bits. */
+  /** Rounds a value to an integer. Returns null if the result does not fit 64 bits. */
   private static Long roundedToLong(Object value) throws InvalidValueException {
     BigDecimal exact =
         value instanceof Double real && Double.isFinite(real)
@@ -198,7 +201,7 @@ public final class Coercion {
         value instanceof Double real && Double.isFinite(real) ? Decimals.roundTrip(real) : value;
     String text = exact instanceof BigDecimal decimal ? decimal.toPlainString() : exact.toString();
     String kept = cut(text, charactersMax);
-    // The standard drops surplus blanks without an error.
+    // The SQL standard truncates excess trailing spaces without an error.
     for (int i = kept.length(); i < text.length(); i++) {
       if (text.charAt(i) != ' ') {
         throw new InvalidValueException(
@@ -223,7 +226,10 @@ public final class Coercion {
         : Timestamps.text(Timestamps.round(Timestamps.parse(text), scale));
   }
 
-  /** Numbers are refused: they could be seconds, milliseconds or Julian days. */
+  /**
+   * Returns a date or time value as a string. Rejects numbers, which could mean seconds,
+   * milliseconds or Julian days.
+   */
   private static String dateText(Object value) throws InvalidValueException {
     if (value instanceof String text) {
       return text;
@@ -255,14 +261,20 @@ public final class Coercion {
         : Decimals.comparable(Decimals.of(value));
   }
 
-  /** The text of a moment after midnight sorts between the texts of two dates. */
+  /**
+   * Formats a timestamp for comparison with dates. Midnight becomes a plain date; any other time is
+   * kept, so that the string sorts between two dates.
+   */
   private static String comparableDate(LocalDateTime moment) throws InvalidValueException {
     return moment.toLocalTime().equals(LocalTime.MIDNIGHT)
         ? Timestamps.text(moment.toLocalDate())
         : Timestamps.text(moment);
   }
 
-  /** {@code LocalTime.MAX} cannot be rounded, but is a common upper bound. */
+  /**
+   * Rounds and formats a time for comparison. {@code LocalTime.MAX}, a common upper bound, is not
+   * rounded because it would become 24:00.
+   */
   private static String comparableTime(LocalTime time, int scale) throws InvalidValueException {
     return Timestamps.text(time.equals(LocalTime.MAX) ? time : Timestamps.round(time, scale));
   }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param scale the digits after the point of a decimal, or of the seconds of a time
  */
 public record ColumnType(Kind kind, int size, int scale) {
-  /** The types that differ in more than size and scale. */
+  /** The type families. Types within a family differ only in size and scale. */
   public enum Kind {
     BOOLEAN,
     INTEGER,
@@ -21,7 +21,7 @@ public record ColumnType(Kind kind, int size, int scale) {
     TEXT,
     DATE,
     TIME,
-    /** With or without a time zone: both are stored in UTC. */
+    /** A timestamp with or without a time zone. Both are stored in UTC. */
     TIMESTAMP,
     UUID,
     /** Blobs, JSON and unknown types, whose values are never converted. */
@@ -31,7 +31,7 @@ public record ColumnType(Kind kind, int size, int scale) {
   /** The size or scale of a type that declares none. */
   public static final int UNLIMITED = -1;
 
-  /** PostgreSQL keeps microseconds. */
+  /** The default number of fractional digits of seconds: microseconds, as in PostgreSQL. */
   static final int SECOND_SCALE = 6;
 
   static final int SECOND_SCALE_MAX = 9;
@@ -113,7 +113,10 @@ public record ColumnType(Kind kind, int size, int scale) {
         : new ColumnType(kind, UNLIMITED, Math.min(digits, SECOND_SCALE_MAX));
   }
 
-  /** SQLite's rules for other names, except that POINT and INTERVAL are no integers. */
+  /**
+   * Maps an unrecognized type name by SQLite's affinity rules, except that names such as POINT and
+   * INTERVAL are not treated as integers.
+   */
   private static ColumnType byAffinity(String name, int size) {
     if (name.contains("[") || name.endsWith(" ARRAY")) {
       return ANY;
@@ -138,7 +141,9 @@ public record ColumnType(Kind kind, int size, int scale) {
     return kind == Kind.DECIMAL && scale >= 1 && scale <= WHOLE_UNITS_SCALE_MAX;
   }
 
-  /** The digits that a decimal with a scale may have before the point. */
+  /**
+   * Returns the maximum number of digits before the point, for a decimal type with a fixed scale.
+   */
   int integerDigitsMax() {
     int precision = size == UNLIMITED ? PRECISION_MAX : size;
     return (hasWholeUnits() ? Math.min(precision, Decimals.DIGITS_MAX) : precision) - scale;
@@ -149,7 +154,7 @@ public record ColumnType(Kind kind, int size, int scale) {
     return Long.MAX_VALUE >> (Long.SIZE - size);
   }
 
-  /** A declaration of this type. */
+  /** Returns this type as it is written in SQL. */
   public String sql() {
     return switch (kind) {
       case INTEGER -> size == Short.SIZE ? "SMALLINT" : size == Integer.SIZE ? "INTEGER" : "BIGINT";

@@ -19,10 +19,16 @@ public final class Decimals {
   private static final MathContext DIGITS = new MathContext(DIGITS_MAX, RoundingMode.HALF_EVEN);
   private static final int LONG_DIGITS = 19;
 
-  /** Doubles have their full precision between these powers of ten. */
+  /**
+   * The largest supported decimal exponent, positive or negative. Doubles have full precision in
+   * this range.
+   */
   static final int EXPONENT_MAX = 300;
 
-  /** The lengths are limited because the work of parsing and rounding grows with their square. */
+  /**
+   * Matches a decimal number. Digit counts are limited because parsing and rounding take quadratic
+   * time.
+   */
   private static final Pattern NUMBER =
       Pattern.compile(
           "[+-]?(?:\\d{1,1000}+(?:\\.\\d{0,1000}+)?|\\.\\d{1,1000}+)(?:[eE][+-]?\\d{1,3})?");
@@ -107,7 +113,7 @@ public final class Decimals {
         : Double.parseDouble(decimal.toString());
   }
 
-  /** A short decimal whose nearest double is the given finite one. */
+  /** Returns a short decimal that converts back to exactly the given finite double. */
   static BigDecimal roundTrip(double real) {
     BigDecimal exact = new BigDecimal(real);
     for (int digits = DIGITS_MAX; ; digits++) {

@@ -4,7 +4,9 @@ import dev.lockstep.sql.error.SqlState;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A value does not fit a type, or cannot be computed. The SQLSTATEs are PostgreSQL's. */
+/**
+ * Signals that a value does not fit a type or cannot be computed. The SQLSTATEs are PostgreSQL's.
+ */
 public final class InvalidValueException extends Exception {
   public static final String TOO_LONG = SqlState.STRING_DATA_RIGHT_TRUNCATION.code();
   public static final String OUT_OF_RANGE = SqlState.NUMERIC_VALUE_OUT_OF_RANGE.code();
@@ -15,7 +17,10 @@ public final class InvalidValueException extends Exception {
   private static final long serialVersionUID = 1L;
   private static final String PREFIX = "lockstep:";
 
-  /** Users can write such a text too, so classes that would end a connection are left out. */
+  /**
+   * Matches the result of {@link #encoded}. Users can forge such a message, so SQLSTATE classes
+   * that would close a connection are not accepted.
+   */
   private static final Pattern ENCODED =
       Pattern.compile(PREFIX + "((?:2[123B]|42)[0-9A-Z]{3}|0AL01):(.*)", Pattern.DOTALL);
 
@@ -30,7 +35,10 @@ public final class InvalidValueException extends Exception {
     return sqlState;
   }
 
-  /** SQLSTATE and message in one text, because an SQL function can fail with a text only. */
+  /**
+   * Returns the SQLSTATE and message as one string, because an SQL function can report only a
+   * string as its error.
+   */
   public String encoded() {
     return PREFIX + sqlState + ":" + getMessage();
   }

@@ -1,11 +1,13 @@
 package dev.lockstep.sql.value;
 
 /**
- * How a node converts a bound value before the statement runs. A function around the parameter
- * would do the same, but would hide from the lock manager which rows the statement uses.
+ * A conversion that a node applies to a bound value before the statement runs. Wrapping the
+ * parameter in an SQL function would give the same value, but would hide from the lock manager
+ * which rows the statement uses.
  *
  * @param number the parameter's number, from 1
- * @param column the name of the column that the value meets, for messages; may be null
+ * @param column the column that the value is assigned to or compared with, for messages; may be
+ *     null
  */
 public record ParameterCoercion(int number, ColumnType type, Use use, String column) {
   /** What a statement does with a value. */

@@ -25,17 +25,22 @@ public final class Timestamps {
   private static final Pattern WITH_DATE = Pattern.compile(DATE + "(?:[ Tt]" + TIME + ")?" + ZONE);
   private static final Pattern WITH_TIME = Pattern.compile("(?:" + DATE + "[ Tt])?" + TIME + ZONE);
 
-  /** The stored spelling, with the greatest digit that each place can have. */
+  /**
+   * A template of the stored timestamp format, with the greatest digit allowed at each position.
+   */
   private static final String STORED_SHAPE = "9999-19-39 29:59:59.999999999";
 
   private static final int YEAR_MAX = 9999;
 
-  /** PostgreSQL counts from here, and rounds halves away from it. */
+  /**
+   * The year of PostgreSQL's timestamp epoch. PostgreSQL rounds ties in fractional seconds up from
+   * this year on, and down in earlier years.
+   */
   private static final int EPOCH_YEAR = 2000;
 
   private Timestamps() {}
 
-  /** The moment in UTC that a date or timestamp stands for. */
+  /** Parses a date or timestamp, and converts it to UTC. */
   public static LocalDateTime parse(String text) throws InvalidValueException {
     Matcher fields = match(WITH_DATE, text, "2026-01-31 or 2026-01-31 23:59:59");
     LocalDateTime local = date(fields).atTime(time(fields));
@@ -78,13 +83,13 @@ public final class Timestamps {
         && hour < 24;
   }
 
-  /** The date as it is written, whatever time and zone follow. */
+  /** Parses the date in a string, ignoring any time and zone. */
   static LocalDate parseDate(String text) throws InvalidValueException {
     Matcher fields = match(WITH_DATE, text, "2026-01-31");
     return date(fields).atTime(time(fields)).toLocalDate();
   }
 
-  /** The time of day as it is written, whatever date and zone surround it. */
+  /** Parses the time of day in a string, ignoring any date and zone. */
   static LocalTime parseTime(String text) throws InvalidValueException {
     return time(match(WITH_TIME, text, "23:59:59"));
   }
@@ -128,7 +133,9 @@ public final class Timestamps {
     return moment.plusNanos(roundingNanos(moment.getNano(), scale, halfUp));
   }
 
-  /** The same for a time of day, which must not reach the next day. */
+  /**
+   * Rounds a time of day to {@code scale} fractional digits. Fails if the result would be 24:00.
+   */
   static LocalTime round(LocalTime time, int scale) throws InvalidValueException {
     long nanos = time.toNanoOfDay() + roundingNanos(time.getNano(), scale, true);
     if (nanos > LocalTime.MAX.toNanoOfDay()) {

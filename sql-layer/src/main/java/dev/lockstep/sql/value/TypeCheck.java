@@ -36,7 +36,10 @@ public final class TypeCheck {
     return constraint.startsWith("CHECK (" + MARKER);
   }
 
-  /** The error to report if SQLite's message says that such a constraint failed; else null. */
+  /**
+   * Translates SQLite's message about a failed type check to an exception. Returns null for other
+   * messages.
+   */
   public static InvalidValueException violation(String message) {
     Matcher failure = FAILURE.matcher(message);
     if (!failure.lookingAt()) {
@@ -61,7 +64,10 @@ public final class TypeCheck {
         "the value does not fit column " + column + " of type " + failure.group(1) + ": " + cause);
   }
 
-  /** The condition, with {@code $} for the column. */
+  /**
+   * Returns the CHECK condition for a type, with {@code $} in place of the column, or null for
+   * none.
+   */
   private static String condition(ColumnType type) {
     return switch (type.kind()) {
       case BOOLEAN -> "$ IN (0, 1)";
@@ -79,7 +85,10 @@ public final class TypeCheck {
     };
   }
 
-  /** Texts and blobs are greater than all numbers, so the upper bound excludes them. */
+  /**
+   * Returns the CHECK condition for a decimal type. The upper bound also excludes strings and
+   * blobs, which SQLite sorts after all numbers.
+   */
   private static String decimal(ColumnType type) {
     int digits =
         type.scale() == ColumnType.UNLIMITED
@@ -92,7 +101,10 @@ public final class TypeCheck {
     return type.scale() == 0 ? "$ = $ | 0 AND " + range : range;
   }
 
-  /** A fraction has whole groups of three digits, of which the last is not zero. */
+  /**
+   * Returns the CHECK condition for a time or timestamp. Fractional seconds must come in groups of
+   * three digits, and the last group must not be 000.
+   */
   private static String time(String pattern) {
     return "$ GLOB '"
         + pattern
