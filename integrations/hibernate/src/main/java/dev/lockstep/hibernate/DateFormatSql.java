@@ -23,7 +23,7 @@ final class DateFormatSql {
   /** The SQL expressions that are concatenated to form the result. */
   private final List<String> parts = new ArrayList<>();
 
-  /** The format of {@code strftime} that is being written. */
+  /** The {@code strftime} format string currently being built. */
   private final StringBuilder format = new StringBuilder();
 
   private DateFormatSql(TemporalType type) {

@@ -143,7 +143,8 @@ final class DateSql {
   }
 
   private static String units(int seconds, TemporalType from, TemporalType to) {
-    // The standard mode rounds in a cast, and gives an integer 32 bits.
+    // Use trunc() and bigint, because in Lockstep's standard mode a cast rounds and integer has
+    // only 32 bits.
     return "cast(trunc(("
         + seconds(from, to)
         + "+"

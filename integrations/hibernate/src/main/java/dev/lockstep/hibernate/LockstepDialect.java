@@ -62,7 +62,10 @@ public class LockstepDialect extends SQLiteDialect {
     standardMode = isStandardMode(info.getDatabaseMetadata());
   }
 
-  /** False if Hibernate starts without a connection. */
+  /**
+   * Whether the database is in the standard SQL mode. Returns false if Hibernate starts without a
+   * connection.
+   */
   private static boolean isStandardMode(DatabaseMetaData database) {
     try {
       return database != null
@@ -72,7 +75,10 @@ public class LockstepDialect extends SQLiteDialect {
     }
   }
 
-  /** Lets the validation accept the BLOB columns that UUIDs got before the standard mode. */
+  /**
+   * Also treats BLOB as equivalent to UUID, so that schema validation accepts UUID columns created
+   * as BLOB before the database was switched to the standard mode.
+   */
   @Override
   public boolean equivalentTypes(int expected, int found) {
     return super.equivalentTypes(expected, found)

@@ -105,7 +105,7 @@ final class LockstepSqlAstTranslator<T extends JdbcOperation> extends SQLiteSqlA
           ? DateSql.add(name, type(arguments.get(2)), isWhole(second))
           : DateSql.difference(name, type(second), type(arguments.get(2)));
     }
-    // SQLite's trunc() has no second argument.
+    // Emulate trunc(number, digits), because SQLite's trunc() has no second argument.
     return function.equals("trunc") && second != null
         ? "(trunc(round((?1)*power(10,?2),9))/power(10,?2))"
         : null;

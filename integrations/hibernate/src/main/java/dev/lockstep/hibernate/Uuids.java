@@ -20,15 +20,16 @@ import org.hibernate.type.descriptor.sql.internal.DdlTypeImpl;
 import org.hibernate.type.spi.TypeConfiguration;
 
 /**
- * Reads a {@link UUID} from its 16 bytes, which Hibernate stores, and from its text, which SQL, the
- * driver and imports store. It always binds the bytes, so that existing BLOB columns keep working.
- * In the standard mode the node turns them into the text for a column of type UUID.
+ * A JDBC type that reads a {@link UUID} either from 16 bytes, as stored by Hibernate, or from a
+ * string, as stored by SQL, the driver and imports. Parameters are always bound as bytes, so that
+ * existing BLOB columns keep working. In the standard mode, the server converts the bytes to a
+ * string for a column of type UUID.
  */
 final class Uuids implements JdbcType {
   private static final long serialVersionUID = 1;
   private static final int BYTES = 16;
 
-  /** What Hibernate would use without this class. */
+  /** The binary JDBC type that Hibernate would use for UUIDs without this class. */
   private final JdbcType binary;
 
   private final boolean standardMode;
@@ -39,6 +40,8 @@ final class Uuids implements JdbcType {
   }
 
   /**
+   * Registers this type for UUIDs.
+   *
    * @param standardMode whether new columns are declared as UUID
    */
   static void contribute(TypeContributions contributions, Dialect dialect, boolean standardMode) {

@@ -6,7 +6,7 @@ import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.internal.database.base.Connection;
 import org.flywaydb.core.internal.database.base.Table;
 
-/** A connection: its schema is always {@code main}. */
+/** Flyway's connection to Lockstep. The schema is always {@code main}. */
 final class LockstepConnection extends Connection<LockstepDatabase> {
   private static final String SCHEMA = "main";
 

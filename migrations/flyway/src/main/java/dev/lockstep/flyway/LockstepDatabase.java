@@ -27,10 +27,10 @@ final class LockstepDatabase extends Database<LockstepConnection> {
   public void ensureSupported(Configuration configuration) {}
 
   /**
-   * The column types are those of Flyway's own SQLite type, so that a database that was migrated as
-   * a plain SQLite file goes on here. IF NOT EXISTS, because several migrators may start at once.
-   * The default of {@code installed_on} is the same on all nodes: they evaluate {@code 'now'} to
-   * the time in the log entry.
+   * Returns the DDL for the schema history table. The column types match Flyway's SQLite support,
+   * so a database first migrated as a plain SQLite file can continue on Lockstep. IF NOT EXISTS is
+   * needed because several migrators may start at once. The default of {@code installed_on} is the
+   * same on all nodes, which evaluate {@code 'now'} to the time in the log entry.
    */
   @Override
   public String getRawCreateScript(Table table, boolean baseline) {
@@ -57,7 +57,10 @@ final class LockstepDatabase extends Database<LockstepConnection> {
         + " (\"success\");\n";
   }
 
-  /** The user's name, or the empty text: the history's column takes no NULL. */
+  /**
+   * Returns the user name, or an empty string if there is none, because the history table's column
+   * does not allow NULL.
+   */
   @Override
   protected String doGetCurrentUser() throws SQLException {
     String user = jdbcMetaData.getUserName();
@@ -79,7 +82,10 @@ final class LockstepDatabase extends Database<LockstepConnection> {
     return "0";
   }
 
-  /** Flyway's own quoting leaves quotes inside of names as they are. */
+  /**
+   * Quotes an identifier and escapes embedded quotes, which Flyway's default implementation does
+   * not escape.
+   */
   @Override
   public String doQuote(String identifier) {
     return '"' + identifier.replace("\"", "\"\"") + '"';
@@ -91,8 +97,8 @@ final class LockstepDatabase extends Database<LockstepConnection> {
   }
 
   /**
-   * A migration and its history row share one transaction; a second connection would block on the
-   * first one's lock.
+   * Returns true, so that a migration and its history row share one transaction. A second
+   * connection would block on the first connection's lock.
    */
   @Override
   public boolean useSingleConnection() {

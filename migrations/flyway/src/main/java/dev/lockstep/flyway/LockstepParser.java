@@ -8,8 +8,9 @@ import org.flywaydb.core.internal.parser.ParsingContext;
 import org.flywaydb.core.internal.parser.Token;
 
 /**
- * SQLite's syntax. A migration with {@code PRAGMA foreign_keys} is still one transaction: SQLite
- * ignores the PRAGMA there, Lockstep's driver does not.
+ * Parses migrations in SQLite's syntax. Unlike on SQLite, a migration with {@code PRAGMA
+ * foreign_keys} still runs as one transaction, because Lockstep's driver honours that PRAGMA in a
+ * transaction, where SQLite ignores it.
  *
  * <p>The driver refuses the PRAGMA after a cascading delete. So with {@code mixed=true}, a
  * migration that may cascade before its first such PRAGMA runs without a transaction, as it does on

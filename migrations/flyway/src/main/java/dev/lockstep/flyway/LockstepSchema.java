@@ -52,10 +52,10 @@ final class LockstepSchema extends Schema<LockstepDatabase, LockstepTable> {
   }
 
   /**
-   * Runs inside Flyway's transaction. Foreign keys stay on, as on all connections of the cluster:
-   * deferring them to the end of the transaction, when parents and children are both gone, lets
-   * tables be dropped in any order, cycles included. Indexes and triggers go with their tables and
-   * views, and rows of sqlite_sequence do too.
+   * Drops all views and tables inside Flyway's transaction, which also removes their indexes,
+   * triggers and sqlite_sequence rows. Foreign keys stay on, but their checks are deferred to the
+   * commit, when all tables are gone. Tables can therefore be dropped in any order, even with
+   * cyclic references.
    */
   @Override
   protected void doClean() throws SQLException {

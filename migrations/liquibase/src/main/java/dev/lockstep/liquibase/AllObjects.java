@@ -9,7 +9,7 @@ import java.util.List;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.exception.DatabaseException;
 
-/** All views and tables of the database, with their indexes, keys and triggers. */
+/** Drops all views and tables of the database, with their indexes, keys and triggers. */
 final class AllObjects {
   /**
    * Generates the DROP statements, virtual tables first. Skips shadow tables and the internal

@@ -10,8 +10,8 @@ import liquibase.statement.SqlStatement;
 import liquibase.statement.core.DropColumnStatement;
 
 /**
- * Drops columns with ALTER TABLE. On SQLite, Liquibase copies the table instead, which keeps a
- * column given as an attribute and breaks referencing foreign keys.
+ * Drops columns with ALTER TABLE. On SQLite, Liquibase copies the table instead, which breaks
+ * referencing foreign keys and fails to drop a column named by the {@code columnName} attribute.
  */
 @DatabaseChange(
     name = "dropColumn",

@@ -9,7 +9,10 @@ import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.sqlgenerator.core.ModifyDataTypeGenerator;
 import liquibase.statement.core.ModifyDataTypeStatement;
 
-/** Changes a column's type, which Lockstep can and SQLite itself cannot. */
+/**
+ * Generates the SQL to change a column's type. Lockstep supports this change; plain SQLite does
+ * not.
+ */
 public final class DataTypeModifyGenerator extends ModifyDataTypeGenerator {
   /** Takes precedence over Liquibase's built-in generator. */
   @Override

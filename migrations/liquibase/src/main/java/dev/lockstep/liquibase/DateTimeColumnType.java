@@ -6,7 +6,10 @@ import liquibase.datatype.DatabaseDataType;
 import liquibase.datatype.LiquibaseDataType;
 import liquibase.datatype.core.DateTimeType;
 
-/** As {@link TimestampColumnType}, for columns that change logs call {@code datetime}. */
+/**
+ * Declares the {@code datetime} columns of change logs as DATETIME rather than TEXT; see {@link
+ * TimestampColumnType}.
+ */
 @DataTypeInfo(
     name = "datetime",
     aliases = {"java.sql.Types.DATETIME", "java.util.Date", "smalldatetime", "datetime2"},

@@ -8,7 +8,10 @@ import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.sqlgenerator.core.DropDefaultValueGenerator;
 import liquibase.statement.core.DropDefaultValueStatement;
 
-/** Drops the default of a column, which Lockstep can and SQLite itself cannot. */
+/**
+ * Generates the SQL to drop a column's default. Lockstep supports this change; plain SQLite does
+ * not.
+ */
 public final class DefaultDropGenerator extends DropDefaultValueGenerator {
   /** Takes precedence over Liquibase's built-in generator. */
   @Override

@@ -6,7 +6,10 @@ import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.sqlgenerator.core.AddForeignKeyConstraintGenerator;
 import liquibase.statement.core.AddForeignKeyConstraintStatement;
 
-/** Adds a foreign key to a table that is there, which Lockstep can and SQLite itself cannot. */
+/**
+ * Generates the SQL to add a foreign key to an existing table. Lockstep supports this change; plain
+ * SQLite does not.
+ */
 public final class ForeignKeyAddGenerator extends AddForeignKeyConstraintGenerator {
   /** Takes precedence over Liquibase's built-in generator. */
   @Override

@@ -6,7 +6,9 @@ import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.sqlgenerator.core.DropForeignKeyConstraintGenerator;
 import liquibase.statement.core.DropForeignKeyConstraintStatement;
 
-/** Drops a foreign key, which Lockstep can and SQLite itself cannot. */
+/**
+ * Generates the SQL to drop a foreign key. Lockstep supports this change; plain SQLite does not.
+ */
 public final class ForeignKeyDropGenerator extends DropForeignKeyConstraintGenerator {
   /** Takes precedence over Liquibase's built-in generator. */
   @Override

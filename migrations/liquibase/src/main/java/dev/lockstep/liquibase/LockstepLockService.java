@@ -94,7 +94,10 @@ public final class LockstepLockService implements LockService {
     };
   }
 
-  /** Releases the lock of this connection; that of another one cannot be taken away. */
+  /**
+   * Releases the lock if this connection holds it. Throws if another connection holds the lock,
+   * since a lock cannot be taken from its holder.
+   */
   @Override
   public void forceReleaseLock() throws LockException {
     boolean free = acquireLock();
@@ -107,7 +110,7 @@ public final class LockstepLockService implements LockService {
     }
   }
 
-  /** Without effect: the connection has the lock, not this object. */
+  /** Does nothing, because the lock belongs to the connection rather than to this service. */
   @Override
   public void reset() {}
 

@@ -33,7 +33,8 @@ final class NamedLock {
   boolean hold(long waitSeconds) throws DatabaseException {
     if (!held && take(waitSeconds)) {
       held = true;
-      // The previous holder may have run change sets since the table was read.
+      // Discard the cached history, because the lock's previous holder may have run more change
+      // sets.
       Scope.getCurrentScope()
           .getSingleton(ChangeLogHistoryServiceFactory.class)
           .getChangeLogService(database)
@@ -57,7 +58,7 @@ final class NamedLock {
     return call("SELECT lockstep_lock(?, ?)", name(), waitSeconds);
   }
 
-  /** Undoes one {@link #take}; what was not committed on the connection is rolled back. */
+  /** Rolls back pending work and releases one hold acquired by {@link #take}. */
   void release() throws DatabaseException {
     call("SELECT lockstep_unlock(?)", name());
   }
@@ -71,7 +72,7 @@ final class NamedLock {
     }
   }
 
-  /** Liquibase's setting of how long to wait for another migrator. */
+  /** Returns Liquibase's configured timeout for the change log lock, in seconds. */
   static long waitSeconds() {
     return GlobalConfiguration.CHANGELOGLOCK_WAIT_TIME.getCurrentValue() * 60;
   }

@@ -6,7 +6,10 @@ import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.sqlgenerator.core.AddPrimaryKeyGenerator;
 import liquibase.statement.core.AddPrimaryKeyStatement;
 
-/** Adds a primary key to a table, which Lockstep can and SQLite itself cannot. */
+/**
+ * Generates the SQL to add a primary key to an existing table. Lockstep supports this change; plain
+ * SQLite does not.
+ */
 public final class PrimaryKeyAddGenerator extends AddPrimaryKeyGenerator {
   /** Takes precedence over Liquibase's built-in generator. */
   @Override

@@ -17,7 +17,10 @@ import liquibase.statement.core.DropPrimaryKeyStatement;
     priority = ChangeMetaData.PRIORITY_DATABASE,
     appliesTo = "primaryKey")
 public final class PrimaryKeyDropChange extends DropPrimaryKeyChange {
-  /** Liquibase warns of a change that does not declare this method. */
+  /**
+   * Delegates to the superclass. Overridden only because Liquibase warns about change classes that
+   * do not declare this method.
+   */
   @Override
   public boolean supports(Database database) {
     return super.supports(database);

@@ -6,7 +6,9 @@ import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.sqlgenerator.core.DropPrimaryKeyGenerator;
 import liquibase.statement.core.DropPrimaryKeyStatement;
 
-/** Drops a primary key, which Lockstep can and SQLite itself cannot. */
+/**
+ * Generates the SQL to drop a primary key. Lockstep supports this change; plain SQLite does not.
+ */
 public final class PrimaryKeyDropGenerator extends DropPrimaryKeyGenerator {
   /** Takes precedence over Liquibase's built-in generator. */
   @Override

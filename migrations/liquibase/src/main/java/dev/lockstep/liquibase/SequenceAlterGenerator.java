@@ -10,8 +10,8 @@ import liquibase.sqlgenerator.core.AlterSequenceGenerator;
 import liquibase.statement.core.AlterSequenceStatement;
 
 /**
- * Alters what {@link SequenceCreateGenerator} has created. Liquibase alters nothing on SQLite, and
- * reports success.
+ * Alters a sequence created by {@link SequenceCreateGenerator}. On SQLite, Liquibase would do
+ * nothing and still report success.
  */
 public final class SequenceAlterGenerator extends AlterSequenceGenerator {
   /** Takes precedence over Liquibase's built-in generator. */

@@ -11,8 +11,9 @@ import liquibase.sqlgenerator.core.CreateSequenceGenerator;
 import liquibase.statement.core.CreateSequenceStatement;
 
 /**
- * Creates a sequence as Lockstep's {@code CREATE SEQUENCE} does: a table with one row, which SQLite
- * has as well. Liquibase creates nothing on SQLite, and reports success.
+ * Creates a sequence as a one-row table, as Lockstep's {@code CREATE SEQUENCE} does; the SQL also
+ * works on plain SQLite. Without this generator, Liquibase would create nothing and still report
+ * success.
  */
 public final class SequenceCreateGenerator extends CreateSequenceGenerator {
   private static final BigInteger GREATEST = BigInteger.valueOf(Long.MAX_VALUE);

@@ -7,7 +7,7 @@ import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.sqlgenerator.core.DropSequenceGenerator;
 import liquibase.statement.core.DropSequenceStatement;
 
-/** Drops what {@link SequenceCreateGenerator} has created. */
+/** Drops a sequence created by {@link SequenceCreateGenerator}. */
 public final class SequenceDropGenerator extends DropSequenceGenerator {
   /** Takes precedence over Liquibase's built-in generator. */
   @Override

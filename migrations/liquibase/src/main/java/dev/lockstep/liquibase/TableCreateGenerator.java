@@ -48,6 +48,7 @@ public final class TableCreateGenerator extends CreateTableGenerator {
       CreateTableStatement statement, Database database, SqlGeneratorChain chain) {
     List<Sql> starts = new ArrayList<>();
     for (AutoIncrementConstraint counted : statement.getAutoIncrementConstraints()) {
+      // Declare the column as INTEGER so that it auto-increments. No range is lost, because
       // SQLite's INTEGER has 64 bits.
       statement
           .getColumnTypes()

@@ -6,7 +6,10 @@ import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.sqlgenerator.core.DropUniqueConstraintGenerator;
 import liquibase.statement.core.DropUniqueConstraintStatement;
 
-/** Drops a unique constraint, which Lockstep can and SQLite itself cannot. */
+/**
+ * Generates the SQL to drop a unique constraint. Lockstep supports this change; plain SQLite does
+ * not.
+ */
 public final class UniqueDropGenerator extends DropUniqueConstraintGenerator {
   /** Takes precedence over Liquibase's built-in generator. */
   @Override

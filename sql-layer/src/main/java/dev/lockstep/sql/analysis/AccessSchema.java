@@ -149,8 +149,8 @@ final class AccessSchema implements AutoCloseable {
   }
 
   /**
-   * Handles a query on system tables in a separate schema copy, so that other statements never
-   * resolve names to system tables.
+   * Returns the privileges needed by a query on system tables. The query is compiled in a separate
+   * schema copy, so that other statements never resolve names to system tables.
    */
   private RequiredRights ofSystem(AnalyzedStatement statement) throws SQLException {
     SystemRead read = statement.systemRead();
@@ -171,7 +171,8 @@ final class AccessSchema implements AutoCloseable {
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }
-      // The table may have been created in the open transaction, which required CREATE anyway.
+      // The statement may name a table that its own open transaction created. Creating that table
+      // required the CREATE privilege anyway.
       return RequiredRights.CREATE;
     }
     if (program.usesTemp()) {
@@ -268,8 +269,8 @@ final class AccessSchema implements AutoCloseable {
   }
 
   /**
-   * Whether the program reads the database file's path, which Lockstep's PRAGMA database_list
-   * hides.
+   * Whether the compiled statement reads the database file's path, which Lockstep's PRAGMA
+   * database_list hides.
    */
   static boolean tellsFile(Connection connection, Program program) throws SQLException {
     return !program.virtualTables().isEmpty()
@@ -306,7 +307,7 @@ final class AccessSchema implements AutoCloseable {
           .virtualTables()
           .forEach(address -> found.put(address, name));
     } catch (SQLException e) {
-      // Not every PRAGMA is a table.
+      // Some PRAGMAs have no table-valued function, so a compile error is expected for them.
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }

@@ -25,7 +25,10 @@ import java.util.stream.Stream;
  * transactional like any write. An instance parses one statement.
  */
 public final class AccessStatements {
-  /** Users, their rights, and the roles that they have: {@code docs/SECURITY.md}. */
+  /**
+   * The internal table that stores users, their privileges and their roles; see {@code
+   * docs/SECURITY.md}.
+   */
   public static final String TABLE = "sqlite_lockstep_access";
 
   public static final String CREATE_TABLE =
@@ -194,7 +197,8 @@ public final class AccessStatements {
     String row = ", 'user', '', " + rights + ", " + verifier;
     String sql;
     if (creates) {
-      // Creating the first user also creates the secret for the login challenges of unknown users.
+      // Creating the first user also stores a random secret, which is used to build login
+      // challenges for user names that do not exist.
       sql =
           INSERT_INTO
               + "(grantee, kind, object, rights, verifier) SELECT "
@@ -231,7 +235,7 @@ public final class AccessStatements {
     if (takes("CREATE")) {
       rights = Privilege.CREATE.bit();
       if (takes("ON")) {
-        // There is one database and one schema.
+        // The name is parsed but ignored, because there is only one database and one schema.
         if (!takes("DATABASE")) {
           expect("SCHEMA");
         }
@@ -381,8 +385,8 @@ public final class AccessStatements {
   }
 
   /**
-   * Returns a subquery for the user's name. An unknown user yields NULL and so a constraint
-   * violation.
+   * Returns a subquery that selects the user's name. For an unknown user the subquery yields NULL,
+   * which makes the enclosing INSERT violate a NOT NULL constraint.
    */
   private static String existing(String name) {
     return "(SELECT grantee FROM "

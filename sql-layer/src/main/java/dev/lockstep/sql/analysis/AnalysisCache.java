@@ -22,13 +22,18 @@ final class AnalysisCache {
 
   static final long CHARACTERS_MAX = 16L << 20;
 
-  /** Caching the privileges of a longer statement first clears the privilege cache. */
+  /**
+   * The statement length above which the privilege cache is cleared before the statement is added.
+   */
   private static final int REQUIRED_CHARACTERS_MAX = 16 << 10;
 
   private static final int ROW_ACCESSES_MAX = 512;
   private static final int TABLE_USES_MAX = 512;
 
-  /** The cache weight of one term of a statement's ranges, in characters. */
+  /**
+   * The number of characters that each term of a {@link StatementRanges} counts towards the cache's
+   * size limit.
+   */
   private static final int TERM_CHARACTERS = 64;
 
   private static final class Half {
@@ -85,7 +90,7 @@ final class AnalysisCache {
     rowAccesses.put(statement, access);
   }
 
-  /** The tables that a single statement uses, or null if that is not known. */
+  /** Returns the cached table usage of a statement, or null. */
   TableUse tableUse(String statement) {
     return tableUses.get(statement);
   }
@@ -120,7 +125,7 @@ final class AnalysisCache {
     }
   }
 
-  /** The ranges of a single statement, or null if they are not known. */
+  /** Returns the cached key ranges that a statement reads and writes, or null. */
   StatementRanges ranges(String statement) {
     Halves present = halves.get();
     StatementRanges ranges = present.young.ranges.get(statement);

@@ -23,15 +23,15 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import org.sqlite.SQLiteConnection;
 
-/** A read-only connection that analyses texts. For one thread at a time. */
+/** A read-only connection that analyses SQL strings. Not thread-safe. */
 final class AnalysisConnection implements AutoCloseable {
   /** An analysis and the schema version that it is valid for. */
   record Result(Analysis analysis, int schemaVersion) {}
 
   /**
-   * A description and the schema that it is about.
+   * A statement's column and parameter types, and the schema version that they are valid for.
    *
-   * @param statement null if the text has no such statement
+   * @param statement null if the SQL string has no statement at the requested index
    */
   record Description(DescribedStatement statement, int schemaVersion) {}
 
@@ -72,12 +72,14 @@ final class AnalysisConnection implements AutoCloseable {
     }
   }
 
-  /** Sets the cancellation to poll from now on. */
+  /**
+   * Sets the cancellation that is polled to decide whether to interrupt work on this connection.
+   */
   void use(Cancellation newPatience) {
     patience.use(newPatience);
   }
 
-  /** Ends the snapshot, even if the request was cancelled. */
+  /** Ends the read transaction, even if the request was cancelled. */
   private void end() throws SQLException {
     patience.use(Cancellation.ENDLESS);
     end.execute();
@@ -99,9 +101,9 @@ final class AnalysisConnection implements AutoCloseable {
   }
 
   /**
-   * Describes one statement of a text.
+   * Returns the column and parameter types of one statement in an SQL string.
    *
-   * @param number from 0
+   * @param number the statement's 0-based index
    */
   Description describe(String text, int number) throws StatementException, SQLException {
     begin.execute();
@@ -140,7 +142,7 @@ final class AnalysisConnection implements AutoCloseable {
       if (readSchema() != schemaVersion) {
         return null;
       }
-      // The text is parsed on the assumption that it compiles.
+      // Check that the statement compiles, because RowAccesses assumes valid SQL.
       connection.prepareStatement(statement.sql()).close();
       return RowAccesses.of(statement.sql(), statement.returnsRows(), schema());
     } catch (SQLException e) {
@@ -154,7 +156,10 @@ final class AnalysisConnection implements AutoCloseable {
     }
   }
 
-  /** What a statement reads and changes; null if the schema is not the expected one. */
+  /**
+   * Returns the key ranges that a statement reads and writes, or null if the current schema version
+   * differs from the given version.
+   */
   StatementRanges ranges(String sql, int schemaVersion) throws SQLException {
     StatementKind kind = StatementShape.of(sql).kind();
     if (kind != StatementKind.QUERY && kind != StatementKind.DML) {
@@ -176,7 +181,10 @@ final class AnalysisConnection implements AutoCloseable {
     }
   }
 
-  /** The tables that a statement uses; null if the schema is not the expected one. */
+  /**
+   * Returns the tables that a statement uses, or null if the current schema version differs from
+   * the given version.
+   */
   TableUse tableUse(String sql, int schemaVersion) throws SQLException {
     begin.execute();
     try {

@@ -21,10 +21,10 @@ final class AnalysisPool {
   /** The pool size. */
   private static final int CONNECTIONS = 3;
 
-  /** The most connections that long texts may occupy at once. */
+  /** The maximum number of connections that may analyse long SQL strings at the same time. */
   private static final int LONG_MAX = 2;
 
-  /** Texts with more characters than this count as long. */
+  /** SQL strings with more characters than this count as long; see {@link #LONG_MAX}. */
   private static final int SHORT_CHARACTERS_MAX = 16 << 10;
 
   /** The timeout for acquiring a connection. */
@@ -151,7 +151,10 @@ final class AnalysisPool {
     }
   }
 
-  /** Takes all connections, and keeps others from taking one until they are opened anew. */
+  /**
+   * Waits until all connections are idle and removes them from the pool. Other threads then wait
+   * for a connection until {@link #open} refills the pool.
+   */
   private List<AnalysisConnection> takeAll() throws SQLException {
     synchronized (lock) {
       awaitUntil(() -> !changing);
@@ -169,7 +172,10 @@ final class AnalysisPool {
     }
   }
 
-  /** To be called with the lock held. */
+  /**
+   * Waits until the condition holds, and throws if the pool is closed. The caller must hold the
+   * lock.
+   */
   private void awaitUntil(BooleanSupplier condition) throws SQLException {
     while (!closed && !condition.getAsBoolean()) {
       try {

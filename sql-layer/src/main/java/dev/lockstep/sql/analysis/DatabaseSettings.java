@@ -20,14 +20,15 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * What administrators have chosen by {@code ALTER DATABASE SET name = value}. The statement becomes
- * an INSERT into a table of Lockstep's own, like those about users, so settings are replicated and
- * transactional, and every copy of the state has them. The first such statement creates the table.
+ * The settings made with {@code ALTER DATABASE SET name = value}. Like CREATE USER, that statement
+ * is translated to an INSERT into an internal table. Settings are therefore replicated,
+ * transactional, and part of every copy of the database. The first such statement creates the
+ * table.
  *
  * @param values by name, in lower case; a setting that was never set is missing
  */
 public record DatabaseSettings(Map<String, String> values) {
-  /** The first format of the log that has settings. */
+  /** The first log format version that supports database settings. */
   public static final int FORMAT = 3;
 
   private static final String TABLE = TextRules.INTERNAL_PREFIX + "setting";
@@ -53,7 +54,7 @@ public record DatabaseSettings(Map<String, String> values) {
     return STANDARD.equals(values.get(SQL_MODE));
   }
 
-  /** The settings as a connection to the state sees them. */
+  /** Reads the settings from the database through the given connection. */
   public static DatabaseSettings read(Connection connection) throws SQLException {
     Map<String, String> values = new HashMap<>();
     if (SqlMode.isStandard(connection)) {
@@ -80,7 +81,7 @@ public record DatabaseSettings(Map<String, String> values) {
     return sql.startsWith(STORE);
   }
 
-  /** Whether a {@linkplain #isChange change} asks for the standard mode. */
+  /** Whether the SQL was generated from {@code ALTER DATABASE SET sql_mode = standard}. */
   public static boolean isSwitch(String sql) {
     return sql.startsWith(STORE + "('" + SQL_MODE + "'");
   }

@@ -8,7 +8,7 @@ import java.util.Map;
 final class DescriptionCache {
   static final int DESCRIPTIONS_MAX = 1_024;
 
-  /** A longer text is described anew each time, so that the cache holds 4 MiB of texts at most. */
+  /** The maximum length of a cached SQL string. This limits the cache to 4 MiB of SQL. */
   static final int CHARACTERS_MAX = 4 << 10;
 
   private record Key(String text, int number) {}

@@ -29,10 +29,15 @@ final class ErrorFinder {
   private static final String AMBIGUOUS = "ambiguous column name: ";
   private static final String WRONG_ARGUMENTS = "wrong number of arguments to function ";
 
-  /** A name with more occurrences than this is not located. */
+  /**
+   * If the offending name occurs more often than this in the statement, no error position is
+   * reported.
+   */
   private static final int PLACES_MAX = 32;
 
-  /** Longer statements are not recompiled for each occurrence of a name. */
+  /**
+   * The maximum length of a statement that is recompiled repeatedly to locate an offending name.
+   */
   private static final int CHARS_MAX = 100_000;
 
   private static final Set<String> OPERATORS =
@@ -171,7 +176,10 @@ final class ErrorFinder {
     return null;
   }
 
-  /** Whether to look for the error would take too long. */
+  /**
+   * Whether locating the error would take too long, given the SQL's length and the number of
+   * candidate positions.
+   */
   private static boolean tooMuch(String sql, int places) {
     return places > PLACES_MAX || sql.length() > CHARS_MAX;
   }
@@ -199,12 +207,13 @@ final class ErrorFinder {
         parts.add(new Part(token.start(), token.end()));
       }
     }
-    // format() takes any number of arguments.
+    // format() is a harmless replacement for the other calls, as it takes any number of arguments.
     return oneOf(shape, message, parts, "format", "no such function: ");
   }
 
   /**
-   * Returns the first occurrence that still causes the error when all later ones are made harmless.
+   * Returns the first occurrence of a name that still causes the error when all later occurrences
+   * are replaced with {@code harmless}, or null if none is found.
    *
    * @param unknown the start of SQLite's message for an unknown name at this position
    */
@@ -244,7 +253,7 @@ final class ErrorFinder {
     return sql.substring(0, part.start()) + quoted + sql.substring(part.end());
   }
 
-  /** A name that does not occur in the text. */
+  /** Returns a name that does not occur in the SQL. */
   private static String fresh(String sql) {
     String lower = SqlNames.lower(sql);
     String name = "no_such_name";

@@ -79,7 +79,7 @@ final class KnownNames {
     }
     List<String> names = new ArrayList<>(query(TABLES));
     for (int i = 0; i + 1 < shape.tokens().size(); i++) {
-      // A common table expression, with or without names of columns.
+      // Also suggest the names of common table expressions: "name AS" or "name(columns)".
       boolean named = shape.word(i + 1).equals("AS") || shape.isSymbol(i + 1, '(');
       if (shape.tokens().get(i).isName() && shape.word(0).equals("WITH") && named) {
         names.add(shape.text(i));
@@ -122,7 +122,7 @@ final class KnownNames {
       return query("SELECT name FROM pragma_table_xinfo(?, ?) WHERE hidden <> 1", table, schema);
     } catch (SQLException failure) {
       if (SqlErrors.classify(failure).isStatementError()) {
-        // A view that does not work any more has no columns.
+        // A view that no longer compiles has no columns to suggest.
         return List.of();
       }
       throw failure;

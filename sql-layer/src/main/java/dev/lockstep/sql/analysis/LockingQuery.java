@@ -218,7 +218,10 @@ record LockingQuery(
     return i >= ends[open];
   }
 
-  /** The key of the table that is named at an index; null if its rows are not to be locked. */
+  /**
+   * Returns the key of the table named at the given token index, or null if that table's rows are
+   * not to be locked.
+   */
   private RowLock.Key key(StatementShape shape, int index, Connection connection)
       throws SQLException {
     int name = shape.isSymbol(index + 1, '.') ? index + 2 : index;
@@ -283,7 +286,10 @@ record LockingQuery(
             + ")";
   }
 
-  /** The index of the first of these words outside of parentheses; the size if there is none. */
+  /**
+   * Returns the index of the first token from {@code begin} on that is one of the words and is
+   * outside parentheses, or the token count if there is none.
+   */
   private static int next(StatementShape shape, int begin, Set<String> words) {
     int depth = 0;
     for (int i = begin; i < shape.tokens().size(); i++) {
@@ -298,7 +304,10 @@ record LockingQuery(
     return shape.tokens().size();
   }
 
-  /** SQLite takes WINDOW for a keyword only before a name and AS. */
+  /**
+   * Whether the token is the word WINDOW used as a column name. SQLite treats WINDOW as a keyword
+   * only when a name and AS follow.
+   */
   private static boolean isColumn(StatementShape shape, int index) {
     return shape.word(index).equals("WINDOW") && !shape.word(index + 2).equals("AS");
   }

@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The subquery with {@code FOR UPDATE} in an UPDATE or DELETE, by which a worker claims a job.
+ * A {@code FOR UPDATE} subquery inside an UPDATE or DELETE, as job queues use to claim a job.
  *
  * @param statement the whole statement without the locking clause
- * @param ordinal which of the statement's SELECTs begins the subquery, from 0
- * @param selects how many SELECTs the statement has
+ * @param ordinal the 0-based index of the subquery's SELECT among the statement's SELECT keywords
+ * @param selects the number of SELECT keywords in the statement
  */
 record LockingSubquery(String statement, LockingQuery query, int ordinal, int selects) {
   /** Parses an UPDATE or DELETE; returns null unless it has exactly one locking subquery. */
@@ -33,7 +33,8 @@ record LockingSubquery(String statement, LockingQuery query, int ordinal, int se
             .toArray();
     int[] selects = selects(shape);
     int[] ends = shape.endsOfParentheses();
-    // After WITH only the first subquery is sure to mean the same when it runs alone.
+    // The subquery must be able to run alone. If the statement starts with WITH, any subquery but
+    // the first could refer to a common table expression.
     int candidates = shape.verb() == 0 ? selects.length : Math.min(1, selects.length);
     for (int i = 0; clauses.length == 1 && i < candidates; i++) {
       int close = ends[selects[i] - 1];
@@ -84,7 +85,7 @@ record LockingSubquery(String statement, LockingQuery query, int ordinal, int se
   }
 
   /**
-   * What the statement locks.
+   * Describes the rows that the statement locks.
    *
    * @param compiled the statement as SQLite has accepted it, perhaps after a translation
    */

@@ -11,16 +11,19 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Analyses a write that touches a foreign key whose parent table is gone. SQLite compiles such a
- * write only without foreign keys, and an analysis serves clients with either setting. So the write
- * is accepted here; with foreign keys it fails when it runs.
+ * Analyses a write that involves a foreign key whose parent table no longer exists. SQLite compiles
+ * such a write only with foreign keys off. Clients share one analysis whatever their setting, so
+ * the write is accepted here, and fails at execution if foreign keys are on.
  */
 final class MissingParent {
   private static final String NO_SUCH_TABLE = "no such table: main.";
 
   private MissingParent() {}
 
-  /** The analysis without foreign keys, or null if the error has another cause. */
+  /**
+   * Analyses the statement with foreign keys off. Returns null if the error was not caused by a
+   * missing parent table.
+   */
   static List<AnalyzedStatement> analyze(
       StatementShape shape, SqlError error, Connection connection)
       throws StatementException, SQLException {

@@ -33,12 +33,12 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * The SQL mode's part in the analysis of a statement, before and after SQLite has compiled it. The
- * standard mode rewrites the statement; SQLite's mode only warns. Valid for one state of the
- * schema.
+ * Applies the database's SQL mode to a statement, before and after SQLite compiles the statement.
+ * The standard mode rewrites the SQL; the SQLite mode only adds warnings. An instance is valid
+ * until the schema changes.
  */
 final class ModeCompiler {
-  /** Compiles a text as it is. */
+  /** Compiles a statement with SQLite, without rewriting the SQL. */
   interface Sqlite {
     AnalyzedStatement compile(StatementShape shape) throws StatementException, SQLException;
   }
@@ -69,7 +69,10 @@ final class ModeCompiler {
     return standard ? definitions : ColumnTyping.NONE;
   }
 
-  /** See {@link Analysis#schemaDigest}. */
+  /**
+   * Returns the schema's digest, or 0 if none of the statements relies on the schema; see {@link
+   * Analysis#schemaDigest}.
+   */
   int schemaDigest(List<AnalyzedStatement> text) throws SQLException {
     if (text.stream().noneMatch(this::reliesOnSchema)) {
       return 0;
@@ -104,7 +107,8 @@ final class ModeCompiler {
   }
 
   /**
-   * Returns the change, preceded by the conversion statements if it switches to the standard mode.
+   * Returns the statements to run for a change of users or settings. A switch to the standard mode
+   * is preceded by the statements that convert the database.
    */
   List<AnalyzedStatement> withSwitch(AnalyzedStatement change)
       throws StatementException, SQLException {
@@ -117,7 +121,9 @@ final class ModeCompiler {
         .toList();
   }
 
-  /** What runs in place of a statement that SQLite has compiled. */
+  /**
+   * Applies the SQL mode to a compiled statement and returns the statements to run in its place.
+   */
   List<AnalyzedStatement> finish(StatementShape shape, AnalyzedStatement compiled)
       throws StatementException, SQLException {
     if (!standard) {
@@ -126,7 +132,8 @@ final class ModeCompiler {
     try {
       return switch (compiled.kind()) {
         case DDL -> definition(shape, compiled);
-        // The leader recognises the query of a sequence's next number by its text.
+        // Do not rewrite a query for a sequence's next value: the leader recognises such a query by
+        // its SQL.
         case QUERY, DML, EXPLAIN ->
             List.of(SequenceUpdate.queryOf(compiled.sql()) == null ? rewrite(compiled) : compiled);
         default -> List.of(compiled);
@@ -173,7 +180,10 @@ final class ModeCompiler {
     return sql.equals(original.sql()) ? original : sqlite.compile(StatementShape.of(sql));
   }
 
-  /** Declares the type of a computed column, if the client cannot tell it from the values. */
+  /**
+   * Returns a computed column with its type declared, if clients cannot infer that type from the
+   * values. Returns other columns unchanged.
+   */
   private static ColumnInfo typed(ColumnInfo column, ColumnType type) {
     return switch (type.kind()) {
       case BOOLEAN, DECIMAL, DATE, TIME, TIMESTAMP, UUID ->
@@ -197,7 +207,11 @@ final class ModeCompiler {
         : compiled.withMode(new ModeEffects(null, List.of(), List.of(warning)), compiled.columns());
   }
 
-  /** SQLite takes an unknown name in double quotes for a text, but refuses it in backticks. */
+  /**
+   * Returns a warning if SQLite treats an unknown double-quoted name as a string literal, or else
+   * null. The check compiles the statement with backticks instead, in which unknown names are
+   * errors.
+   */
   private String quotedNameWarning(StatementShape shape) throws SQLException {
     if (shape.sql().indexOf('"') < 0) {
       return null;
@@ -225,7 +239,10 @@ final class ModeCompiler {
         && !shape.isSymbol(index + 1, '.');
   }
 
-  /** SQLite's objection to a statement. A fault of the node is thrown again. */
+  /**
+   * Returns the error if the statement itself is at fault. Rethrows the exception if this node is
+   * at fault.
+   */
   private static SqlError statementError(SQLException e) throws SQLException {
     SqlFailure failure = SqlErrors.classify(e);
     if (!failure.isStatementError()) {

@@ -24,15 +24,15 @@ import org.sqlite.SQLiteConnection;
  */
 final class SchemaCopy implements AutoCloseable {
   /**
-   * After this many definitions, the rows of {@code sqlite_schema} are set aside. SQLite scans that
-   * table for every CREATE, which is slow with thousands of objects, but needs earlier rows only
-   * for ALTER and DROP.
+   * After this many CREATE statements, the rows of {@code sqlite_schema} are temporarily moved to a
+   * list. SQLite scans that table for every CREATE, which is slow with thousands of objects, but
+   * needs earlier rows only for ALTER and DROP.
    */
   private static final int LISTED_MAX = 64;
 
   /**
-   * Lists the definitions in dependency order. Virtual tables follow the tables and views they may
-   * read.
+   * A query for the schema's CREATE statements in dependency order. Virtual tables follow the
+   * tables and views that they may read.
    */
   private static final String DEFINITIONS =
       "SELECT type = 'table' AND rootpage = 0, sql FROM sqlite_schema AS s"
@@ -121,7 +121,7 @@ final class SchemaCopy implements AutoCloseable {
     ordinary.addAll(others);
     try (Statement writing = connection.createStatement()) {
       writing.execute("PRAGMA foreign_keys = OFF");
-      // Among the definitions are Lockstep's own tables.
+      // Lockstep's internal tables have reserved sqlite_ names, which need writable_schema.
       writing.execute("PRAGMA writable_schema = ON");
       for (String definition : ordinary) {
         repeat(writing, definition);

@@ -5,8 +5,8 @@ import dev.lockstep.sql.statement.DescribedStatement;
 import java.sql.SQLException;
 
 /**
- * An analysis made under an uncommitted schema, with a copy of that schema, so that types can be
- * inferred without holding the source connection. Not thread-safe.
+ * Infers the types of statements that were analysed under an uncommitted schema. Keeps a copy of
+ * that schema, so that the source connection need not be held. Not thread-safe.
  */
 public final class SchemaDescriber implements AutoCloseable {
   private final Analysis analysis;

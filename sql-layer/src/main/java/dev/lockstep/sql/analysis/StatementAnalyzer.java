@@ -25,9 +25,9 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Says what statements do, and refuses those that cannot be replicated. SQLite itself decides: the
- * statement is compiled with EXPLAIN on a read-only connection to the database file, and the
- * program is read. Answers are cached by schema version and text.
+ * Determines what statements do, and refuses statements that cannot be replicated. Each statement
+ * is compiled with EXPLAIN on a read-only connection to the database file, and the resulting SQLite
+ * bytecode is inspected. Results are cached by schema version and SQL string.
  *
  * <p>Safe for use by any number of threads.
  */
@@ -201,7 +201,7 @@ public final class StatementAnalyzer implements AutoCloseable {
     if (ranges == null) {
       return StatementRanges.OPAQUE;
     }
-    // The text of a statement about users may hold a password, which is not to be kept.
+    // Never cache statements such as CREATE USER, whose SQL may contain a password.
     if (!ranges.isOpaque() || !AccessStatements.isMeantBy(StatementShape.of(sql))) {
       present.putRanges(sql, ranges);
     }
@@ -292,7 +292,7 @@ public final class StatementAnalyzer implements AutoCloseable {
     return analysis.withSchemaVersion(schemaVersion);
   }
 
-  /** As {@link #describe}, under the schema that {@link #analyzeIn} sees. */
+  /** Like {@link #describe}, but uses the schema of the reader's snapshot. */
   public DescribedStatement describeIn(SqliteReader reader, String sql, int number)
       throws StatementException, SQLException {
     try (StatementDescriber describer = new StatementDescriber(reader.connection())) {
@@ -301,9 +301,9 @@ public final class StatementAnalyzer implements AutoCloseable {
   }
 
   /**
-   * As {@link #required}, under the schema that {@link #analyzeIn} sees.
+   * Returns the privileges that the statement requires under the schema of the reader's snapshot.
    *
-   * @param schemaVersion of the state that the reader has pinned
+   * @param schemaVersion the schema version of that snapshot
    */
   public RequiredRights requiredIn(
       SqliteReader reader, int schemaVersion, AnalyzedStatement statement)

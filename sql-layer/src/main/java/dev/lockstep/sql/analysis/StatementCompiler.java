@@ -38,8 +38,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Analyses single statements by compiling them on a connection with the replaced functions.
- * Executes none of them. Valid for one state of the schema.
+ * Analyses single statements by compiling them, without executing them, on a connection that has
+ * Lockstep's SQL functions registered. An instance is valid until the schema changes.
  */
 public final class StatementCompiler {
   /** SQLSTATEs that may indicate standard SQL which SQLite does not support. */
@@ -183,7 +183,10 @@ public final class StatementCompiler {
     }
   }
 
-  /** The statement, or what replaces it if it is an ALTER TABLE that SQLite may fail to execute. */
+  /**
+   * Returns replacement statements for an ALTER TABLE that SQLite may fail to execute. Returns any
+   * other statement unchanged.
+   */
   private List<AnalyzedStatement> withAlteration(AnalyzedStatement compiled)
       throws StatementException, SQLException {
     boolean alters =
@@ -196,7 +199,10 @@ public final class StatementCompiler {
         : replacement.stream().map(AnalyzedStatement::ofDefinition).toList();
   }
 
-  /** Analyses a write that SQLite compiles only in parts or without foreign keys; else null. */
+  /**
+   * Retries the analysis of a write that did not compile, by splitting the write into parts or by
+   * turning foreign keys off. Returns null if neither applies.
+   */
   private List<AnalyzedStatement> recover(StatementShape shape, SqlError error)
       throws StatementException, SQLException {
     List<String> parts =
@@ -212,7 +218,10 @@ public final class StatementCompiler {
     return MissingParent.analyze(shape, error, connection);
   }
 
-  /** The guard of TRUNCATE reads {@code foreign_keys}, which the log entry decides for a write. */
+  /**
+   * Adds a foreign key check, where needed, to the DELETE that implements TRUNCATE. The check reads
+   * {@code foreign_keys}, which is safe to replicate because the log entry fixes that setting.
+   */
   private AnalyzedStatement guard(AnalyzedStatement delete) throws SQLException {
     String guarded = StandardSql.guardedTruncation(delete.sql(), connection);
     return guarded == null
@@ -237,7 +246,9 @@ public final class StatementCompiler {
         : query;
   }
 
-  /** As {@link #analyze}, on a connection that has the system tables. */
+  /**
+   * Analyses a statement like {@link #analyze}, on a connection with the system tables attached.
+   */
   AnalyzedStatement analyzeWithSystem(StatementShape shape)
       throws StatementException, SQLException {
     hasSystem = true;
@@ -253,7 +264,8 @@ public final class StatementCompiler {
       }
       List<String> virtual = virtualTables.named(program.virtualTables());
       SystemRead read = SystemStatements.read(program, connection, virtual);
-      // Tools read the system tables alike in both modes.
+      // Do not apply the SQL mode to a query on system tables only, so that tools get the same
+      // results in both modes.
       return (read.content().isEmpty() ? analyzed : mode.finish(shape, analyzed).get(0))
           .withSystemRead(read);
     } catch (SQLException failure) {
@@ -273,13 +285,16 @@ public final class StatementCompiler {
     }
   }
 
-  /** Whether translation might fix the error. That includes a reference to Oracle's DUAL table. */
+  /**
+   * Whether translating the statement from standard SQL might fix the error. Errors about Oracle's
+   * DUAL table also qualify.
+   */
   private static boolean isMaybeStandard(SqlError error) {
     return MAYBE_STANDARD.contains(error.sqlState())
         || SqlNames.same("no such table: dual", error.message());
   }
 
-  /** Analyses a translation. */
+  /** A callback that analyses a statement after its translation to SQLite's dialect. */
   private interface Translated {
     List<AnalyzedStatement> analyze(String translation) throws StatementException, SQLException;
   }
@@ -390,7 +405,7 @@ public final class StatementCompiler {
 
   private AnalyzedStatement program(StatementShape shape) throws StatementException, SQLException {
     Program program = Program.explain(connection, shape.sql());
-    // ALTER TABLE … RENAME also looks for the name among the TEMP objects, of which there is none.
+    // ALTER is exempt: SQLite's RENAME also searches the TEMP schema, which is empty here.
     if (program.usesTemp() && !shape.word(0).equals("ALTER")) {
       throw TextRules.temporary();
     }
@@ -420,7 +435,8 @@ public final class StatementCompiler {
     // DDL always counts as a write: IF NOT EXISTS may be a no-op now but not when it is applied.
     boolean writes = program.writes() || locks || shape.kind() == StatementKind.DDL;
     NodeValues read = FunctionRules.check(program, virtualTables, locks || stores(shape, program));
-    // SQLite itself reads node-local values, such as root pages, for ALTER and DROP.
+    // Ignore node-local values in writes: SQLite itself reads some, such as root page numbers, for
+    // ALTER and DROP.
     NodeValues nodeValues = writes ? NodeValues.NONE : read;
     boolean insert =
         shape.kind() == StatementKind.DML

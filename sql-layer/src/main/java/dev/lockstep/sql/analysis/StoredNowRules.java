@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
 
 /**
  * Refuses to insert a value such as {@code 'now'} where an index, constraint or generated column
- * would read it as the current time, as with an index on {@code date(x)}. Only SQLite's built-in
- * date functions detect this, so the INSERT is tried with them on an empty schema copy. This covers
- * literals, but not parameters or values read from rows.
+ * would read the value as the current time, as with an index on {@code date(x)}. Only SQLite's
+ * built-in date functions detect this case, so the INSERT is tried with those functions on an empty
+ * schema copy. The check covers literals, but not parameters or values read from rows.
  *
- * <p>Few statements insert such a text. The compiled program cannot tell whether anything reads it:
- * on a read-only connection SQLite leaves CHECK constraints out.
+ * <p>Few statements insert such a string. Inspecting the bytecode would not be enough, because
+ * SQLite omits CHECK constraints when compiling on a read-only connection.
  */
 final class StoredNowRules {
   private static final Set<String> PRESENT = Set.of("now", "subsec", "subsecond");

@@ -17,14 +17,17 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Analyses a text of several statements, of which later ones may need what earlier ones define. */
+/**
+ * Analyses an SQL string of several statements, in which later statements may use objects that
+ * earlier statements create.
+ */
 public final class TextAnalysis {
-  /** The maximum number of statements in one text. */
+  /** The maximum number of statements in one SQL string. */
   static final int STATEMENTS_MAX = 10_000;
 
   private TextAnalysis() {}
 
-  /** Analyses a text without the possibility of cancellation. */
+  /** Analyses all statements of an SQL string. Cannot be cancelled. */
   public static Analysis of(String text, Connection connection, StatementCompiler present)
       throws StatementException, SQLException {
     return of(text, connection, present, Cancellation.ENDLESS);
@@ -34,7 +37,7 @@ public final class TextAnalysis {
       String text, Connection connection, StatementCompiler present, Cancellation patience)
       throws StatementException, SQLException {
     if (text.indexOf('\0') >= 0) {
-      // SQLite would end the statement there, in silence.
+      // SQLite would silently cut off the statement at the NUL character.
       throw Refusal.of(Refusal.SYNTAX, "the text holds a NUL character; bind it as a parameter");
     }
     List<String> pieces = StatementSplitter.split(text);
@@ -61,7 +64,7 @@ public final class TextAnalysis {
     return new Analysis(statements, Analysis.NO_VERSION, present.mode().schemaDigest(statements));
   }
 
-  /** Analyses the definitions into which one statement was split. */
+  /** Analyses the DDL statements into which one statement was split. */
   static List<AnalyzedStatement> ofParts(
       List<String> parts, Connection connection, StatementCompiler present)
       throws StatementException, SQLException {
@@ -122,8 +125,8 @@ public final class TextAnalysis {
   }
 
   /**
-   * Analyses a statement on the copy. Errors lose their probe, which would not apply to the real
-   * schema.
+   * Analyses a statement on the schema copy. Errors are thrown without their probe (the EXPLAIN
+   * that reproduces the error), which would not apply to the real schema.
    */
   private static List<AnalyzedStatement> analyze(
       SchemaCopy copy, StatementCompiler compiler, String piece)
@@ -159,7 +162,8 @@ public final class TextAnalysis {
         copy.create(definition.sql());
       } else {
         copy.list();
-        // The client may have switched foreign keys off; see MissingParent.
+        // Run DROP with foreign keys off, because the client may have turned them off; see
+        // MissingParent.
         copy.execute("PRAGMA foreign_keys = " + !definition.word(0).equals("DROP"));
         copy.execute(definition.sql());
         copy.execute("PRAGMA foreign_keys = ON");

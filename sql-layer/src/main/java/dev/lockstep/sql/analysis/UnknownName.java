@@ -62,20 +62,26 @@ record UnknownName(Kind kind, String message, int start, int end, String table) 
     return null;
   }
 
-  /** The name as the message has it, with the table or schema that was named with it. */
+  /**
+   * Returns the unknown name as spelled in the error message, including any table or schema
+   * qualifier.
+   */
   String name() {
     return message.substring(start, end);
   }
 
-  /** The last part of the name; may be wrong for a name with a dot in it. */
+  /**
+   * Returns the name without its qualifier. The result may be wrong if the name itself contains a
+   * dot.
+   */
   String lastPart() {
     return name().substring(name().lastIndexOf('.') + 1);
   }
 
   /**
-   * The message that SQLite gives if the last part of the name is another one.
+   * Returns the error message with the end of the unknown name replaced by {@code other}.
    *
-   * @param part a name with which the message's name ends
+   * @param part the suffix of the name to replace
    */
   String messageWith(String part, String other) {
     return message.substring(0, end - part.length()) + other + message.substring(end);

@@ -9,7 +9,10 @@ import org.sqlite.ProgressHandler;
  * Confined to the connection's thread.
  */
 public final class CancellationHandler extends ProgressHandler {
-  /** SQLite operations between cancellation checks, which take far less than a millisecond. */
+  /**
+   * The number of SQLite VM operations between cancellation checks. That many operations take far
+   * less than a millisecond.
+   */
   private static final int OPERATIONS_BETWEEN_LOOKS = 10_000;
 
   private Cancellation patience = Cancellation.ENDLESS;

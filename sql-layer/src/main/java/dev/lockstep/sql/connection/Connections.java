@@ -88,10 +88,13 @@ public final class Connections {
     return limited(new JDBC4Connection("jdbc:sqlite::memory:", ":memory:", properties(common())));
   }
 
-  /** Recursive triggers stay off, as SQLite has it by default. */
+  /**
+   * Returns the settings shared by all connections. Recursive triggers stay off, as is SQLite's
+   * default.
+   */
   private static SQLiteConfig common() {
     SQLiteConfig config = new SQLiteConfig();
-    // sqlite-jdbc synchronizes each call itself.
+    // SQLite's mutex is not needed, because sqlite-jdbc synchronizes each call itself.
     config.setOpenMode(SQLiteOpenMode.NOMUTEX);
     config.enforceForeignKeys(true);
     config.enableRecursiveTriggers(false);

@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Detects statements that assign the maximum rowid. After that, SQLite picks rowids at random, so
- * replicas would diverge; with AUTOINCREMENT it reports an error indistinguishable from a full
- * disk. Confined to the writer's thread.
+ * Detects statements that assign the maximum rowid. Once a table holds that rowid, SQLite picks new
+ * rowids at random, so replicas would diverge; with AUTOINCREMENT, SQLite instead reports an error
+ * indistinguishable from a full disk. Confined to the writer's thread.
  */
 public final class GreatestRowid {
   /** The greatest rowid. */
@@ -42,8 +42,8 @@ public final class GreatestRowid {
   private int watches;
 
   /**
-   * Whether foreign keys, whose actions change rows, were enforced when the cached risks were
-   * found.
+   * Whether foreign keys were enforced when the cached risks were computed. Foreign key actions
+   * change rows, so the risks depend on this setting.
    */
   private boolean foreignKeys = true;
 
@@ -69,7 +69,10 @@ public final class GreatestRowid {
     plainSchema = null;
   }
 
-  /** Returns the rowid risk of an INSERT, UPDATE or DELETE; no risk if it does not compile. */
+  /**
+   * Returns how an INSERT, UPDATE or DELETE could assign the maximum rowid. A statement that does
+   * not compile has no risk.
+   */
   public RowidRisk of(String sql) throws SQLException {
     if (foreignKeys != writer.enforcesForeignKeys()) {
       foreignKeys = !foreignKeys;
@@ -87,7 +90,10 @@ public final class GreatestRowid {
     return risk;
   }
 
-  /** Judges a simple statement by its text, since compiling it again costs more than running it. */
+  /**
+   * Returns the risk that the statement assigns the maximum rowid. Simple statements are judged by
+   * their SQL alone, since compiling them again costs more than running them.
+   */
   private RowidRisk ofPlain(String sql) throws SQLException {
     if (plainSchema == null) {
       plainSchema = isPlainSchema();
@@ -245,7 +251,7 @@ public final class GreatestRowid {
             fills && !program.aborts());
   }
 
-  /** Returns the statement's program, or null if compiling it fails with a statement error. */
+  /** Returns the statement's analysed bytecode, or null if the statement does not compile. */
   private RowidProgram explainIfPossible(String sql) throws SQLException {
     try {
       return RowidProgram.explain(writer.connection(), sql);
@@ -288,7 +294,10 @@ public final class GreatestRowid {
     }
   }
 
-  /** Describes the table if it has a rowid that some column name can address. */
+  /**
+   * Returns the table together with a column name that refers to its rowid, or empty if there is no
+   * such name.
+   */
   private Optional<RowidRisk.Place> find(String table, String shown) throws SQLException {
     List<String> names = new ArrayList<>(List.of("rowid", "_rowid_", "oid"));
     // If columns shadow all three names, only the primary key can still name the rowid.

@@ -21,10 +21,10 @@ public final class InsertedRowids {
   /** OPFLAG_NCHANGE: the row counts for {@code changes()}. */
   private static final int COUNTS = 0x01;
 
-  /** OPFLAG_LASTROWID of Insert. */
+  /** SQLite's OPFLAG_LASTROWID: the Insert opcode sets {@code last_insert_rowid()}. */
   private static final int SETS_ROWID = 0x20;
 
-  /** OPFLAG_APPEND of Insert: the rowid comes from NewRowid. */
+  /** SQLite's OPFLAG_APPEND: the Insert opcode uses a rowid that SQLite generated with NewRowid. */
   private static final int PICKED = 0x08;
 
   /** OPFLAG_PREFORMAT of Insert: the row is copied from another table, possibly with its rowid. */
@@ -83,8 +83,8 @@ public final class InsertedRowids {
     try (PreparedStatement statement = writer.connection().prepareStatement(Program.EXPLAIN + sql);
         ResultSet rows = statement.executeQuery()) {
       Known found = Known.OTHER;
-      // Stop at the trigger programs, which restart at address 0. SQLite restores the last rowid
-      // after a trigger.
+      // Stop at the bytecode of triggers, whose addresses restart at 0. Triggers do not matter,
+      // because SQLite restores last_insert_rowid() after each trigger.
       for (int address = 0; rows.next() && rows.getInt(1) == address; address++) {
         String opcode = rows.getString(2);
         int flags = rows.getInt(7);

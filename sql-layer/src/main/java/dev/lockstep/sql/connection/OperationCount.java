@@ -10,8 +10,8 @@ import org.sqlite.ProgressHandler;
  */
 final class OperationCount extends ProgressHandler {
   /**
-   * VM operations between progress callbacks, some tens of microseconds. The count is a multiple of
-   * this.
+   * The number of VM operations between progress callbacks, which is some tens of microseconds of
+   * work. The operation count grows in steps of this size.
    */
   static final int BETWEEN_LOOKS = 1_000;
 

@@ -11,7 +11,8 @@ import org.sqlite.ProgressHandler;
  */
 final class ReaderProgress extends ProgressHandler {
   /**
-   * VM operations between checks: far less than a millisecond, but more than a lookup by key needs.
+   * The number of VM operations between progress callbacks. That many operations take far less than
+   * a millisecond, but a lookup by key finishes before the first callback.
    */
   private static final int OPERATIONS_BETWEEN_LOOKS = 10_000;
 

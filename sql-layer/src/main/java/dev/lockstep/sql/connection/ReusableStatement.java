@@ -36,7 +36,10 @@ public final class ReusableStatement {
     return Stepping.queryLong(open());
   }
 
-  /** As {@link #queryLong}, but the query stays on its row until {@link #reset}. */
+  /**
+   * Runs the query and returns its value like {@link #queryLong}, but leaves the query open until
+   * {@link #reset}.
+   */
   long startLong() throws SQLException {
     return Stepping.startLong(open());
   }

@@ -20,7 +20,10 @@ public interface ScriptConnection {
                 + " run the statement again");
       };
 
-  /** An open statement, owned by the connection; see {@link SqliteWriter#prepare}. */
+  /**
+   * Returns a prepared statement that the connection owns and the caller must not close; see {@link
+   * SqliteWriter#prepare}.
+   */
   PreparedStatement prepare(String sql) throws SQLException;
 
   /**
@@ -54,9 +57,9 @@ public interface ScriptConnection {
   /** The rowid of the last row that was inserted on this connection. */
   long lastInsertRowid() throws SQLException;
 
-  /** The rows that the last INSERT, UPDATE or DELETE changed. */
+  /** Returns the number of rows that the last INSERT, UPDATE or DELETE changed. */
   long changes() throws SQLException;
 
-  /** The rows changed since the connection was opened. */
+  /** Returns the number of rows changed since the connection was opened. */
   long totalChanges() throws SQLException;
 }

@@ -40,13 +40,17 @@ final class SortForecast {
 
   private long bytes;
 
-  /** Takes the database's page size, because SQLite writes a run one page at a time. */
+  /**
+   * Creates a forecast. The database's page size is needed because SQLite writes sorted rows to its
+   * temporary file one page at a time.
+   */
   SortForecast(long pageBytes) {
     this.pageBytes = pageBytes;
   }
 
   /**
-   * Called after each {@link #OPERATIONS_BETWEEN_LOOKS}; returns whether the forecast has risen.
+   * Updates the forecast and returns whether it has risen. Must be called every {@link
+   * #OPERATIONS_BETWEEN_LOOKS} VM operations.
    */
   boolean look() {
     looks++;

@@ -34,7 +34,7 @@ import org.sqlite.SQLiteLimits;
  * <p>Not thread-safe, except for {@link #interrupt()}.
  */
 public final class SqliteReader implements ScriptConnection, AutoCloseable {
-  /** Statements kept open on each of a node's readers. */
+  /** The maximum number of prepared statements that each reader caches. */
   static final int STATEMENTS_MAX = 64;
 
   /** The random key for statements that are never replayed. Each statement gets its own seed. */
@@ -99,7 +99,10 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     literals = new LongestLiteral(connection);
   }
 
-  /** The connection itself. Statements made on it directly are the caller's to close. */
+  /**
+   * Returns the underlying connection. The caller must close any statements that it creates
+   * directly.
+   */
   public Connection connection() {
     return connection;
   }
@@ -115,7 +118,7 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
         begin.execute();
         inTransaction = true;
       }
-      // BEGIN alone pins nothing; the first read does.
+      // BEGIN alone does not take a snapshot; SQLite takes the snapshot at the first read.
       pinned((int) readSchemaVersion.queryLong());
     }
     return schemaVersion;
@@ -178,7 +181,10 @@ public final class SqliteReader implements ScriptConnection, AutoCloseable {
     return system != null;
   }
 
-  /** As {@link SqliteWriter#prepare}; sets the clock to the wall time and draws a new seed. */
+  /**
+   * Returns a cached prepared statement like {@link SqliteWriter#prepare}. Also sets the
+   * statement's clock to the current time and picks a new random seed.
+   */
   @Override
   public PreparedStatement prepare(String sql) throws SQLException {
     context.begin(OWN_KEY, System.currentTimeMillis(), OWN_SEEDS.getAndIncrement(), 0);

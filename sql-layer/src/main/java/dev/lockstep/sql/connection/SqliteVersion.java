@@ -4,14 +4,18 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
 
-/** The version of SQLite on the class path. An application's build may choose it, not Lockstep. */
+/**
+ * Checks the version of SQLite on the class path, which the application's build may have chosen
+ * instead of Lockstep.
+ */
 public final class SqliteVersion {
   /** The first log format in which an entry fails if it queries the SQLite version. */
   public static final int REFUSED_FORMAT = 3;
 
   /**
-   * Older versions can corrupt a file when one connection checkpoints while another one writes, as
-   * a node does all the time (the "WAL-reset bug" at sqlite.org/wal.html).
+   * The oldest SQLite version that is safe to use. Older versions can corrupt a file when one
+   * connection checkpoints while another writes, as a node does all the time (the "WAL-reset bug"
+   * at sqlite.org/wal.html).
    */
   private static final String OLDEST_SAFE = "3.51.3";
 

@@ -33,7 +33,7 @@ import org.sqlite.SQLiteLimits;
  */
 public final class SqliteWriter implements ScriptConnection, AutoCloseable {
 
-  /** Statements kept open. One costs some KiB of native memory. */
+  /** The maximum number of cached prepared statements. Each uses a few KiB of native memory. */
   static final int STATEMENTS_MAX = 512;
 
   /**
@@ -73,7 +73,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   private StoredZoneRules places;
   private LongestLiteral literals;
 
-  /** Version of the schema that is committed. */
+  /** The version of the last committed schema. */
   private int committedSchema;
 
   private SqliteWriter(SQLiteConnection connection) {
@@ -118,19 +118,22 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     readRandomKey();
   }
 
-  /** The connection itself. Statements made on it directly are the caller's to close. */
+  /**
+   * Returns the underlying connection. The caller must close any statements that it creates
+   * directly.
+   */
   public Connection connection() {
     return connection;
   }
 
-  /** Finds out what statements on this writer read and change. */
+  /** Returns the object that records which rows this writer's statements read and change. */
   public ChangeCapture capture() {
     return capture;
   }
 
   /**
-   * Creates a table of Lockstep's own, whose name begins with {@code sqlite_lockstep_}: SQLite
-   * reserves it, so that users can neither create nor drop one.
+   * Creates an internal table, whose name begins with {@code sqlite_lockstep_}. SQLite reserves
+   * such names, so users can neither create nor drop these tables.
    */
   public void createInternalTable(String createTable) throws SQLException {
     try (Statement statement = connection.createStatement()) {
@@ -144,9 +147,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * An open statement of the bounded cache, parameters cleared. Owned by the writer: the caller
-   * does not close it, but closes its result set, and does not keep it beyond the next call of
-   * {@code prepare}.
+   * Returns a cached prepared statement with its parameters cleared. The writer owns the statement:
+   * the caller must close only the result set, and must not use the statement after the next call
+   * to {@code prepare}.
    *
    * @param sql one statement
    */
@@ -207,9 +210,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Commits. ANALYZE leaves the schema version as it is, so other connections would go on planning
-   * with their old statistics. This raises the version after it, which makes them load the new
-   * ones.
+   * Commits the transaction, first incrementing the schema version if ANALYZE has run. ANALYZE does
+   * not change that version itself, and other connections reload their planner statistics only when
+   * the version changes.
    */
   public void commit() throws SQLException {
     if (statements.hasAnalyzed()) {
@@ -299,9 +302,9 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Registers {@code nextval()} once the log reaches {@link NextValueFunction#FORMAT}. It must not
-   * exist earlier: an older transaction that got "no such function" commits only if its replay gets
-   * the same error. Idempotent.
+   * Registers {@code nextval()} once the log reaches {@link NextValueFunction#FORMAT}. The function
+   * must not exist earlier: an older transaction that got "no such function" commits only if its
+   * replay gets the same error. Idempotent.
    */
   public void offerSequences() throws SQLException {
     if (!offersSequences) {
@@ -310,7 +313,10 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     }
   }
 
-  /** Registers the {@link ValueFunctions} once the log reaches their format. Idempotent. */
+  /**
+   * Registers the {@link ValueFunctions}. Call once the log has reached the format version that
+   * introduced these functions. Idempotent.
+   */
   public void offerValueFunctions() throws SQLException {
     if (!offersValueFunctions) {
       ValueFunctions.register(connection, context);
@@ -319,8 +325,8 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Makes {@code sqlite_version()} and its like fail, from {@link SqliteVersion#REFUSED_FORMAT} of
-   * the log on. Older entries keep their result. Idempotent.
+   * Makes {@code sqlite_version()} and similar functions fail. Call once the log reaches {@link
+   * SqliteVersion#REFUSED_FORMAT}, so that older log entries keep their results. Idempotent.
    */
   public void refuseVersionFunctions() throws SQLException {
     if (!refusesVersions) {
@@ -358,8 +364,8 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
   }
 
   /**
-   * Makes the connection's own {@code last_insert_rowid()} the given value. Touches no user data,
-   * but is a write: {@link #changes()} and {@link #totalChanges()} count it.
+   * Sets SQLite's {@code last_insert_rowid()} by means of a dummy write. No user data is touched,
+   * but {@link #changes()} and {@link #totalChanges()} count the write.
    */
   public void primeLastInsertRowid(long rowid) throws SQLException {
     prime(rowid, 1);
@@ -384,23 +390,29 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     }
   }
 
-  /** The rowid of the last row that was inserted on this connection, or that was primed. */
+  /**
+   * Returns the rowid last inserted on this connection, or last set by {@link
+   * #primeLastInsertRowid}.
+   */
   @Override
   public long lastInsertRowid() throws SQLException {
     return readRowid.queryLong();
   }
 
   /**
-   * The rows that the last INSERT, UPDATE or DELETE changed, without triggers and foreign keys.
-   * Other statements leave it as it was, and it is not valid before all rows of a RETURNING
-   * statement were read.
+   * Returns the number of rows that the last INSERT, UPDATE or DELETE changed, excluding changes by
+   * triggers and foreign key actions. Other statements do not affect the count. With RETURNING, the
+   * count is valid only after all result rows have been read.
    */
   @Override
   public long changes() throws SQLException {
     return connection.getDatabase().changes();
   }
 
-  /** The rows changed since the connection was opened, with triggers and foreign keys. */
+  /**
+   * Returns the number of rows changed since the connection was opened, including changes by
+   * triggers and foreign key actions.
+   */
   @Override
   public long totalChanges() throws SQLException {
     return connection.getDatabase().total_changes();
@@ -437,12 +449,15 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     }
   }
 
-  /** SQLite's schema cookie, also of uncommitted DDL. Changes with every DDL statement. */
+  /**
+   * Returns SQLite's schema version, which changes with every DDL statement, even before the
+   * commit.
+   */
   public int schemaVersion() throws SQLException {
     return (int) readSchemaVersion.queryLong();
   }
 
-  /** Statements open in the cache. */
+  /** Returns the number of cached prepared statements. */
   int cachedStatements() {
     return statements.size();
   }
@@ -491,7 +506,10 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
     return operations.operations();
   }
 
-  /** Whether a statement was ended by the limit since {@link #limitOperations}. */
+  /**
+   * Whether the limit set by {@link #limitOperations} has been reached, which aborts the running
+   * statement.
+   */
   public boolean isOverLimit() {
     return operations.isOver();
   }
@@ -517,7 +535,7 @@ public final class SqliteWriter implements ScriptConnection, AutoCloseable {
         statements.close();
       }
     } finally {
-      // Finalizes what is still open, and frees the functions.
+      // Closing the connection finalizes any statements still open, and frees the SQL functions.
       try (connection) {
         ProgressHandler.clearHandler(connection);
       } finally {

@@ -14,10 +14,10 @@ import org.slf4j.LoggerFactory;
 /**
  * An LRU cache of one connection's prepared statements, keyed by SQL text.
  *
- * <p>No statement is kept across a change of the schema or the statistics. SQLite would prepare it
- * again by itself, but before 3.54 it then misses parameters that decide the plan, and gives wrong
- * rows from a partial index. The cache sees its own connection's definitions and their rollbacks.
- * After those of another connection, the owner calls {@link #clear}.
+ * <p>No statement is kept across a change of the schema or the statistics. SQLite would recompile
+ * the statement automatically, but versions before 3.54 then overlook parameters that decide the
+ * plan, and return wrong rows from a partial index. The cache detects DDL and its rollback on its
+ * own connection. After DDL on another connection, the owner must call {@link #clear}.
  */
 final class StatementCache implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StatementCache.class);
@@ -42,7 +42,7 @@ final class StatementCache implements AutoCloseable {
           "END",
           "ROLLBACK");
 
-  /** Statements that may change the schema or the statistics. */
+  /** The first keywords of statements that may change the schema or the planner's statistics. */
   private static final Set<String> DEFINING = Set.of("CREATE", "DROP", "ALTER", "ANALYZE");
 
   private final Connection connection;
@@ -51,7 +51,10 @@ final class StatementCache implements AutoCloseable {
       new LinkedHashMap<>(64, 0.75f, true);
   private PreparedStatement passing;
 
-  /** Whether a definition was prepared since the last {@link #clear}: a rollback may undo it. */
+  /**
+   * Whether DDL or ANALYZE was prepared since the last {@link #clear}. If so, a ROLLBACK may change
+   * the schema back, and must empty the cache.
+   */
   private boolean defined;
 
   private boolean analyzed;
@@ -119,7 +122,10 @@ final class StatementCache implements AutoCloseable {
     }
   }
 
-  /** SQLite frees a statement in any case; closing only repeats its last error. */
+  /**
+   * Closes the statement and only logs any exception. SQLite always frees the statement; the
+   * exception merely repeats the statement's last error.
+   */
   private static void close(PreparedStatement statement) {
     try {
       statement.close();
@@ -137,7 +143,7 @@ final class StatementCache implements AutoCloseable {
     return analyzed;
   }
 
-  /** Closes all statements. To be called when no definition of this connection is uncommitted. */
+  /** Closes all cached statements. Call only when this connection has no uncommitted DDL. */
   void clear() {
     closePassing();
     closeKept();

@@ -8,7 +8,7 @@ import org.sqlite.core.DB;
 
 /**
  * Steps through a prepared statement with SQLite's low-level API. This avoids {@code ResultSet},
- * which fetches all column names on every execution, at the cost of a lookup by key.
+ * which fetches all column names on every execution; that takes as long as looking up a row by key.
  */
 public final class Stepping {
   private Stepping() {}
@@ -74,7 +74,7 @@ public final class Stepping {
                 });
   }
 
-  /** Runs a query without parameters for the first value of its first row. */
+  /** Runs a query without parameters and returns the first value of the first row. */
   public static long queryLong(PreparedStatement statement) throws SQLException {
     try {
       return startLong(statement);

@@ -28,7 +28,8 @@ public final class ForeignFile {
   private ForeignFile() {}
 
   /**
-   * Copies a database as it is now, with what its WAL or journal holds, also while others use it.
+   * Copies the current state of a database, taking its WAL or journal into account. Other
+   * connections may use the database meanwhile.
    *
    * @param to must not exist
    */

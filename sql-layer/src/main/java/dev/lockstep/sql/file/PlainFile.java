@@ -33,7 +33,7 @@ public final class PlainFile {
       if (SqlMode.isStandard(connection)) {
         PlainFileMode.mark(connection);
       }
-      // Otherwise the pages would keep their content.
+      // Overwrite freed pages, which would otherwise still hold the dropped tables' data.
       statement.execute("PRAGMA secure_delete = ON");
       statement.execute("PRAGMA journal_mode = DELETE");
       rename(statement);

@@ -14,15 +14,17 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * Carries the standard mode through a plain SQLite file, which has none of Lockstep's tables. A
- * view marks the file instead, and a restore or import switches it again.
+ * Preserves the standard SQL mode when a database is exported to a plain SQLite file, which lacks
+ * Lockstep's internal tables. A marker view records the mode, and a restore or import then switches
+ * the database back to that mode.
  */
 public final class PlainFileMode {
   private PlainFileMode() {}
 
   /**
-   * Adds the marker, and gives indexes SQLite's own {@code upper} and {@code lower}, without which
-   * other programs could neither check nor change their tables.
+   * Adds the view that marks the file as being in the standard mode. Also recreates indexes with
+   * SQLite's {@code upper} and {@code lower} in place of Lockstep's, since other tools could
+   * otherwise neither check nor change the indexed tables.
    */
   static void mark(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
@@ -42,7 +44,10 @@ public final class PlainFileMode {
     }
   }
 
-  /** An index that SQLite cannot build by itself stays as it is. */
+  /**
+   * Recreates the index from the SQL in {@code plain}. Keeps the old index if plain SQLite cannot
+   * build the new index.
+   */
   private static void replace(Statement statement, StoredDefinition index, String plain)
       throws SQLException {
     statement.execute("BEGIN");

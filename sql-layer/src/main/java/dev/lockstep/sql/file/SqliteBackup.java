@@ -42,7 +42,7 @@ public final class SqliteBackup implements AutoCloseable {
     this.connection = connection;
     try (Statement statement = connection.createStatement()) {
       statement.execute("BEGIN");
-      // BEGIN alone pins nothing; the first read does.
+      // BEGIN alone does not take a snapshot; SQLite takes the snapshot at the first read.
       schemaVersion = (int) number(statement, "PRAGMA schema_version");
       pageBytes = (int) number(statement, "PRAGMA page_size");
       sizeBytes = pageBytes * number(statement, "PRAGMA page_count");
@@ -67,7 +67,8 @@ public final class SqliteBackup implements AutoCloseable {
   }
 
   /**
-   * Pins the last committed state of the file. Does not wait for the writer.
+   * Starts a backup by taking a snapshot of the file's last committed state. Does not wait for the
+   * writer.
    *
    * @param file a database in WAL mode
    */
@@ -81,18 +82,18 @@ public final class SqliteBackup implements AutoCloseable {
     }
   }
 
-  /** Size of the copy. */
+  /** Returns the size that the copy will have, in bytes. */
   public long sizeBytes() {
     return sizeBytes;
   }
 
-  /** As {@link #copyTo(Path, Progress)}, at full speed. */
+  /** Writes the snapshot to a new file like {@link #copyTo(Path, Progress)}, without throttling. */
   public void copyTo(Path target) throws SQLException, IOException {
     copyTo(target, bytes -> {});
   }
 
   /**
-   * Writes the pinned state into a new file and forces it to disk; on failure the file is removed.
+   * Writes the snapshot to a new file and fsyncs the file. On failure, the file is deleted.
    *
    * @param target must not exist
    */
@@ -127,7 +128,10 @@ public final class SqliteBackup implements AutoCloseable {
     }
   }
 
-  /** Called by native code, through which nothing may be thrown. */
+  /**
+   * Forwards SQLite's backup progress to a listener. The listener's exception is stored rather than
+   * thrown, because the caller is native code.
+   */
   private final class Steps implements DB.ProgressObserver {
     private final Progress progress;
     private Exception failure;
@@ -166,7 +170,7 @@ public final class SqliteBackup implements AutoCloseable {
     }
   }
 
-  /** Releases the pinned state; idempotent. */
+  /** Releases the snapshot. Idempotent. */
   @Override
   public void close() throws SQLException {
     connection.close();

@@ -14,13 +14,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The rows that ANALYZE stores in {@code sqlite_stat1} for one table, computed by queries, so that
- * a reader can do it. Partial indexes and indexes on expressions are left out; the planner guesses
- * for them. Source: sqlite.org/fileformat2.html, section 2.6.4.
+ * The planner statistics that ANALYZE would store in {@code sqlite_stat1} for one table. They are
+ * computed with ordinary queries, so a read-only connection suffices. Partial and expression
+ * indexes are omitted, which leaves the planner to guess for them. Source:
+ * sqlite.org/fileformat2.html, section 2.6.4.
  *
- * @param byIndex the number of rows, then the average number with equal values in each prefix of
- *     the index. A table without such an index has the first number alone, under the empty name.
- *     Empty if the table has no rows.
+ * @param byIndex for each index name, the row count followed by the average number of rows per
+ *     distinct value of each index prefix. A table without a measured index has only its row count,
+ *     under the empty name. The map is empty if the table has no rows
  */
 public record TableStatistics(String table, SortedMap<String, List<Long>> byIndex) {
   /** Two statistics differ significantly if the larger exceeds {@code FACTOR * smaller + SLACK}. */
@@ -28,7 +29,10 @@ public record TableStatistics(String table, SortedMap<String, List<Long>> byInde
 
   private static final int SLACK = 10;
 
-  /** The ordinary table whose name comes next in the order of names; null after the last one. */
+  /**
+   * Returns the name of the next ordinary table after {@code name} in sort order, or null if there
+   * is none.
+   */
   public static String tableAfter(String name, Connection connection) throws SQLException {
     return query(
             connection,
@@ -38,14 +42,18 @@ public record TableStatistics(String table, SortedMap<String, List<Long>> byInde
         .get(0)[0];
   }
 
-  /** Counts the rows, and scans each index once for each of its columns. */
+  /**
+   * Computes a table's statistics by counting its rows and scanning each index once per indexed
+   * column.
+   */
   public static TableStatistics measure(String table, Connection connection) throws SQLException {
     SortedMap<String, List<Long>> byIndex = new TreeMap<>();
     long rows = count(SqlNames.quoted(table), connection);
     if (rows == 0) {
       return new TableStatistics(table, byIndex);
     }
-    // The primary key of a table WITHOUT ROWID is not in the schema, and goes by the table's name.
+    // The primary key index of a WITHOUT ROWID table is not listed in sqlite_schema, and its
+    // statistics are stored under the table's name.
     String indexes =
         "SELECT name, iif(name IN (SELECT name FROM sqlite_schema), name, ?1)"
             + " FROM pragma_index_list(?1) AS i WHERE NOT partial"
@@ -75,7 +83,10 @@ public record TableStatistics(String table, SortedMap<String, List<Long>> byInde
     return numbers;
   }
 
-  /** Whether the planner has none of these statistics, or numbers that are far from them. */
+  /**
+   * Whether the statistics in {@code sqlite_stat1} are missing for an index, or differ
+   * significantly from these measured statistics.
+   */
   public boolean differMuchFromStored(Connection connection) throws SQLException {
     Map<String, String> stored = new TreeMap<>();
     if (!query(connection, "SELECT 1 FROM sqlite_schema WHERE name = ?", "sqlite_stat1")
@@ -102,12 +113,14 @@ public record TableStatistics(String table, SortedMap<String, List<Long>> byInde
   }
 
   /**
-   * The definitions that replace the table's statistics by these. They read no rows of the table,
-   * and store nothing for a table or an index that has been dropped since.
+   * Returns the SQL statements that replace the table's stored statistics with these statistics.
+   * The statements read no rows of the table, and store nothing for a table or index that has since
+   * been dropped.
    */
   public List<String> definitions() {
     List<String> definitions = new ArrayList<>();
-    // Analyses nothing. It creates the tables of statistics, and makes all connections reload them.
+    // This ANALYZE scans no data. It only creates the statistics tables and makes all connections
+    // reload them.
     definitions.add("ANALYZE sqlite_schema");
     definitions.add("DELETE FROM sqlite_stat1 WHERE tbl = " + literal(table));
     definitions.add("DELETE FROM sqlite_stat4 WHERE tbl = " + literal(table));

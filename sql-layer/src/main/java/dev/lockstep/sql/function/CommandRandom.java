@@ -32,7 +32,7 @@ final class CommandRandom {
    */
   private static final byte[] ZEROS = new byte[8 << 10];
 
-  /** Null for the generator of format 1. */
+  /** The database's secret key, or null to use the keyless SplitMix64 generator of log format 1. */
   private RandomKey key;
 
   private long clockMillis;
@@ -48,7 +48,10 @@ final class CommandRandom {
   private boolean atStatement;
   private final byte[] block = new byte[BLOCK_BYTES];
 
-  /** Seeds the generator for a statement. A null key selects the generator of format 1. */
+  /**
+   * Seeds the generator for a statement. A null key selects the SplitMix64 generator of log format
+   * 1.
+   */
   void start(RandomKey newKey, long newClockMillis, long newSeed, int newStatementNumber) {
     if (newKey == null) {
       state = mix(newSeed + GAMMA * (newStatementNumber + 1L));
@@ -104,7 +107,10 @@ final class CommandRandom {
     atStatement = true;
   }
 
-  /** As SQLite's {@code random()}: never the least long, so that {@code abs(random())} is safe. */
+  /**
+   * Returns the next value of {@code random()}. As in SQLite, the value is never {@code
+   * Long.MIN_VALUE}, so {@code abs(random())} cannot overflow.
+   */
   long nextForSql() {
     long drawn = next();
     return drawn < 0 ? -(drawn & Long.MAX_VALUE) : drawn;

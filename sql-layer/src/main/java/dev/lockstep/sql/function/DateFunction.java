@@ -50,7 +50,10 @@ public enum DateFunction {
     return this != TIMEDIFF && argument > timeValueIndex;
   }
 
-  /** Whether a literal in lower case at this argument stands for the clock or the time zone. */
+  /**
+   * Whether passing the lower-case literal at the given argument index makes the call depend on the
+   * clock or the time zone.
+   */
   public boolean dependsOnEnvironment(
       int argument, String literal, Set<String> present, Set<String> place) {
     if (this == TIMEDIFF) {

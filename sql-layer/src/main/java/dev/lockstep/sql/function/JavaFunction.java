@@ -28,7 +28,7 @@ abstract class JavaFunction extends Function {
     }
   }
 
-  /** An argument as null, Long, Double, String or byte[]. */
+  /** Returns the argument at the given index as a Long, Double, String, byte[] or null. */
   final Object valueAt(int index) throws SQLException {
     return switch (value_type(index)) {
       case Codes.SQLITE_INTEGER -> value_long(index);

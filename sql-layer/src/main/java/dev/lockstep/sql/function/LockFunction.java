@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import org.sqlite.Function;
 
 /**
- * {@code lockstep_lock(name, seconds)} and {@code lockstep_unlock(name)} as functions of SQLite,
- * which ask the {@link NamedLocks} of the context.
+ * Implements the SQL functions {@code lockstep_lock(name, seconds)} and {@code
+ * lockstep_unlock(name)} by delegating to the {@link NamedLocks} of the statement's context.
  */
 public final class LockFunction extends JavaFunction {
   public static final String LOCK = "lockstep_lock";
@@ -17,8 +17,8 @@ public final class LockFunction extends JavaFunction {
   static final int NAME_CHARS_MAX = 200;
 
   /**
-   * SQLITE_DIRECTONLY: SQLite refuses them in views, triggers, CHECKs, defaults, indexes and
-   * generated columns.
+   * The SQLITE_DIRECTONLY flag, which forbids a function in views, triggers, CHECK constraints,
+   * defaults, indexes and generated columns.
    */
   private static final int DIRECT_ONLY = 0x80000;
 
@@ -41,7 +41,7 @@ public final class LockFunction extends JavaFunction {
     Function.create(connection, UNLOCK, new LockFunction(UNLOCK, context), 1, DIRECT_ONLY);
   }
 
-  /** Whether the program calls {@code lockstep_lock} or {@code lockstep_unlock}. */
+  /** Whether the compiled statement calls {@code lockstep_lock} or {@code lockstep_unlock}. */
   public static boolean isCalledBy(Program program) {
     return program.calls(LOCK) || program.calls(UNLOCK);
   }

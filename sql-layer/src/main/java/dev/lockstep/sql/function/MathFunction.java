@@ -32,7 +32,7 @@ public enum MathFunction {
 
   private static final double LN_2 = 0x1.62e42fefa39efp-1;
 
-  /** From here on x² + 1 is x² in doubles. */
+  /** The magnitude from which x² + 1 equals x² in double precision. */
   private static final double LARGE = 0x1p28;
 
   private final String sqlName;
@@ -51,7 +51,10 @@ public enum MathFunction {
     return argumentCount;
   }
 
-  /** The value, possibly infinite; NaN is NULL to SQLite. The second argument may be unused. */
+  /**
+   * Evaluates the function. The result may be infinite, or NaN, which SQLite turns into NULL.
+   * Functions of one argument ignore {@code y}.
+   */
   double apply(double x, double y) {
     return switch (this) {
       case ACOS -> StrictMath.acos(x);
@@ -76,7 +79,10 @@ public enum MathFunction {
     };
   }
 
-  /** C's pow: 1 to any power, and -1 to an infinite one, are 1; Java says NaN. */
+  /**
+   * Computes a power as C does: 1 to any power and -1 to an infinite power are 1, even where Java
+   * returns NaN.
+   */
   private static double pow(double x, double y) {
     return x == 1 || (x == -1 && Double.isInfinite(y)) ? 1 : StrictMath.pow(x, y);
   }
@@ -101,14 +107,14 @@ public enum MathFunction {
     return StrictMath.copySign(value, x);
   }
 
-  /** Exact for powers of two, as C's is. */
+  /** Returns the base-2 logarithm. As in C, the result is exact for powers of two. */
   private static double log2(double x) {
     if (Double.isInfinite(x)) {
       return x;
     }
     int exponent = StrictMath.getExponent(x);
     if (exponent < Double.MIN_EXPONENT) {
-      // Subnormal: 54 more binary digits make it normal.
+      // x is subnormal. Scale it into the normal range by 2^54, then correct the result.
       return log2(x * 0x1p54) - 54;
     }
     double fraction = StrictMath.scalb(x, -exponent);

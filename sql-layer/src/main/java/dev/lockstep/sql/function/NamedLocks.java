@@ -41,7 +41,7 @@ public interface NamedLocks {
    */
   boolean unlock(String name) throws Refused;
 
-  /** Fails the calling statement. */
+  /** Thrown to fail the SQL statement that called a lock function. */
   final class Refused extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -75,7 +75,10 @@ public final class NextValueFunction extends JavaFunction {
     return false;
   }
 
-  /** The sequence if these tokens are {@code nextval('name')}, in lower case; else null. */
+  /**
+   * Returns the lower-case sequence name if the token range is exactly {@code nextval('name')}, or
+   * else null.
+   */
   public static String calledAt(String sql, List<SqlToken> tokens, int from, int to) {
     boolean calls =
         to == from + 4
@@ -85,7 +88,10 @@ public final class NextValueFunction extends JavaFunction {
     return calls ? SqlNames.lower(sequence(tokens.get(from + 2).unquoted(sql))) : null;
   }
 
-  /** A fast substring check that avoids tokenizing, since every write is examined. */
+  /**
+   * Whether the SQL contains "nextval", ignoring case. Every write is examined, so this fast check
+   * comes before tokenizing.
+   */
   private static boolean contains(String sql) {
     for (int i = 0; i <= sql.length() - NAME.length(); i++) {
       char first = sql.charAt(i);
@@ -167,7 +173,8 @@ public final class NextValueFunction extends JavaFunction {
         throw e;
       }
       if (!failure.isStatementError()) {
-        // SQLite would pass on only the message, turning the node fault into a statement error.
+        // Remember the exception. SQLite passes on only its message, which would make a fault of
+        // this node look like an error in the statement.
         context.setFault(e);
       }
       error(failure.error().message());

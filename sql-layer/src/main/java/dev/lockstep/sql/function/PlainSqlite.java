@@ -13,7 +13,10 @@ import java.util.Map;
  * after removing non-deterministic arguments, so that their results match SQLite's.
  */
 final class PlainSqlite implements AutoCloseable {
-  /** Calls with more arguments are prepared each time. Bounds the open statements. */
+  /**
+   * The maximum number of arguments for which a call's prepared statement is cached. This bounds
+   * the number of open statements.
+   */
   private static final int ARGUMENTS_KEPT_MAX = 8;
 
   private final Connection connection;
@@ -23,7 +26,10 @@ final class PlainSqlite implements AutoCloseable {
     connection = DriverManager.getConnection("jdbc:sqlite::memory:");
   }
 
-  /** The function's value: Integer, Long, Double, String, byte[] or null. */
+  /**
+   * Calls a built-in SQLite function and returns its result as an Integer, Long, Double, String,
+   * byte[] or null.
+   */
   Object call(String function, Object[] arguments) throws SQLException {
     if (arguments.length > ARGUMENTS_KEPT_MAX) {
       try (PreparedStatement statement = prepare(function, arguments.length)) {
@@ -40,7 +46,7 @@ final class PlainSqlite implements AutoCloseable {
     return call(statement, arguments);
   }
 
-  /** Whether a text is a number to arithmetic functions. */
+  /** Whether SQLite's math functions accept the string as a number. */
   boolean isNumeric(String text) throws SQLException {
     return call("ceil", new Object[] {text}) != null;
   }

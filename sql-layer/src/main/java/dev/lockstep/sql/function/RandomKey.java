@@ -39,7 +39,7 @@ public final class RandomKey {
     return new RandomKey(bytes);
   }
 
-  /** The key of the database; null if it has none yet. */
+  /** Reads the database's key, or returns null if none is stored yet. */
   public static RandomKey read(Connection connection) throws SQLException {
     try (PreparedStatement table =
         connection.prepareStatement("SELECT 1 FROM main.sqlite_schema WHERE name = ?")) {
@@ -56,7 +56,7 @@ public final class RandomKey {
     }
   }
 
-  /** Gives the database this key, unless it has one. */
+  /** Stores this key in the database, unless a key is already stored. */
   public void store(SqliteWriter writer) throws SQLException {
     writer.createInternalTable(
         "CREATE TABLE IF NOT EXISTS "

@@ -51,7 +51,8 @@ public enum RefusedFunction {
     /** Refused in writes: a virtual table's function whose result may differ between nodes. */
     OVERLOADED_IN_WRITES,
     /**
-     * Refused in writes: returns SQLite's version. Log entries of older formats may still call it.
+     * Refused in writes: the function returns SQLite's version. Log entries of older formats may
+     * still call the function.
      */
     OF_THE_VERSION;
 

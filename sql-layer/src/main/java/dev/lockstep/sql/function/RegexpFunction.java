@@ -18,7 +18,10 @@ final class RegexpFunction extends JavaFunction {
     this.context = context;
   }
 
-  /** Not declared deterministic: other programs could not use a file with an index on it. */
+  /**
+   * Registers the function. It is deliberately not declared deterministic, which keeps it out of
+   * indexes: other SQLite tools could not use a file with such an index.
+   */
   static void register(Connection connection, StatementContext context) throws SQLException {
     Function.create(connection, "regexp", new RegexpFunction(context), 2, 0);
   }
@@ -41,7 +44,8 @@ final class RegexpFunction extends JavaFunction {
     } catch (CancellationException e) {
       error(SqlErrors.INTERRUPTED);
     } catch (StackOverflowError | LinkageError e) {
-      // Another replica may succeed, so this must not become the statement's result.
+      // Report a fault of this node rather than a statement error, because the match may succeed on
+      // another replica.
       error(SqlErrors.NO_HEAP);
     }
   }

@@ -9,9 +9,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * A pattern that gives the same results on all replicas. RE2/J matches in linear time, with Unicode
- * tables of its own. The JDK's matcher may overflow the stack on one replica and succeed on
- * another.
+ * A regular expression that gives the same results on all replicas. Uses RE2/J, which matches in
+ * linear time and has its own Unicode tables. The JDK's matcher is unsuitable because it may
+ * overflow the stack on one replica and succeed on another.
  */
 final class RegularExpression {
   /**
@@ -22,7 +22,10 @@ final class RegularExpression {
 
   private static final int GROUPS_MAX = 100;
 
-  /** A quotation, escape, character class, repetition with its greatest count, or character. */
+  /**
+   * Matches one element of a regular expression: a quoted section, an escape, a character class, a
+   * repetition (capturing its maximum count) or a single character.
+   */
   private static final Pattern ELEMENT =
       Pattern.compile(
           "(?s)\\\\Q(?P<quoted>.*?)(?:\\\\E|$)|\\\\[xpP]\\{\\w+\\}|\\\\.|\\[\\^?\\]?(?:\\[:\\^?\\w+:\\]|\\\\.|[^\\]])*\\]"
@@ -30,7 +33,10 @@ final class RegularExpression {
 
   private static final Pattern IGNORES_CASE = Pattern.compile("\\(\\?[msU]*i");
 
-  /** RE2/J asks the JDK for the case of letters. All JDKs agree on Latin, Greek and Cyrillic. */
+  /**
+   * Matches pattern syntax that may include letters other than Latin, Greek and Cyrillic. RE2/J
+   * uses the JDK's case mapping, and only for these scripts are all JDK versions known to agree.
+   */
   private static final Pattern UNSTABLE_CASE =
       Pattern.compile(
           "[^\\x{0}-\\x{17f}\\x{370}-\\x{4ff}]|\\\\x\\{|\\\\[5-7]|[\\x{0}-\\x{17f}]-\\\\?[\\x{370}-\\x{4ff}]");
@@ -66,7 +72,10 @@ final class RegularExpression {
     return Pattern.compile(pattern);
   }
 
-  /** RE2/J writes repetitions out, so {@code ((a{999}){999}){999}} would fill the heap. */
+  /**
+   * Whether the pattern has too many groups, or is too large once its repetitions are expanded.
+   * RE2/J performs that expansion, so {@code ((a{999}){999}){999}} would fill the heap.
+   */
   private static boolean isTooLarge(String pattern) {
     Deque<Integer> groupStarts = new ArrayDeque<>();
     int groups = 0;

@@ -39,9 +39,10 @@ public final class ReplacedFunctions implements AutoCloseable {
   /** The source of {@code last_insert_rowid()}, {@code changes()} and {@code total_changes()}. */
   public enum Session {
     /**
-     * For the writer. {@code last_insert_rowid()} and {@code changes()} remain SQLite's, so that
-     * they are correct inside triggers; {@code total_changes()} is offset by the context's value.
-     * Functions with node-local results are refused.
+     * The mode of the writer connection. {@code last_insert_rowid()} and {@code changes()} keep
+     * SQLite's implementation, so that they are correct inside triggers; {@code total_changes()} is
+     * offset by the value in the {@link StatementContext}. Functions whose results may differ
+     * between nodes are refused.
      */
     OF_THE_CONNECTION,
     /** All three session functions return the values in the {@link StatementContext}. */
@@ -79,7 +80,8 @@ public final class ReplacedFunctions implements AutoCloseable {
           function.sqlName(),
           new DateCall(function),
           function.argumentCount(),
-          // As in SQLite, so that indexes and generated columns may use date functions.
+          // Declared deterministic as in SQLite, so that indexes and generated columns may use date
+          // functions.
           Function.FLAG_DETERMINISTIC);
     }
     create(connection, "current_date", new Call(call -> call.answer(context.currentDate())));
@@ -142,11 +144,15 @@ public final class ReplacedFunctions implements AutoCloseable {
     }
   }
 
-  /** As {@link #registerRefused}, for the functions that name the version of SQLite. */
+  /**
+   * Makes the functions that return SQLite's version fail at run time, like {@link
+   * #registerRefused}.
+   */
   public static void refuseVersions(Connection connection) throws SQLException {
     for (RefusedFunction function : RefusedFunction.values()) {
       if (function.scope() == RefusedFunction.Scope.OF_THE_VERSION) {
-        // Without the flag, a schema with fts5_source_id() in an index would not load any more.
+        // Without FLAG_DETERMINISTIC, a schema with fts5_source_id() in an index would no longer
+        // load.
         Function.create(
             connection,
             function.sqlName(),
@@ -251,7 +257,7 @@ public final class ReplacedFunctions implements AutoCloseable {
     }
 
     private Double second() throws SQLException {
-      // SQLite forgets to look whether the second argument of log() is a number.
+      // Match SQLite, which does not check that the second argument of log() is numeric.
       return function == MathFunction.LOG_OF_BASE ? Double.valueOf(value_double(1)) : number(1);
     }
   }

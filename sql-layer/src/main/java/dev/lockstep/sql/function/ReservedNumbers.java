@@ -1,6 +1,9 @@
 package dev.lockstep.sql.function;
 
-/** The numbers that {@code nextval()} hands out before it goes to the sequence's table. */
+/**
+ * Sequence values reserved in advance. {@code nextval()} uses up these values before it updates the
+ * sequence's table.
+ */
 public interface ReservedNumbers {
   ReservedNumbers NONE = sequence -> null;
 

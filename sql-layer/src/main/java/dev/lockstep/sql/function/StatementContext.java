@@ -39,7 +39,10 @@ public final class StatementContext {
   private int valueBytesMax = Connections.VALUE_BYTES_MAX;
   private BooleanSupplier stopping = () -> false;
 
-  /** Sets the random key for subsequent statements; null selects the generator of format 1. */
+  /**
+   * Sets the secret key for the random numbers of subsequent statements. Null selects the keyless
+   * generator of log format 1.
+   */
   public void setRandomKey(RandomKey key) {
     randomKey = key;
   }
@@ -48,7 +51,10 @@ public final class StatementContext {
     begin(randomKey, clockMillis, seed, statementNumber);
   }
 
-  /** As {@link #begin(long, long, int)}, with another key for this statement. */
+  /**
+   * Sets the clock and random seed for the next statement, using the given random key instead of
+   * the database's key.
+   */
   public void begin(RandomKey key, long clockMillis, long seed, int statementNumber) {
     this.clockMillis = Math.max(CLOCK_MILLIS_MIN, Math.min(CLOCK_MILLIS_MAX, clockMillis));
     isoNow = null;
@@ -56,8 +62,8 @@ public final class StatementContext {
   }
 
   /**
-   * Sets the interrupt check for functions. SQLite checks only between rows, and one row can take
-   * gigabytes.
+   * Sets the condition that SQL functions poll to detect an interrupt. SQLite itself checks only
+   * between rows, and computing a single row can involve gigabytes of data.
    */
   public void stopWhen(BooleanSupplier condition) {
     stopping = condition;
@@ -124,7 +130,7 @@ public final class StatementContext {
     return locks;
   }
 
-  /** The clock as {@code YYYY-MM-DD HH:MM:SS.SSS}, UTC. */
+  /** Returns the statement's current time in UTC, formatted as {@code YYYY-MM-DD HH:MM:SS.SSS}. */
   String isoNow() {
     if (isoNow == null) {
       long second = Math.floorDiv(clockMillis, 1000L);

@@ -6,12 +6,12 @@ import java.util.function.ToDoubleFunction;
 import org.sqlite.Function;
 
 /**
- * The statistical aggregates of the SQL standard, which SQLite lacks. Sums of squares are updated
- * with each row by the method of Youngs and Cramer, so that large values with small differences do
- * not cancel each other out. Only + − × ÷ and a square root, in the order of the rows: alike on all
- * nodes.
+ * Implements the statistical aggregates of the SQL standard, which SQLite lacks. Sums of squares
+ * are updated with each row by the method of Youngs and Cramer, which avoids losing precision on
+ * large values with small differences. Results are identical on all nodes, because only basic
+ * arithmetic and square roots are used, in row order.
  *
- * <p>Rows in which an argument is NULL are not counted. NULL where there are too few rows.
+ * <p>Rows with a NULL argument are ignored. The result is NULL if there are too few rows.
  *
  * <p>Source: ISO/IEC 9075-2, set function specification; Youngs and Cramer, "Some results relevant
  * to choice of sum and sum-of-product algorithms", 1971.
@@ -144,7 +144,7 @@ final class StatisticFunction extends Function.Window {
     return value_type(0) == NULL || (arguments == 2 && value_type(1) == NULL);
   }
 
-  /** Of two arguments the second is the independent variable. */
+  /** Returns the independent variable, which is the function's last argument. */
   private double x() throws SQLException {
     return value_double(arguments - 1);
   }

@@ -6,7 +6,10 @@ import java.sql.SQLException;
 import java.util.UUID;
 import org.sqlite.Function;
 
-/** {@code gen_random_uuid()}: a version 4 UUID as a text, from the command's random numbers. */
+/**
+ * Implements {@code gen_random_uuid()}, which returns a version 4 UUID as a string. Uses the
+ * replicated command's random generator.
+ */
 final class UuidFunction extends JavaFunction {
   private final StatementContext context;
 
@@ -22,7 +25,7 @@ final class UuidFunction extends JavaFunction {
   void call() throws SQLException {
     byte[] bytes = new byte[2 * Long.BYTES];
     context.random().fill(bytes);
-    // The version and the variant: RFC 9562, section 5.4.
+    // Set the version and variant bits (RFC 9562, section 5.4).
     bytes[6] = (byte) ((bytes[6] & 0x0f) | 0x40);
     bytes[8] = (byte) ((bytes[8] & 0x3f) | 0x80);
     ByteBuffer halves = ByteBuffer.wrap(bytes);

@@ -8,17 +8,23 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * The functions of the standard mode, REGEXP and {@code gen_random_uuid()}, which nodes of older
- * formats lack.
+ * Registers the SQL functions that older log formats lack: the functions of the standard mode,
+ * REGEXP and {@code gen_random_uuid()}.
  */
 public final class ValueFunctions {
-  /** The first log format with these functions, and with a SQLSTATE in the error of a function. */
+  /**
+   * The first log format version that has these functions, and in which a function's error carries
+   * a SQLSTATE.
+   */
   public static final int FORMAT = 3;
 
   private static final List<String> NAMES =
       List.of("lockstep_as", "lockstep_cast", "gen_random_uuid", "regexp");
 
-  /** The words before the name of a table, which may be called like a function. */
+  /**
+   * Keywords that precede a table name. They help to tell a function call from a table that has the
+   * same name as a function.
+   */
   private static final List<String> BEFORE_TABLE =
       List.of("into", "table", "view", "exists", "references", "on");
 

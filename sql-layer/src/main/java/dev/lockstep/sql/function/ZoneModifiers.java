@@ -125,7 +125,7 @@ final class ZoneModifiers {
     modifiers.removeIf(DateFunction::isSubsecond);
     modifiers.add(move);
     while (modifiers.size() <= before) {
-      // Later modifiers keep their places.
+      // Pad with no-op modifiers, so that later modifiers keep their argument positions.
       modifiers.add(NO_CHANGE);
     }
   }

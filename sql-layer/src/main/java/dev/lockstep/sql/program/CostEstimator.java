@@ -11,14 +11,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Derives a {@link StatementCost} from the rows of EXPLAIN, the programs of triggers and
- * foreign-key actions included.
+ * Estimates a {@link StatementCost} from the bytecode that EXPLAIN lists, including the bytecode of
+ * triggers and foreign key actions.
  *
  * <p>Source: sqlite.org/opcode.html.
  */
 final class CostEstimator {
   /**
-   * The highest worst-case operation count at which a program without table scans counts as short.
+   * The highest worst-case operation count at which a statement without table scans counts as
+   * short.
    */
   private static final double SHORT_OPERATIONS_MAX = 1_000_000;
 
@@ -34,21 +35,27 @@ final class CostEstimator {
                   + " lockstep_date_trunc lockstep_digits")
               .split(" "));
 
-  /** The root pages of the stored b-trees, by the cursors of the present program. */
+  /** Maps each cursor of the bytecode program being read to the root page of its table or index. */
   private final Map<Integer, Integer> cursorRoots = new HashMap<>();
 
-  /** The columns that the present program has read, and the registers that it has copied. */
+  /** The columns read and the registers copied so far by the current bytecode program. */
   private final Set<List<Integer>> loaded = new HashSet<>();
 
   private final Set<Integer> scannedRoots = new HashSet<>();
 
-  /** A root page for each row that is held, and again for each column that is read twice. */
+  /**
+   * The root pages of the tables whose rows the statement holds in memory: one entry per row, plus
+   * one for each repeated read of a column.
+   */
   private final List<Integer> heldRoots = new ArrayList<>();
 
   private int operations;
   private int transientLoops;
 
-  /** Loops over stored tables that do not end at their first match, as AUTOINCREMENT's does. */
+  /**
+   * The number of loops over stored tables, excluding loops that stop at their first match, such as
+   * the lookup of an AUTOINCREMENT counter.
+   */
   private int fullScans;
 
   private int subprogramCalls;
@@ -57,10 +64,13 @@ final class CostEstimator {
   private boolean recursive;
   private String previous = "";
 
-  /** Up to this address the program runs only while a foreign key is violated. */
+  /**
+   * The end address of a bytecode section that runs only while a foreign key is violated. The
+   * estimate skips that section.
+   */
   private int violationCheckEnd;
 
-  /** Takes the next row of EXPLAIN. */
+  /** Adds the instruction in the current row of an EXPLAIN result to the estimate. */
   void add(ResultSet row) throws SQLException {
     String opcode = row.getString(2);
     int p1 = row.getInt(3);
@@ -80,8 +90,8 @@ final class CostEstimator {
       case "InitCoroutine", "SorterNext", "RowSetRead" -> transientLoops++;
       case "Program" -> subprogramCalls++;
       case "VNext", "Count", "Clear", "Destroy", "SqlExec", "ParseSchema" -> walksRows = true;
-      // A full-text table takes commands such as 'rebuild' as inserts, and may read a view for
-      // them.
+      // Writing a virtual table may scan rows: a full-text table receives commands such as
+      // 'rebuild' as inserts, and may read a view to execute them.
       case "VUpdate" -> walksRows = true;
       // Only a recursive query reads its queue with Rewind followed by NullRow.
       case "NullRow" -> recursive |= previous.equals("Rewind");
@@ -137,8 +147,9 @@ final class CostEstimator {
     if (recursive) {
       return StatementCost.Loops.RECURSIVE;
     }
-    // The program fills a transient table itself, so its operation count bounds the table's rows.
-    // Loops over such tables may be nested, and each trigger may fire others.
+    // The statement fills its temporary tables itself, so its operation count bounds their row
+    // counts. In the worst case, loops over such tables are nested and each trigger fires other
+    // triggers.
     double worst = Math.pow(operations, transientLoops) * Math.pow(2, subprogramCalls);
     // Several scans may be nested, and then even small tables take long.
     boolean scansLittle = smallRoots.containsAll(scannedRoots) && fullScans <= 1;

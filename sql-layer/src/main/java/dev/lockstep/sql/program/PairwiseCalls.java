@@ -9,12 +9,18 @@ import java.util.Set;
  * megabytes a call can take hours.
  */
 public record PairwiseCalls(Set<Call> calls) {
-  /** The source bit for a value that comes from a row and may therefore be long. */
+  /**
+   * The bit in a {@link Call}'s source mask for an argument that comes from a table row and may
+   * therefore be long.
+   */
   static final long OF_A_ROW = 1L << 63;
 
   static final long ANY_PARAMETER = Long.MAX_VALUE;
 
-  /** All parameters from this index on share one source bit. */
+  /**
+   * The highest bit for parameters in a {@link Call}'s source mask. All parameters from this index
+   * on share the bit.
+   */
   private static final int LAST_BIT = 62;
 
   /**
@@ -46,7 +52,7 @@ public record PairwiseCalls(Set<Call> calls) {
     return new PairwiseCalls(all);
   }
 
-  /** Returns the source bit of a 1-based parameter number. */
+  /** Returns the bit that stands for a 1-based parameter number in a {@link Call}'s source mask. */
   static long parameter(int number) {
     return 1L << Math.min(number - 1, LAST_BIT);
   }
@@ -56,7 +62,9 @@ public record PairwiseCalls(Set<Call> calls) {
         || value instanceof byte[] blob && blob.length > SHORT;
   }
 
-  /** Whether both values of a call may be long. */
+  /**
+   * Whether any call may receive two long arguments, and so be slow, given these parameter values.
+   */
   public boolean mayTakeLong(Object[] parameters) {
     long sources = OF_A_ROW;
     for (int i = 0; i < parameters.length; i++) {

@@ -16,34 +16,43 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a compiled statement would do, read from EXPLAIN, which lists the programs of its triggers
- * and foreign-key actions too.
+ * A summary of a statement's SQLite bytecode (its "program"). The bytecode is read with EXPLAIN,
+ * and includes triggers and foreign key actions.
  *
- * <p>Source: sqlite.org/opcode.html. The opcodes are not a stable interface: the tests of this
- * class's rules are the check when SQLite is upgraded.
+ * <p>Source: sqlite.org/opcode.html. The opcodes are not a stable interface, so run the tests of
+ * this class's rules when upgrading SQLite.
  */
 public final class Program {
-  /** The prefix that makes SQLite list a statement's program instead of running it. */
+  /** The prefix that makes SQLite list a statement's bytecode instead of running the statement. */
   public static final String EXPLAIN = "EXPLAIN ";
 
   private static final int MAIN = 0;
   private static final int TEMP = 1;
 
-  /** The schema {@code lockstep}, where it is attached; see {@code SystemSchema}. */
+  /**
+   * SQLite's database number for the {@code lockstep} schema, if attached; see {@code
+   * SystemSchema}.
+   */
   private static final int ATTACHED = 2;
 
   private static final int SCHEMA_ROOT = 1;
 
-  /** The place of {@code rootpage} in {@code sqlite_schema}. */
+  /** The 0-based index of the {@code rootpage} column in {@code sqlite_schema}. */
   private static final int ROOT_PAGE_COLUMN = 3;
 
-  /** FTS5_BI_ORDER_RANK, a bit of the index number that a full-text table chose for a search. */
+  /**
+   * SQLite's FTS5_BI_ORDER_RANK flag, which a full-text table sets in its query plan number when a
+   * search is ordered by rank.
+   */
   private static final int ORDERED_BY_RANK = 0x20;
 
-  /** OE_Rollback. */
+  /** SQLite's OE_Rollback code: a constraint violation rolls back the whole transaction. */
   private static final int ROLLBACK = 1;
 
-  /** OPFLAG_P2ISREG: the root page is in a register, a table that the program itself creates. */
+  /**
+   * SQLite's OPFLAG_P2ISREG flag: the root page number is in a register, because the statement
+   * itself creates the table.
+   */
   private static final int ROOT_IN_REGISTER = 0x10;
 
   private final Set<Integer> roots = new HashSet<>();
@@ -70,10 +79,10 @@ public final class Program {
   private boolean sorts;
 
   /**
-   * A column of a virtual table that is read.
+   * A virtual table column that the statement reads.
    *
-   * @param table the table's address
-   * @param column its place, counted from 0
+   * @param table the table's memory address, as shown by EXPLAIN
+   * @param column the 0-based column index
    */
   public record VirtualColumn(String table, int column) {}
 
@@ -100,7 +109,8 @@ public final class Program {
           return true;
         }
       } catch (SQLException e) {
-        // An EXPLAIN cannot be explained, and an invalid query reports its error when it runs.
+        // Ignore compile errors: the query either is itself an EXPLAIN, or is invalid and will
+        // report its error when it runs.
         if (SqlErrors.classify(e).kind() != SqlFailure.Kind.STATEMENT) {
           throw e;
         }
@@ -185,22 +195,27 @@ public final class Program {
     return writes;
   }
 
-  /** Returns the root pages of the main database's b-trees that the program reads or writes. */
+  /**
+   * Returns the root pages of the main database's tables and indexes that the statement reads or
+   * writes.
+   */
   public Set<Integer> roots() {
     return roots;
   }
 
-  /** Returns the root pages that the program opens for reading. */
+  /** Returns the root pages of the tables and indexes that the statement opens for reading. */
   public Set<Integer> readRoots() {
     return readRoots;
   }
 
-  /** Returns the root pages that the program writes. */
+  /** Returns the root pages of the tables and indexes that the statement writes. */
   public Set<Integer> writtenRoots() {
     return writtenRoots;
   }
 
-  /** Returns the root pages that the program opens in the {@code lockstep} schema. */
+  /**
+   * Returns the root pages of the tables that the statement opens in the {@code lockstep} schema.
+   */
   public Set<Integer> attachedRoots() {
     return attachedRoots;
   }
@@ -209,7 +224,7 @@ public final class Program {
     return writesAttached;
   }
 
-  /** Returns the memory addresses of the virtual tables that the program writes. */
+  /** Returns the memory addresses of the virtual tables that the statement writes. */
   public Set<String> writtenVirtualTables() {
     return writtenVirtualTables;
   }
@@ -222,7 +237,7 @@ public final class Program {
     return rollsBack;
   }
 
-  /** Whether the program reads {@code sqlite_schema.rootpage}. */
+  /** Whether the statement reads {@code sqlite_schema.rootpage}. */
   public boolean readsRootPages() {
     return readsRootPages;
   }
@@ -231,7 +246,7 @@ public final class Program {
     return writesVirtualTable;
   }
 
-  /** Returns the memory addresses of the virtual tables that the program reads. */
+  /** Returns the memory addresses of the virtual tables that the statement reads. */
   public Set<String> virtualTables() {
     return virtualTables;
   }
@@ -240,17 +255,23 @@ public final class Program {
     return virtualColumns;
   }
 
-  /** Addresses of the virtual tables that are searched in the order of rank, if they are FTS5. */
+  /**
+   * Returns the memory addresses of the virtual tables that are searched in rank order. The result
+   * is meaningful only for FTS5 tables.
+   */
   Set<String> orderedByRank() {
     return orderedByRank;
   }
 
-  /** As {@link CostEstimator#cost}. */
+  /** Returns the statement's estimated cost; see {@link CostEstimator#cost}. */
   StatementCost cost(Set<Integer> smallRoots) {
     return estimator.cost(smallRoots, pairwiseCalls());
   }
 
-  /** Returns the program's pairwise calls, or null if there are none. */
+  /**
+   * Returns the statement's calls to functions that are slow on two long arguments, or null if
+   * there are none.
+   */
   PairwiseCalls pairwiseCalls() {
     return values.pairwiseCalls();
   }
@@ -259,7 +280,7 @@ public final class Program {
     return functions.contains(function);
   }
 
-  /** Returns how the program may depend on the client's time zone. */
+  /** Returns how the statement may depend on the client's time zone. */
   public DateUse dates() {
     for (DateFunction function : DateFunction.values()) {
       if (calls(function.sqlName())) {

@@ -25,16 +25,19 @@ public final class RowidProgram {
   private static final int MAIN = 0;
   private static final int ROOT_IN_REGISTER = 0x10;
 
-  /** OE_Abort. */
+  /** SQLite's OE_Abort code: a constraint violation rolls back only the current statement. */
   private static final int ABORT = 2;
 
-  /** OPFLAG_ISUPDATE of Insert. */
+  /** SQLite's OPFLAG_ISUPDATE flag: the Insert opcode is part of an UPDATE. */
   private static final int UPDATES = 0x04;
 
-  /** OPFLAG_APPEND of Insert: the rowid comes from NewRowid. */
+  /**
+   * SQLite's OPFLAG_APPEND flag: the Insert opcode uses a rowid that SQLite generated with
+   * NewRowid.
+   */
   private static final int APPENDS = 0x08;
 
-  /** OPFLAG_ISNOOP of Delete. */
+  /** SQLite's OPFLAG_ISNOOP flag: the Delete opcode does not really remove the row. */
   private static final int NO_OPERATION = 0x40;
 
   /** OPFLAG_PREFORMAT of Insert: the row is copied from another table, possibly with its rowid. */
@@ -64,7 +67,7 @@ public final class RowidProgram {
     }
   }
 
-  /** The statement's effects on one table. The target of an index has no name. */
+  /** The statement's effects on one table or index. The name is null for an index. */
   public static final class Target {
     private String name;
     private int puts;
@@ -86,7 +89,7 @@ public final class RowidProgram {
       return picks > 0 && !oncePicked;
     }
 
-    /** Whether rows are removed, or get another rowid. */
+    /** Whether the statement may delete rows of this table or change their rowids. */
     public boolean removes() {
       return removes;
     }
@@ -205,12 +208,15 @@ public final class RowidProgram {
     }
   }
 
-  /** The tables whose rows may get a rowid: by an INSERT, or by an UPDATE that sets it. */
+  /**
+   * Returns the tables in which the statement may assign a rowid, by an INSERT or by an UPDATE of
+   * the rowid.
+   */
   public Collection<Target> targets() {
     return targets.values();
   }
 
-  /** Whether the program writes a virtual table, whose rows are stored in shadow tables. */
+  /** Whether the statement writes a virtual table, whose rows are stored in shadow tables. */
   public boolean writesVirtualTable() {
     return writesVirtualTable;
   }

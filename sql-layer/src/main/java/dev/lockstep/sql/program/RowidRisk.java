@@ -53,7 +53,10 @@ public record RowidRisk(
     }
   }
 
-  /** Whether a rowid could be picked after the greatest one before the statement ends. */
+  /**
+   * Whether the statement could store the maximum rowid and then make SQLite generate another
+   * rowid.
+   */
   public boolean isDoubtful() {
     return !watched.isEmpty();
   }

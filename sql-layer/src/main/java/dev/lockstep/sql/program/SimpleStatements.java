@@ -40,7 +40,10 @@ public final class SimpleStatements {
     return token == null || token.isSymbol(sql, ';') || token.isWord(sql, "RETURNING");
   }
 
-  /** The table of an UPDATE; null for other statements, or if not sure. */
+  /**
+   * Returns the name of the table that an UPDATE changes. Returns null for other statements and
+   * when in doubt.
+   */
   public static String updatedTable(String sql) {
     SqlTokens tokens = new SqlTokens(sql);
     SqlToken token = tokens.next();

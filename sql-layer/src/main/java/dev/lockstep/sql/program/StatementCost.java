@@ -1,8 +1,8 @@
 package dev.lockstep.sql.program;
 
 /**
- * A statement's cost, estimated from its compiled program. The leader uses the estimate to decide
- * whether to try a write before appending it to the log.
+ * A statement's cost, estimated from its SQLite bytecode. The leader uses the estimate to decide
+ * whether a write needs a trial run before being appended to the log.
  *
  * @param loops how the running time can grow
  * @param largeValues how many stored rows and computed texts or blobs the statement may hold at
@@ -13,10 +13,10 @@ public record StatementCost(Loops loops, int largeValues, PairwiseCalls pairwise
   /** A negligible cost. */
   public static final StatementCost NONE = new StatementCost(Loops.NONE, 0, null);
 
-  /** The cost of a statement that has no program to inspect, such as ANALYZE. */
+  /** The cost assumed for a statement whose bytecode is not inspected, such as ANALYZE. */
   public static final StatementCost UNKNOWN = new StatementCost(Loops.OVER_ROWS, 0, null);
 
-  /** The cost of this statement if it also runs the other one. */
+  /** Returns the combined cost of this statement and another statement that it runs. */
   StatementCost plus(StatementCost other) {
     return new StatementCost(
         loops.compareTo(other.loops) > 0 ? loops : other.loops,
@@ -24,7 +24,7 @@ public record StatementCost(Loops loops, int largeValues, PairwiseCalls pairwise
         PairwiseCalls.union(pairwiseCalls, other.pairwiseCalls));
   }
 
-  /** The loops of a program, from harmless to dangerous. */
+  /** The kinds of loop that a statement can contain, from cheapest to most expensive. */
   public enum Loops {
     /** The statement touches only a few rows, however large the tables are. */
     NONE,

@@ -12,7 +12,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Estimates the {@link StatementCost} of programs, taking the schema's sequences into account. */
+/**
+ * Estimates the {@link StatementCost} of compiled statements, taking the schema's sequences into
+ * account.
+ */
 public final class StatementCosts {
   private final Connection connection;
 
@@ -33,8 +36,9 @@ public final class StatementCosts {
   }
 
   /**
-   * {@code nextval()} runs an UPDATE that the program does not show, on a table whose name may be
-   * computed. So a call costs what the triggers of all sequences cost.
+   * Returns the estimated cost of a compiled statement. {@code nextval()} runs an UPDATE that the
+   * bytecode does not show, on a sequence whose name may be known only at run time. A statement
+   * that calls {@code nextval()} is therefore charged for the triggers of all sequences.
    */
   public StatementCost of(Program program) throws SQLException {
     StatementCost cost = program.cost(smallRoots);

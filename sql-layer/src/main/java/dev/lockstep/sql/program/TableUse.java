@@ -12,28 +12,29 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The tables that one statement reads and writes under one schema, in lower case. They are those
- * whose b-trees its compiled program opens, so views, triggers and cascades are included, and an
- * index counts as its table. Unlike key ranges, which are advice, this decides what a read may see:
- * it depends on no analysis of the program's flow.
+ * The lower-case names of the tables that one statement reads and writes under one schema. These
+ * are the tables that the statement's bytecode opens, so views, triggers and cascades are covered,
+ * and an index counts as its table. Key ranges are only advisory, but these sets decide what a read
+ * may see, and therefore do not rely on flow analysis.
  *
- * @param reads null if its result may depend on more than the rows of user tables
- * @param writes null if it may change more than rows, or tables that its program does not name
- * @param addsUniqueKey whether later writes may reach more tables than they did before it: with
- *     another unique key, REPLACE and upserts run other cascades and triggers
+ * @param reads null if the result may depend on more than the rows of user tables
+ * @param writes null if the statement may change more than rows, or tables that its bytecode does
+ *     not name
+ * @param addsUniqueKey whether the statement creates a unique index. Later writes may then reach
+ *     more tables, because REPLACE and upserts run other cascades and triggers
  */
 public record TableUse(Set<String> reads, Set<String> writes, boolean addsUniqueKey) {
   /** The value for a statement that may read and change anything. */
   public static final TableUse UNKNOWN = new TableUse(null, null, false);
 
-  /** Longer statements are not analysed. */
+  /** The maximum length of a statement that is analysed. */
   public static final int CHARACTERS_MAX = 16 << 10;
 
   /**
-   * Compiles a query, an INSERT, an UPDATE or a DELETE. Of other statements, only CREATE INDEX and
-   * savepoints are known to change no rows.
+   * Returns the tables that a statement uses. Queries and DML are compiled to find out. Among other
+   * statements, only CREATE INDEX and savepoint statements are known to change no rows.
    *
-   * @throws SQLException also if it does not compile
+   * @throws SQLException if the statement does not compile, or the database fails
    */
   public static TableUse of(String sql, Connection connection) throws SQLException {
     StatementShape shape = StatementShape.of(sql);

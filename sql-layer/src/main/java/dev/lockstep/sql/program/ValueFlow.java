@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Traces the arguments of {@link PairwiseCalls} through a compiled program back to parameters or
- * rows. A value of unknown origin is assumed to come from a row.
+ * Traces the arguments of {@link PairwiseCalls} through SQLite bytecode back to parameters or rows.
+ * A value of unknown origin is assumed to come from a row.
  *
  * <p>Source: sqlite.org/opcode.html.
  */
@@ -42,7 +42,10 @@ final class ValueFlow {
       return SqlNames.lower(p4.substring(0, p4.indexOf('(')));
     }
 
-    /** Negative for a function that takes any number of arguments. */
+    /**
+     * Returns the called function's number of arguments, or a negative number if the function is
+     * variadic.
+     */
     private int argumentCount() {
       return Integer.parseInt(p4.substring(p4.indexOf('(') + 1, p4.indexOf(')')));
     }
@@ -52,23 +55,35 @@ final class ValueFlow {
     }
   }
 
-  /** The statement's own program, then those of its triggers and foreign-key actions. */
+  /**
+   * The bytecode of the statement itself, followed by the bytecode of each trigger and foreign key
+   * action.
+   */
   private final List<List<Operation>> programs = new ArrayList<>();
 
   private boolean callsPairwise;
 
-  /** Whether the statement itself reads rows: else its triggers see nothing but its parameters. */
+  /**
+   * Whether the main statement reads rows. If not, the values passed to its triggers can only come
+   * from its parameters.
+   */
   private boolean readsRows;
 
-  /** Where the value in each register of a program comes from, see {@link PairwiseCalls.Call}. */
+  /**
+   * Maps each bytecode register to a bit mask of the possible sources of its value; see {@link
+   * PairwiseCalls.Call}.
+   */
   private final Map<Integer, Long> sources = new HashMap<>();
 
-  /** Registers whose next value is the other branch of a CASE, or of what compiles to one. */
+  /**
+   * The registers whose next write belongs to another branch of a CASE or similar expression. That
+   * write adds to the register's possible sources instead of replacing them.
+   */
   private final Set<Integer> branching = new HashSet<>();
 
   private int lastWritten;
 
-  /** Takes the next row of EXPLAIN. */
+  /** Records the instruction in the current row of an EXPLAIN result. */
   void add(ResultSet row) throws SQLException {
     String name = row.getString(2);
     switch (name) {

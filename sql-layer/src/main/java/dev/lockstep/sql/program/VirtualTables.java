@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Which virtual tables a program reads. EXPLAIN names them by their address in memory, so they are
- * compared with programs that read a known one. Valid for one state of the schema on one
- * connection.
+ * Identifies the virtual tables that a compiled statement reads. EXPLAIN shows only their memory
+ * addresses, so this class compiles a query on each known table and compares the addresses. An
+ * instance is valid for one connection, until the schema changes.
  */
 public final class VirtualTables {
   /** PRAGMAs, also in table-valued form, whose results depend only on the replicated data. */
@@ -41,8 +41,8 @@ public final class VirtualTables {
   public static final String BUILT_IN = "temp.";
 
   /**
-   * The virtual table that describes the file's pages. As a module, it can also back tables of any
-   * name.
+   * The name of SQLite's virtual table that describes the file's pages. Users can also create
+   * tables of any name with the module of this name.
    */
   private static final String PAGES = "dbstat";
 
@@ -59,7 +59,10 @@ public final class VirtualTables {
     this.connection = connection;
   }
 
-  /** Returns the name of a table with node-local content that the program reads, or null. */
+  /**
+   * Returns the name of a virtual table that the statement reads and whose content may differ
+   * between nodes, or null if there is none.
+   */
   public String ofTheNode(Program program) throws SQLException {
     if (program.virtualTables().isEmpty()) {
       return null;
@@ -77,8 +80,8 @@ public final class VirtualTables {
   }
 
   /**
-   * Whether the program reads {@code pragma_optimize}, the only table-valued PRAGMA that writes.
-   * Compares addresses, so the spelling of the name does not matter.
+   * Whether the statement reads {@code pragma_optimize}, the only table-valued PRAGMA that writes.
+   * Compares memory addresses, so the spelling of the name does not matter.
    */
   public boolean writesByReading(Program program) throws SQLException {
     if (program.virtualTables().isEmpty()) {
@@ -91,7 +94,7 @@ public final class VirtualTables {
     return !Collections.disjoint(program.virtualTables(), writing);
   }
 
-  /** The names of those of the database's virtual tables that have these addresses. */
+  /** Returns the names of the database's virtual tables that have the given memory addresses. */
   public List<String> named(Set<String> addresses) throws SQLException {
     List<String> found = new ArrayList<>();
     if (addresses.isEmpty()) {
@@ -106,7 +109,7 @@ public final class VirtualTables {
     return found;
   }
 
-  /** Whether the program reads or orders by the rank of a full-text search. */
+  /** Whether the statement reads or orders by the rank of a full-text search. */
   public boolean readsRank(Program program) throws SQLException {
     if (program.virtualTables().isEmpty()) {
       return false;
@@ -176,7 +179,8 @@ public final class VirtualTables {
   }
 
   /**
-   * Returns the query's program, or null if it does not compile: not every PRAGMA has a table form.
+   * Returns the compiled query, or null if the query does not compile, as for a PRAGMA that has no
+   * table-valued form.
    */
   private Program explainIfPossible(String sql) throws SQLException {
     try {

@@ -156,7 +156,8 @@ final class Binding {
 
   private Object value(Term term, Object cell, int axis) {
     Object value = term.value(parameters, cell);
-    // A parameter that is hard to compare makes the range wide, but it must still be locked.
+    // Mark the range as open (unresolved) unless the unknown value is a parameter or literal. Such
+    // a value also widens the range, but the range must still be locked.
     open |=
         value == SqliteValues.UNKNOWN
             && cell == SqliteValues.UNKNOWN

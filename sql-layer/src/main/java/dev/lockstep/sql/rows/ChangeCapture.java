@@ -11,9 +11,9 @@ import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteUpdateListener;
 
 /**
- * Finds out what a write has read and changed. SQLite's update hook names the changed rows, also
- * those of triggers and cascades. Their new values are read while the write is in place, and their
- * old values after it was undone:
+ * Records which rows a write has read and changed. SQLite's update hook reports the changed rows,
+ * including changes by triggers and cascades. The rows' new values are read after the write, and
+ * their old values after the write is rolled back. The call sequence is:
  *
  * <pre>
  * begin; run the statement; afterRun; roll it back, if wantsUndo; finish
@@ -42,7 +42,9 @@ public final class ChangeCapture {
   private final List<ChangedTable> tables = new ArrayList<>();
   private boolean hooked;
 
-  /** The ranges of the statement being captured, or null. */
+  /**
+   * The predicted key ranges of the statement being captured, or null if no capture is in progress.
+   */
   private StatementRanges statement;
 
   private List<List<KeyRange>> readsByScan;
@@ -127,7 +129,8 @@ public final class ChangeCapture {
       }
       Set<KeyRange> changes = new LinkedHashSet<>();
       List<KeyRange> tableEnds = new ArrayList<>(0);
-      // The count leaves out the rows that REPLACE deletes, which are a write of their own.
+      // rowCount excludes rows that REPLACE deletes. Such a delete appears as an extra entry in
+      // writes, so a statement with several writes may have changed rows even if rowCount is 0.
       if (rowCount > 0 || statement.writes.size() > 1) {
         for (ChangedTable table : tables) {
           if (undone) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.sqlite.SQLiteUpdateListener.Type;
 
-/** What {@link ChangeCapture} learns of one table during one statement. */
+/** The changes to one table that {@link ChangeCapture} records during one statement. */
 final class ChangedTable {
   /**
    * Beyond this many changed rows, the predicted (coarse) ranges are used instead of single rows.
@@ -39,11 +39,12 @@ final class ChangedTable {
   private final List<Coarse> writes = new ArrayList<>(1);
   private final Map<Long, Row> rows = new LinkedHashMap<>();
 
-  /** The columns that updates set. */
+  /** The bit set of the columns that the statement updates. */
   private final long updated;
 
   /**
-   * Whether the predicted ranges give all indexed values of each row, so that no row must be read.
+   * Whether the predicted ranges give all indexed values of each changed row, so that the rows need
+   * not be read.
    */
   private final boolean coarseIsExact;
 
@@ -94,7 +95,10 @@ final class ChangedTable {
     return table.rowidName != null && (choosesRowid || !coarseIsExact);
   }
 
-  /** Called by the hook, which must not use the connection. */
+  /**
+   * Records a changed row. SQLite's update hook calls this method, which therefore must not use the
+   * connection.
+   */
   void add(Type type, long rowid) {
     if (type == Type.INSERT) {
       leastInserted = Math.min(leastInserted, rowid);
@@ -207,8 +211,8 @@ final class ChangedTable {
       } else {
         changes.add(range);
       }
-      // Other writes have already read their rows, but REPLACE may overwrite a row without reading
-      // it.
+      // Count the inserted key as read, because REPLACE may overwrite a row without reading it.
+      // Other kinds of write have already read their rows.
       if (coarse.write().kind() == Kind.INSERT && !coarse.choosesRowid() && range.isOneRow()) {
         reads.add(range);
       }

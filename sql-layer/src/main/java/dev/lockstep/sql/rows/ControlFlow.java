@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 
 /** The control-flow graph of a compiled statement, which is searched backwards. */
 final class ControlFlow {
-  /** The program is too large, or has a form that is not known here. */
+  /** Signals that a statement's bytecode is too large to analyse, or has an unrecognised form. */
   static final class NotUnderstoodException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -27,7 +27,7 @@ final class ControlFlow {
   private final List<List<Instruction>> predecessors = new ArrayList<>();
   private final Map<Operand, List<Instruction>> byOperand = new HashMap<>();
 
-  /** For each instruction, the number of the last search that has passed it. */
+  /** For each instruction, the number of the last search that visited the instruction. */
   private final int[] lastSearch;
 
   private int search;
@@ -48,7 +48,10 @@ final class ControlFlow {
     code.forEach(this::addEdges);
   }
 
-  /** Returns the instructions with this opcode and P1 in the same program as {@code beside}. */
+  /**
+   * Returns the instructions with the given opcode and P1 operand that are in the same bytecode
+   * program (main statement or trigger) as {@code beside}.
+   */
   List<Instruction> all(String opcode, int p1, Instruction beside) {
     return byOperand.getOrDefault(new Operand(beside.start(), opcode, p1), List.of());
   }
@@ -71,7 +74,10 @@ final class ControlFlow {
     }
   }
 
-  /** Control passes between each Yield inside a coroutine and each Yield of its callers. */
+  /**
+   * Adds the control-flow edges of a coroutine: between each Yield inside the coroutine and each
+   * Yield of its callers.
+   */
   private void addCoroutine(Instruction end) {
     List<Instruction> inits = all("InitCoroutine", end.p1(), end);
     if (inits.isEmpty() || all("EndCoroutine", end.p1(), end).size() > 1) {

@@ -14,15 +14,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Constant propagation by reaching definitions: what a register may hold at an instruction, and on
- * which rows a cursor may stand. Values are followed through copies, temporary tables (IN lists,
- * materialized subqueries) and the arguments of triggers.
+ * A data-flow analysis of SQLite bytecode (constant propagation by reaching definitions).
+ * Determines which values a register may hold at an instruction, and which rows a cursor may point
+ * to. Values are traced through copies, temporary tables (IN lists, materialized subqueries) and
+ * trigger arguments.
  */
 final class DataFlow {
   private static final int CONVERSIONS_MAX = 4;
   private static final int NESTING_MAX = 3;
 
-  /** A register before an instruction, and the affinities that its value gets afterwards. */
+  /**
+   * A use of a register by an instruction, with the type conversions (SQLite affinities) that are
+   * later applied to the register's value.
+   */
   private record Use(int register, Instruction op, String affinities) {}
 
   private final List<Instruction> code;
@@ -31,7 +35,10 @@ final class DataFlow {
   private final List<Instruction> calls;
   private final List<Integer> subprograms;
 
-  /** The instructions that open a cursor, by the start of their program and its number. */
+  /**
+   * The instructions that open cursors, keyed by the start index of their bytecode program and the
+   * cursor number.
+   */
   private final Map<List<Integer>, List<Instruction>> opensByCursor;
 
   private int nesting;
@@ -48,7 +55,10 @@ final class DataFlow {
     subprograms = code.stream().map(Instruction::start).distinct().skip(1).toList();
   }
 
-  /** The b-tree that a cursor has open; null for a temporary or virtual table. */
+  /**
+   * Returns the b-tree that the cursor has open at the given instruction, or null for a temporary
+   * or virtual table.
+   */
   Tree tree(int cursor, Instruction op) throws SQLException {
     List<Instruction> opens = opensByCursor.getOrDefault(List.of(op.start(), cursor), List.of());
     if (opens.size() > 1) {
@@ -64,7 +74,7 @@ final class DataFlow {
     return schema.tree(root);
   }
 
-  /** The instructions that may have found the row on which a cursor stands. */
+  /** Returns the instructions that may have positioned the cursor on its current row. */
   List<Instruction> seeks(int cursor, Instruction op) {
     List<Instruction> seeks = new ArrayList<>();
     for (Instruction move : control.reaching(op, earlier -> moves(earlier, cursor))) {
@@ -85,7 +95,10 @@ final class DataFlow {
     return control.reaching(op, earlier -> earlier.writes(register));
   }
 
-  /** The MakeRecord whose result the register holds; null if it may hold something else. */
+  /**
+   * Returns the MakeRecord instruction that produced the register's value, or null if the value may
+   * have another source.
+   */
   Instruction record(int register, Instruction op) {
     List<Instruction> found = definitions(register, op);
     boolean made = found.size() == 1 && found.get(0).is("MakeRecord");
@@ -128,7 +141,8 @@ final class DataFlow {
   }
 
   private static String prepend(char affinity, String later) {
-    // INTEGER and FLEXNUM convert as NUMERIC does, as far as comparisons can tell.
+    // Treat the affinities INTEGER (D) and FLEXNUM (F) as NUMERIC, since the converted values
+    // compare the same.
     char first = affinity == 'D' || affinity == 'F' ? SqliteValues.NUMERIC : affinity;
     return first <= SqliteValues.BLOB || later.indexOf(first) == 0 ? later : first + later;
   }
@@ -217,15 +231,16 @@ final class DataFlow {
       boolean ifNull = test.is("NotNull") && test.p1() == register;
       for (Term given :
           ifNull ? values(register, test, SqliteValues.NUMERIC) : List.of(Term.NULL)) {
-        // To a trigger, the rowid of the row that has fired it is a value like any other.
+        // Inside a trigger, the generated rowid of the triggering row is an ordinary value, so the
+        // usual type conversions apply.
         boolean own = op.start() == user.start() && later.indexOf(SqliteValues.TEXT) < 0;
         add(new Term.NewRowid(given), own ? "" : prepend(SqliteValues.NUMERIC, later));
       }
     }
 
     /**
-     * Follows a trigger argument to its call. EXPLAIN lists subprograms unnamed, in order of first
-     * call.
+     * Traces a trigger's argument back to the instruction that calls the trigger. EXPLAIN lists
+     * trigger programs without names, in order of first call, so they are matched by position.
      */
     private void argument(Instruction op, String later) {
       if (calls.size() == subprograms.size()) {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The parts of an INSERT … VALUES that SQLite has compiled before. Names are in lower case. */
+/** A parsed INSERT … VALUES statement, which must be known to compile. Names are in lower case. */
 final class InsertText {
   private static final Set<String> NOT_SIMPLE =
       Set.of("select", "union", "intersect", "except", "rowid", "oid", "_rowid_");

@@ -10,23 +10,30 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One line of EXPLAIN. The programs of triggers and foreign-key actions follow the main program,
- * each with its own addresses, registers and cursors.
+ * One SQLite bytecode instruction, as listed by EXPLAIN. The programs of triggers and foreign key
+ * actions follow the main program, each with its own addresses, registers and cursors.
  *
- * <p>Source: sqlite.org/opcode.html. The opcodes are not a stable interface: {@code
- * RangesPropertyTest} is the check when SQLite is upgraded.
+ * <p>Source: sqlite.org/opcode.html. The opcodes are not a stable interface, so run {@code
+ * RangesPropertyTest} when upgrading SQLite.
  *
- * @param at its place in the whole listing
- * @param start the place of the first instruction of its program
- * @param traits what the opcode does, in the letters of {@link #TRAITS}; null if it is unknown
+ * @param at the instruction's index in the whole listing
+ * @param start the index of the first instruction of the same program
+ * @param traits what the opcode does, in the letters of {@link #TRAITS}; null for an unknown opcode
  */
 record Instruction(
     int at, int start, String opcode, int p1, int p2, int p3, String p4, int p5, String traits) {
 
   /**
-   * The known opcodes. 1, 2, 3: writes the register that this operand names. j: may jump to P2. e:
-   * is never followed by the next instruction. r: may read any register that an operand names. o:
-   * opens the cursor P1. m: moves the cursor P1 to a row that it finds.
+   * Maps each known opcode to characters that describe its behaviour.
+   *
+   * <ul>
+   *   <li>1, 2, 3: writes the register named by operand P1, P2 or P3
+   *   <li>j: may jump to P2
+   *   <li>e: never falls through to the next instruction
+   *   <li>r: may read any register that an operand names
+   *   <li>o: opens cursor P1
+   *   <li>m: searches for a row and moves cursor P1 there
+   * </ul>
    */
   private static final Map<String, String> TRAITS = new HashMap<>();
 

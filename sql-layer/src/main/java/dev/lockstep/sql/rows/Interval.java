@@ -30,7 +30,7 @@ record Interval(Object low, boolean lowExcluded, Object high, boolean highExclud
     return order < 0 || (order == 0 && !lowExcluded && !other.highExcluded);
   }
 
-  /** An interval that contains both. */
+  /** Returns the smallest interval that contains both intervals. Null stands for all values. */
   static Interval hull(Interval a, Interval b) {
     if (a == null || b == null) {
       return null;

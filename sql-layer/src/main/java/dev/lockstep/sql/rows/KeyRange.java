@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Some columns of some rows of a table: what a statement reads, or what it changes. The rows are a
- * box, with an interval for each of some indexed columns. A write can affect a statement only if
- * one of its changes {@link #overlaps} one of that statement's reads. Immutable.
+ * A set of rows and columns of one table that a statement reads or changes. The rows are described
+ * by intervals on some of the indexed columns. A write can affect a statement only if a range that
+ * the write changes {@link #overlaps} a range that the statement reads. Immutable.
  *
- * <p>Beside the table's columns there is a pseudo-column, "the row exists". Every read has it, and
- * so has an inserted or deleted row, but an update has only the columns that it sets.
+ * <p>Besides the table's columns there is a pseudo-column, "the row exists". Reads, inserts and
+ * deletes all include this pseudo-column, whereas an update includes only the columns that it sets.
  */
 public final class KeyRange {
-  /** All tables, and the schema. */
+  /** The range that covers all tables and the schema. */
   public static final KeyRange EVERYTHING = new KeyRange(null, null, null, Table.ALL, false);
 
   private final String table;
@@ -28,7 +28,9 @@ public final class KeyRange {
    */
   private final Table layout;
 
-  /** One interval per axis of the layout; a null element is unconstrained. */
+  /**
+   * One interval for each indexed column in {@code layout.axes}; a null element means any value.
+   */
   private final Interval[] intervals;
 
   private final long columns;
@@ -52,7 +54,7 @@ public final class KeyRange {
     return new KeyRange(table.name, null, null, columns, open);
   }
 
-  /** All rows and all columns. */
+  /** Returns the range that covers all rows and columns of the table. */
   public static KeyRange wholeTable(String table) {
     return new KeyRange(SqlNames.lower(table), null, null, Table.ALL, false);
   }
@@ -67,7 +69,7 @@ public final class KeyRange {
     return table;
   }
 
-  /** Whether some column of some row may be in both. Symmetric. */
+  /** Whether the two ranges may share a column of a row. This relation is symmetric. */
   public boolean overlaps(KeyRange other) {
     if (table == null || other.table == null) {
       return true;
@@ -88,8 +90,8 @@ public final class KeyRange {
   }
 
   /**
-   * Whether this is a read whose key comes from other rows or from functions and was not resolved,
-   * so that it is wider than what was really read. A scan of a whole table is not open.
+   * Whether this read range is wider than the rows really read, because its key comes from other
+   * rows or from functions and could not be resolved. Returns false for a real full table scan.
    */
   public boolean isOpen() {
     return open;
@@ -100,7 +102,7 @@ public final class KeyRange {
     return layout != null && layout.namesOneRow(intervals);
   }
 
-  /** For a range of {@link #isOneRow one row}: a hash of its key, in which keys seldom collide. */
+  /** Returns a well-mixed hash of the row's key. Meant for ranges of {@link #isOneRow one row}. */
   public int rowHash() {
     long hash = table.hashCode();
     for (Interval interval : intervals) {
@@ -143,12 +145,12 @@ public final class KeyRange {
     return layout == null && !open ? this : new KeyRange(table, null, null, columns, false);
   }
 
-  /** All columns of the same rows. */
+  /** Returns a range with the same rows that covers all columns. */
   public KeyRange withAllColumns() {
     return new KeyRange(table, layout, intervals, Table.ALL, open);
   }
 
-  /** The same range without its condition on the rowid. */
+  /** Returns this range without its constraint on the rowid. */
   public KeyRange withAnyRowid() {
     if (layout == null || !layout.isRowid(0)) {
       return this;
@@ -180,9 +182,9 @@ public final class KeyRange {
   }
 
   /**
-   * Evaluates an expression for the rows in this range of one table.
+   * Evaluates an SQL expression for each row in this range, which must belong to a single table.
    *
-   * @param rowsMax more rows are left out
+   * @param rowsMax the maximum number of values to return
    */
   public List<Object> select(String expression, int rowsMax, ScriptConnection on)
       throws SQLException {
@@ -195,17 +197,20 @@ public final class KeyRange {
         on);
   }
 
-  /** Returns the interval on an axis, or null if the axis is unconstrained. */
+  /** Returns the interval for an indexed column (axis), or null if that column is unconstrained. */
   Interval interval(int axis) {
     return layout == null ? null : intervals[axis];
   }
 
-  /** A copy of the intervals. */
+  /** Returns a copy of this range's intervals, one for each indexed column of the table. */
   Interval[] intervals(Table of) {
     return layout == null ? new Interval[of.axes.size()] : intervals.clone();
   }
 
-  /** A range that contains this and another one of the same table. */
+  /**
+   * Returns a range that contains both this range and {@code other}, which must belong to the same
+   * table.
+   */
   KeyRange hull(KeyRange other, Table of) {
     Interval[] hull = new Interval[of.axes.size()];
     Arrays.setAll(hull, axis -> Interval.hull(interval(axis), other.interval(axis)));
@@ -228,7 +233,10 @@ public final class KeyRange {
         + Long.hashCode(columns);
   }
 
-  /** With values, for tests and debugging: {@code orders(customer=7 day=[3..5])}. */
+  /**
+   * Describes the range with its values, for tests and debugging: {@code orders(customer=7
+   * day=[3..5])}.
+   */
   @Override
   public String toString() {
     List<String> parts = new ArrayList<>();

@@ -74,7 +74,10 @@ public final class KeyedInsert {
         : null;
   }
 
-  /** The {@link #exact} text of an {@link #atLeast} text; null for any other statement. */
+  /**
+   * Converts SQL returned by {@link #atLeast} to the matching {@link #exact} form. Returns null for
+   * any other SQL.
+   */
   static String exactFormOf(String sql) {
     Matcher key = AT_LEAST.matcher(sql);
     return key.find() ? key.replaceFirst("?") : null;
@@ -91,19 +94,26 @@ public final class KeyedInsert {
   }
 
   /**
-   * Whether {@link #exact} may be used. An upsert or REPLACE would overwrite another writer's row
-   * with the same key. {@link #atLeast} never reuses the key of a stored row.
+   * Whether {@link #exact} may be used. It may not for an upsert or REPLACE, which would overwrite
+   * another writer's row with the same key. {@link #atLeast} is always safe, as it never reuses the
+   * key of a stored row.
    */
   public boolean allowsExact() {
     return !resolvesConflicts;
   }
 
-  /** The statement that stores the row under the given key, or fails. */
+  /**
+   * Returns the INSERT that stores the row under exactly the key passed as a parameter, or else
+   * fails.
+   */
   public String exact() {
     return exact;
   }
 
-  /** The statement that takes the given key or SQLite's own, whichever is greater. */
+  /**
+   * Returns the INSERT that uses the key passed as a parameter or the key that SQLite would
+   * generate, whichever is greater.
+   */
   public String atLeast() {
     return atLeast;
   }

@@ -21,7 +21,10 @@ final class Lookups {
   /** The most source rows to look up. With more, the dependent ranges stay unresolved. */
   private static final int ROWS_MAX = 64;
 
-  /** A greater LIMIT is not worth a second pass over the rows. */
+  /**
+   * The largest LIMIT for which a range is narrowed. Beyond this, reading the rows a second time
+   * does not pay off.
+   */
   private static final int LIMIT_MAX = 256;
 
   private final StatementRanges statement;
@@ -38,7 +41,8 @@ final class Lookups {
 
   List<KeyRange> ranges(Scan scan) throws SQLException {
     if (!resolved.containsKey(scan)) {
-      // A scan that depends on itself, as in a recursive query, finds its unresolved ranges here.
+      // Store the unresolved ranges first, to stop the recursion if the scan depends on itself, as
+      // in a recursive query.
       resolved.put(scan, Binding.bind(scan, parameters, Map.of()));
       for (Term.Cell cell : scan.cells()) {
         List<Object> values = cells.containsKey(cell) ? null : lookUp(cell);
@@ -56,7 +60,10 @@ final class Lookups {
     return resolved.get(scan);
   }
 
-  /** The range of a query with a LIMIT ends with the last row that the query takes. */
+  /**
+   * Narrows the range of a query with a LIMIT so that the range ends at the last row returned.
+   * Returns the range unchanged if that row cannot be determined.
+   */
   private KeyRange upToLimit(Scan scan, KeyRange range) throws SQLException {
     Scan.Limit limit = scan.limit;
     Table table = scan.table;
@@ -85,7 +92,10 @@ final class Lookups {
     return KeyRange.of(table, box, scan.columns, false);
   }
 
-  /** Reads the values that a cell can have; returns null if they cannot be determined. */
+  /**
+   * Reads the values that the cell's column has in the rows of its source scans. Returns null if
+   * the values cannot be determined.
+   */
   private List<Object> lookUp(Term.Cell cell) throws SQLException {
     List<Scan> sources = statement.sourcesOf(cell);
     List<Object> values = new ArrayList<>();
@@ -105,7 +115,10 @@ final class Lookups {
     return sources.isEmpty() ? null : values;
   }
 
-  /** A column of the first rows in the range of a scan; null if the range lacks part of the key. */
+  /**
+   * Returns one column's values for the first {@code rowsMax} rows in a scan's range, or null if
+   * part of the scan's key is unknown.
+   */
   private List<Object> select(Scan scan, KeyRange range, int column, String order, int rowsMax)
       throws SQLException {
     Table table = scan.table;

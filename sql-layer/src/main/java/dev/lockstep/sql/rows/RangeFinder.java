@@ -18,10 +18,16 @@ import java.util.Set;
  * {@link RowWrite}s.
  */
 final class RangeFinder {
-  /** OPFLAG_NCHANGE, in P2 of Delete. Without it the update hook is not called. */
+  /**
+   * SQLite's OPFLAG_NCHANGE flag in operand P2 of the Delete opcode. A Delete without this flag
+   * does not call the update hook.
+   */
   private static final int COUNTS = 0x01;
 
-  /** OPFLAG_ISUPDATE, in P5 of Insert. */
+  /**
+   * SQLite's OPFLAG_ISUPDATE flag in operand P5 of the Insert opcode: the Insert is part of an
+   * UPDATE.
+   */
   private static final int UPDATES = 0x04;
 
   private final List<Instruction> code;
@@ -31,13 +37,19 @@ final class RangeFinder {
   private final ScanFinder scans;
   private final List<RowWrite> writes = new ArrayList<>();
 
-  /** The Column instructions whose value an update only stores again. */
+  /**
+   * The Column instructions whose value an UPDATE merely writes back unchanged. These do not count
+   * as reads.
+   */
   private final Set<Instruction> copies = new HashSet<>();
 
   /** For each table, the columns that any of the statement's updates sets. */
   private final Map<Table, Long> updated = new HashMap<>();
 
-  /** The last Delete that is the first half of an update. */
+  /**
+   * The latest Delete instruction that belongs to an UPDATE which SQLite executes as a delete
+   * followed by an insert.
+   */
   private Instruction removal;
 
   RangeFinder(List<Instruction> code, Schema schema, boolean ordered) {
@@ -81,7 +93,9 @@ final class RangeFinder {
     int skipUntil = 0;
     for (Instruction op : code) {
       if (op.is("FkIfZero") && op.p1() == 0) {
-        // This code only discounts violations of foreign keys that the statement itself has caused.
+        // Skip the bytecode that FkIfZero guards. That bytecode only decrements the count of
+        // foreign key violations that this statement itself caused, so its scans do not count as
+        // reads.
         skipUntil = op.target();
       } else if (op.at() >= skipUntil && (op.has('m') || op.is("Count")) && treeOf(op) != null) {
         scans.add(op, treeOf(op));
@@ -147,9 +161,9 @@ final class RangeFinder {
     }
     for (Scan scan : found) {
       Table table = scan.table;
-      // A change is identified by its row's indexed values, so it depends on earlier changes to
-      // those values. If it changes an indexed value, readers that find the row under the new value
-      // depend on all earlier changes.
+      // Count the indexed columns as read, because their values identify the changed row. If the
+      // write changes an indexed column, count all columns as read: readers that find the row under
+      // its new value depend on all earlier changes to the row.
       scan.columns |=
           (columns & table.indexed & ~Table.EXISTS) == 0 ? columns | table.indexed : Table.ALL;
       scan.columns |= (columns & table.checked) == 0 ? 0 : table.checked;
@@ -182,7 +196,8 @@ final class RangeFinder {
     } else if (table.hasRowid && (op.p5() & UPDATES) != 0) {
       throw new NotUnderstoodException(op);
     }
-    // For a row that gets another rowid, the hook reports an update of the new one.
+    // The update hook cannot be relied on if a row's rowid changes: the hook then reports only an
+    // update of the new rowid.
     insert(op, tree, record, removed == null && record != null && table.rowidName != null);
   }
 
@@ -210,7 +225,8 @@ final class RangeFinder {
   /** Whether the instruction writes the cursor's current row back under the same key. */
   private boolean keepsKey(Instruction store, Tree tree, Instruction record) {
     if (tree.isKeyedByRowid()) {
-      // SQLite checks the type of a rowid that an UPDATE sets.
+      // SQLite emits MustBeInt when an UPDATE sets the rowid, so without MustBeInt the rowid is
+      // unchanged.
       return (store.p5() & UPDATES) != 0 && control.all("MustBeInt", store.p3(), store).isEmpty();
     }
     for (int field = 0; field < tree.uniqueFields(); field++) {
@@ -240,13 +256,14 @@ final class RangeFinder {
         }
       }
     }
-    // An update that changes nothing is a common way to lock a row.
+    // An update that changes nothing is a common way to lock a row, so treat it as setting all
+    // columns.
     return set == 0 ? ~Table.EXISTS : set | tree.table().virtual;
   }
 
   /**
-   * Whether a register holds the old value of a field. Collects the instructions that bring it
-   * there.
+   * Whether a register holds the unchanged old value of a field. Adds the instructions that carry
+   * the value into the register to {@code path}.
    */
   private boolean isKept(
       Instruction store, int field, int register, Instruction use, Set<Instruction> path) {
@@ -268,7 +285,10 @@ final class RangeFinder {
     return !definitions.isEmpty();
   }
 
-  /** For each seek, the scans whose rows can be looked up to learn the values of its cells. */
+  /**
+   * Maps the index of each seek instruction to the scans whose rows can be read in advance, to
+   * learn which column values the seek will find.
+   */
   private Map<Integer, List<Scan>> sources() {
     for (Scan scan : scans.scans.values()) {
       boolean inserted =

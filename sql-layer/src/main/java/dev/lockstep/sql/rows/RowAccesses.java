@@ -10,9 +10,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the {@link RowAccess} of a statement in its text and in the definition of its table. */
+/**
+ * Derives a statement's {@link RowAccess} (its use of generated keys and sequences) from its SQL
+ * and from its table's schema.
+ */
 public final class RowAccesses {
-  /** Longer statements are not analysed. */
+  /** The maximum length of a statement that is analysed. */
   public static final int CHARACTERS_MAX = 8_192;
 
   private static final String DEFINITION_WITHOUT_TRIGGERS =
@@ -27,7 +30,8 @@ public final class RowAccesses {
     InsertText insert = InsertText.of(sql);
     List<Row> found =
         insert == null ? List.of() : schema.query(DEFINITION_WITHOUT_TRIGGERS, insert.table);
-    // With a trigger or ON CONFLICT, an INSERT does more than its text tells.
+    // Give up if the table has a trigger or an ON CONFLICT clause, because the INSERT then has
+    // effects that its SQL does not show.
     if (found.isEmpty()
         || insert.table.startsWith("sqlite_")
         || hasWord(found.get(0).text(0), "CONFLICT")) {

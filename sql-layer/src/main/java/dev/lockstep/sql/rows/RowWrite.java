@@ -11,8 +11,8 @@ import java.util.List;
  */
 record RowWrite(Kind kind, Scan rows, boolean hooked, List<Term.NewRowid> newRowids) {
   /**
-   * An update that changes the rowid or the key of a table without rowids is a delete and an
-   * insert.
+   * The kind of change. An update of the rowid, or of the primary key of a WITHOUT ROWID table,
+   * counts as a delete plus an insert.
    */
   enum Kind {
     INSERT,

@@ -5,15 +5,19 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A {@link KeyRange} whose bounds are still terms: the rows that one instruction of a statement
- * finds or writes. Filled by {@link RangeFinder}, and not changed afterwards.
+ * The rows that one bytecode instruction finds or writes. A scan is like a {@link KeyRange}, but
+ * its bounds are symbolic {@link Term}s rather than values. Filled by {@link RangeFinder}, and not
+ * changed afterwards.
  */
 final class Scan {
   /** A scan's constraint on one axis (an indexed column). */
   sealed interface Condition {
     int axis();
 
-    /** The terms of each of its bounds. */
+    /**
+     * Returns the possible values of each bound: two lists for {@link Between}, one for {@link
+     * Equal}.
+     */
     default List<List<Term>> bounds() {
       return this instanceof Between between
           ? List.of(between.low(), between.high())
@@ -24,12 +28,15 @@ final class Scan {
   /** The column equals one of the terms. */
   record Equal(int axis, List<Term> terms) implements Condition {}
 
-  /** The value lies between bounds; a side without terms has no bound. */
+  /**
+   * The condition that a column lies between two bounds. An empty list of terms leaves that side
+   * unbounded.
+   */
   record Between(
       int axis, List<Term> low, boolean lowExcluded, List<Term> high, boolean highExcluded)
       implements Condition {}
 
-  /** Only the first rows in the order of an axis are read. */
+  /** Limits a scan to its first {@code count} rows, in the order of one indexed column (axis). */
   record Limit(int axis, boolean ascending, Term count) {}
 
   final Table table;
@@ -39,7 +46,7 @@ final class Scan {
   /** The scan's row limit, or null if it may read its whole range. */
   Limit limit;
 
-  /** Whether a key with a NULL finds nothing, as in the check of a unique key. */
+  /** Whether a search key that contains NULL matches no row, as in a uniqueness check. */
   boolean skipsNull;
 
   /** Whether this scan is a uniqueness check, which fails the statement if it finds a row. */

@@ -15,7 +15,7 @@ import java.util.Set;
 
 /** Finds the rows that each seek of a compiled statement can reach. */
 final class ScanFinder {
-  /** OE_Abort, in P2 of Halt. */
+  /** SQLite's OE_Abort code in operand P2 of the Halt opcode, which aborts the statement. */
   private static final int ABORT = 2;
 
   private static final Field ROWID = new Field(Table.ROWID, 0, false);
@@ -27,13 +27,19 @@ final class ScanFinder {
   private final ControlFlow control;
   private final DataFlow data;
 
-  /** Whether the text has an ORDER BY. If not, the plan decides which rows a LIMIT lets through. */
+  /**
+   * Whether the SQL has an ORDER BY. Without ORDER BY, the rows that a LIMIT returns depend on the
+   * query plan.
+   */
   private final boolean ordered;
 
   /** The scans, keyed by the index of their seek instruction. */
   final Map<Integer, Scan> scans = new LinkedHashMap<>();
 
-  /** The seeks that only fetch a row again, each with the seeks that have found it before. */
+  /**
+   * Maps each seek instruction that only refetches a row to the seeks that first found the row. All
+   * numbers are instruction indexes.
+   */
   private final Map<Integer, Set<Integer>> refetches = new HashMap<>();
 
   ScanFinder(List<Instruction> code, ControlFlow control, DataFlow data, boolean ordered) {
@@ -43,7 +49,7 @@ final class ScanFinder {
     this.data = data;
   }
 
-  /** The scans to which the rows of a seek belong. */
+  /** Returns the scans that contain the rows found by the seek instruction at the given index. */
   List<Scan> scansOf(int seek) {
     List<Scan> found = new ArrayList<>();
     collect(seek, new HashSet<>(), found);
@@ -80,7 +86,8 @@ final class ScanFinder {
       indexRange(seek, tree, scan);
     }
     scan.columns |= scan.constrained();
-    // With bound values SQLite may choose another index, which gives the rows in another order.
+    // A scan of several rows counts as reading all indexed columns: once parameters are bound,
+    // SQLite may choose another index, which would then decide the order of the rows.
     boolean onlyTests =
         seek.is("Count") || (LOOKUPS.contains(seek.opcode()) && !seek.is("SeekRowid"));
     if (onlyTests || namesOneRow(scan, tree)) {
@@ -173,7 +180,8 @@ final class ScanFinder {
       return List.of(data.values(seek.p3(), seek, SqliteValues.NUMERIC));
     }
     List<List<Term>> key = new ArrayList<>();
-    // Without a count in P4, the key is a record.
+    // If operand P4 gives no field count, the key is one packed record rather than a series of
+    // registers.
     Instruction record = keyLength(seek) == 0 ? data.record(seek.p3(), seek) : null;
     int length = record == null ? keyLength(seek) : record.p2();
     for (int i = 0; i < length; i++) {
@@ -273,7 +281,10 @@ final class ScanFinder {
     }
   }
 
-  /** The Next or Prev that continues the loop of a seek; null if there is none. */
+  /**
+   * Returns the Next or Prev instruction that advances the loop started by the seek, or null if
+   * there is none.
+   */
   private Instruction stepOf(Instruction seek) {
     return control.all(ascends(seek) ? "Next" : "Prev", seek.p1(), seek).stream()
         .filter(
@@ -285,10 +296,10 @@ final class ScanFinder {
   }
 
   /**
-   * Notes the LIMIT of a loop that counts every row of its range, or that takes only the first one,
-   * as for {@code min()}.
+   * Sets the scan's row limit if every row of the loop counts towards a LIMIT, or if the loop takes
+   * only its first row, as for {@code min()}.
    *
-   * @param body the place of the loop's first instruction behind the test for its end
+   * @param body the index of the loop's first instruction after the end-of-range test
    */
   private void addLimit(Scan scan, Field order, Instruction seek, int body) throws SQLException {
     Instruction step = stepOf(seek);
@@ -312,13 +323,15 @@ final class ScanFinder {
   }
 
   /**
-   * A loop over an index starts at the key of its seek and ends at the key of a test. Both keys are
-   * in the same registers: those that are not written in between are the prefix of equal values.
+   * Adds the bounds of a loop over an index to the scan. The loop starts at the seek's key and
+   * stops at the key of an end-of-range test. Both keys use the same registers, so the leading
+   * registers that are not rewritten in between are equality conditions.
    */
   private void indexRange(Instruction seek, Tree tree, Scan scan) throws SQLException {
     Instruction end = endTest(seek);
     if (end != null && code.get(end.at() - 1).opcode().matches("If|IfNot")) {
-      // NULLS FIRST or NULLS LAST against the order of the index: two passes with other tests.
+      // Leave the scan unbounded: for NULLS FIRST or NULLS LAST against the index order, SQLite
+      // makes two passes with different end tests.
       return;
     }
     int startLength = keyLength(seek);
@@ -351,7 +364,10 @@ final class ScanFinder {
         endLength == field + 1 && end.opcode().endsWith("E"));
   }
 
-  /** The test that ends the loop of a seek before the first row is used; null if there is none. */
+  /**
+   * Returns the instruction that tests for the end of the seek's range before a row is used, or
+   * null if there is none.
+   */
   private Instruction endTest(Instruction seek) {
     for (Instruction op : code.subList(seek.at() + 1, code.size())) {
       if (op.start() != seek.start()) {

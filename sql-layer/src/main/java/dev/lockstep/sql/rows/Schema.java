@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  */
 public final class Schema {
   /**
-   * One field of the records of a b-tree.
+   * One field of the records in a b-tree.
    *
-   * @param axis -1 if the field has none
+   * @param axis the field's index in {@link Table#axes}, or -1 if the field is not listed there
    */
   record Field(int column, int axis, boolean descending) {}
 
@@ -58,7 +58,7 @@ public final class Schema {
     return connection;
   }
 
-  /** The table to which a b-tree belongs. */
+  /** Returns the name of the table that owns the b-tree with the given root page. */
   String tableOf(int root) {
     return tableOfRoot.getOrDefault(root, "sqlite_schema");
   }
@@ -68,7 +68,7 @@ public final class Schema {
     return trees.get(root);
   }
 
-  /** The ordinary table with this name in lower case. */
+  /** Returns the ordinary (non-virtual) table with the given lower-case name. */
   Table table(String name) throws SQLException {
     Table table = tables.get(name);
     if (table == null) {
@@ -87,7 +87,7 @@ public final class Schema {
                 + " FROM pragma_index_list(?) i ORDER BY origin <> 'pk', name",
             name);
     boolean primaryIndex = !indexes.isEmpty() && indexes.get(0).number(3) != 0;
-    // The primary key of a table WITHOUT ROWID is the table's own b-tree.
+    // A WITHOUT ROWID table is recognised by its primary key index having no b-tree of its own.
     table.hasRowid = !primaryIndex || roots.containsKey(indexes.get(0).text(0));
     List<Field> stored = readColumns(table, primaryIndex);
     if (table.hasRowid) {
@@ -103,7 +103,10 @@ public final class Schema {
     return table;
   }
 
-  /** Returns the fields of the table's records, if it has a rowid. */
+  /**
+   * Reads the column metadata into {@code table}. Returns the stored fields in record order, which
+   * is valid only for a table with a rowid.
+   */
   private List<Field> readColumns(Table table, boolean primaryIndex) throws SQLException {
     List<Field> stored = new ArrayList<>();
     for (Row row : query("SELECT name, pk, hidden, type FROM pragma_table_xinfo(?)", table.name)) {
@@ -200,7 +203,7 @@ public final class Schema {
     return checked;
   }
 
-  /** A row of a query about the schema. Its texts are given in lower case. */
+  /** A result row of a query on the schema. Strings are returned in lower case. */
   record Row(List<Object> values) {
     int number(int column) {
       return ((Number) values.get(column)).intValue();

@@ -14,13 +14,16 @@ final class SqliteValues {
   /** A value that cannot be determined. As an upper bound, it is greater than all values. */
   static final Object UNKNOWN = new Object();
 
-  // SQLite's letters for affinities. In lower case they stand for a CAST.
+  // SQLite's code letters for type affinities. In this class, a lower-case letter means a CAST to
+  // that type.
   static final char BLOB = 'A';
   static final char TEXT = 'B';
   static final char NUMERIC = 'C';
   static final char REAL = 'E';
 
-  /** Longer texts and blobs are not kept in ranges. */
+  /**
+   * The maximum length of a string or blob in a key range. Longer values are treated as unknown.
+   */
   private static final int LENGTH_MAX = 2_048;
 
   private static final long EXACT_REAL_MAX = 1L << 53;
@@ -29,7 +32,10 @@ final class SqliteValues {
 
   private SqliteValues() {}
 
-  /** The value after an affinity or a CAST. */
+  /**
+   * Applies a type affinity or a CAST to the value. Returns {@link #UNKNOWN} if SQLite's result
+   * cannot be predicted.
+   */
   static Object convert(Object value, char affinity) {
     if (value == null || value == UNKNOWN) {
       return value;
@@ -85,7 +91,11 @@ final class SqliteValues {
     return UNKNOWN;
   }
 
-  /** Collations stop at a NUL, and malformed text has other bytes in SQLite than in Java. */
+  /**
+   * Whether the string is short enough for a key range and compares the same in Java as in SQLite.
+   * That excludes strings with a NUL, at which collations stop, and malformed strings, whose bytes
+   * differ in SQLite.
+   */
   private static boolean isComparable(String text) {
     for (int i = 0; i < text.length() && i < LENGTH_MAX; ) {
       int c = text.codePointAt(i);

@@ -18,18 +18,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What one statement reads and may change, under one schema, as {@link KeyRange}s for given
- * parameters. It is found in the program that SQLite has compiled, so it includes views, triggers
- * and the checks of keys. When in doubt, a range is wider. Immutable.
+ * Computes the {@link KeyRange}s that one statement reads and may change, for given parameters
+ * under one schema. The ranges are derived from SQLite's bytecode, so they cover views, triggers
+ * and key checks. When in doubt, a range is made wider. Immutable.
  *
- * <p>Rows of parameters are those of a batch; values are Long, Double, String, byte[] or null.
+ * <p>Parameters are passed as one row per execution in a batch. Values are Long, Double, String,
+ * byte[] or null.
  */
 public final class StatementRanges {
   /** The ranges of a statement that may read and change anything. */
   public static final StatementRanges OPAQUE =
       new StatementRanges(List.of(), List.of(), Map.of(), Map.of());
 
-  /** SQLite's table of AUTOINCREMENT counters. Each counter is treated as part of its own table. */
+  /**
+   * SQLite's table of AUTOINCREMENT counters. Each counter is treated as part of the table whose
+   * keys it generates.
+   */
   static final String COUNTERS = "sqlite_sequence";
 
   private static final Logger LOG = LoggerFactory.getLogger(StatementRanges.class);
@@ -48,7 +52,7 @@ public final class StatementRanges {
   /** For each table, the columns that the statement's updates set. */
   private final Map<Table, Long> updated;
 
-  /** The scans that lookups may narrow. */
+  /** The scans whose ranges can be narrowed by querying the database. */
   private final Set<Scan> resolvable;
 
   private final Set<String> appendedTables;
@@ -77,9 +81,9 @@ public final class StatementRanges {
   }
 
   /**
-   * Analyses a query, an INSERT, an UPDATE or a DELETE.
+   * Analyses a query, INSERT, UPDATE or DELETE.
    *
-   * @throws SQLException also if it does not compile
+   * @throws SQLException if the statement does not compile, or the database fails
    */
   public static StatementRanges of(String sql, Schema schema) throws SQLException {
     String exact = KeyedInsert.exactFormOf(sql);
@@ -104,7 +108,8 @@ public final class StatementRanges {
   }
 
   /**
-   * Removes the key's upper bound, since {@link KeyedInsert#atLeast} is analysed in its exact form.
+   * Removes the upper bound from the inserted rowid. A {@link KeyedInsert#atLeast} statement is
+   * analysed as if it stored exactly the given key, but may store a greater key.
    */
   private void allowGreaterRowid() {
     for (RowWrite write : writes) {
@@ -116,7 +121,8 @@ public final class StatementRanges {
   }
 
   private static boolean isOpaque(List<Instruction> code, Schema schema) throws SQLException {
-    // An INSERT with AUTOINCREMENT opens the counters twice: to read its own, and to write it.
+    // An INSERT with AUTOINCREMENT opens sqlite_sequence twice, to read and to write its counter.
+    // Subtract those uses, so that only other uses are counted.
     long counterUses =
         -2
             * code.stream()
@@ -142,7 +148,8 @@ public final class StatementRanges {
         return true;
       }
     }
-    // EXPLAIN names a virtual table by its address, so it is compared with those of known ones.
+    // Exclude the JSON table functions. EXPLAIN identifies a virtual table only by its memory
+    // address, so compile a query on each function to learn its address.
     for (int i = 0; i < TABLE_FUNCTIONS.size() && !virtualTables.isEmpty(); i++) {
       Instruction.explain(
               schema.connection(), "SELECT 1 FROM temp." + TABLE_FUNCTIONS.get(i) + "('1')")
@@ -321,7 +328,10 @@ public final class StatementRanges {
         .sum();
   }
 
-  /** The scans in which the values of a cell can be looked up; none if they cannot. */
+  /**
+   * Returns the scans whose rows can be read in advance to get the cell's column values, or an
+   * empty list if that is not possible.
+   */
   List<Scan> sourcesOf(Term.Cell cell) {
     List<Scan> found = sources.getOrDefault(cell.seek(), List.of());
     boolean stays =

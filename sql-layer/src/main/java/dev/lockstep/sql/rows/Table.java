@@ -5,10 +5,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What ranges need to know of a table: its columns, and the axes on which a {@link KeyRange} can
- * have intervals. Names are in lower case. Filled by {@link Schema}, and not changed afterwards.
+ * The table metadata that key ranges need: the columns, and the indexed columns ("axes") on which a
+ * {@link KeyRange} can have intervals. Names are in lower case. Filled by {@link Schema}, and not
+ * changed afterwards.
  *
- * <p>A set of columns is a {@code long}. In very wide tables several columns share a bit.
+ * <p>A set of columns is a bit set in a {@code long}. In very wide tables several columns share a
+ * bit.
  */
 final class Table {
   /** The pseudo column number of the rowid, used even when a declared column aliases the rowid. */
@@ -17,12 +19,15 @@ final class Table {
   /** The pseudo column number of an indexed expression. */
   static final int EXPRESSION = -2;
 
-  /** The pseudo-column "the row exists". */
+  /**
+   * The bit for the pseudo-column "the row exists", which inserts and deletes change but updates do
+   * not.
+   */
   static final long EXISTS = Long.MIN_VALUE;
 
   static final long ALL = -1;
 
-  /** A column under the collation of an index. */
+  /** An indexed column together with the collation that the index uses. */
   record Axis(int column, String collation) {}
 
   final String name;
@@ -46,7 +51,10 @@ final class Table {
   /** The columns on which the content of any index depends. */
   long indexed;
 
-  /** The columns in CHECK constraints. A read-only connection compiles statements without these. */
+  /**
+   * The bit set of the columns named in CHECK constraints. The bytecode does not show these reads,
+   * because a read-only connection compiles statements without CHECK constraints.
+   */
   long checked;
 
   /** The generated columns that are not stored. */
@@ -82,7 +90,7 @@ final class Table {
     return isRowid(axis) ? column : column + " COLLATE " + quoted(axes.get(axis).collation());
   }
 
-  /** The query for the values on all axes of the row with a given rowid or primary key. */
+  /** Returns a query for all indexed values of the row with a given rowid or primary key. */
   String pointQuery() {
     String query = pointQuery;
     if (query == null) {
@@ -103,7 +111,7 @@ final class Table {
     return hasRowid && axis == 0;
   }
 
-  /** Whether an axis is one of a set of columns. */
+  /** Whether the indexed column with the given axis number is in the bit set of columns. */
   boolean isAmong(int axis, long set) {
     return (bit(axes.get(axis).column()) & set) != 0;
   }

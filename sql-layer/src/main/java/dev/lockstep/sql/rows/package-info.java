@@ -1,6 +1,7 @@
 /**
- * Which rows and columns a statement reads and changes, so that transactions on other rows need not
- * wait for it. {@link dev.lockstep.sql.rows.StatementRanges} tells that from the compiled program,
- * and {@link dev.lockstep.sql.rows.ChangeCapture} from a run of it.
+ * Determines which rows and columns a statement reads and changes, so that transactions on
+ * different rows need not wait for each other. {@link dev.lockstep.sql.rows.StatementRanges}
+ * predicts the rows from SQLite's bytecode, and {@link dev.lockstep.sql.rows.ChangeCapture} records
+ * them during execution.
  */
 package dev.lockstep.sql.rows;

@@ -43,8 +43,9 @@ public final class DateRules {
   }
 
   /**
-   * Whether a table or an index that exists may compute dates with {@code localtime} or {@code
-   * utc}, from the values of its rows or by a literal that was not refused.
+   * Whether the CREATE statement of an existing table or index may call a date function with {@code
+   * localtime} or {@code utc}. The modifier may come from a row value, or from a literal that was
+   * not refused.
    */
   static boolean mayStorePlace(StatementShape definition) {
     return firstStored(definition, DateRules::mayTakePlace) != null;
@@ -86,7 +87,7 @@ public final class DateRules {
     if (!object.equals("TABLE") && !object.equals("INDEX")) {
       return false;
     }
-    // CREATE TABLE … AS SELECT: its expressions are evaluated once, now.
+    // Exempt CREATE TABLE … AS SELECT, whose expressions are evaluated only once, at creation.
     int depth = 0;
     for (int i = 0; i < shape.tokens().size(); i++) {
       if (shape.isSymbol(i, '(')) {

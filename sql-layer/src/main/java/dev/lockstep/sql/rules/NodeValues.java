@@ -1,8 +1,9 @@
 package dev.lockstep.sql.rules;
 
 /**
- * Whether a query reads node-local values: values that may differ between nodes with the same
- * content. Replicas cannot certify such a query, so it never enters the log.
+ * Classifies the node-local values that a query reads: values that may differ between nodes with
+ * the same data. Replicas cannot verify the result of a query that reads such values, so that query
+ * never enters the log.
  */
 public enum NodeValues {
   /** Every node gives the same answer. */
@@ -11,7 +12,10 @@ public enum NodeValues {
   /** The query reads node state, such as pages, plans or settings, and no user table. */
   ALONE,
 
-  /** The query calls a function that the writer refuses, and reads no table. */
+  /**
+   * The query reads no table, but calls a function whose result may differ between nodes and which
+   * the writer connection therefore refuses.
+   */
   FUNCTION,
 
   /**

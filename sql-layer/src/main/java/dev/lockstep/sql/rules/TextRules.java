@@ -10,7 +10,8 @@ import dev.lockstep.sql.text.StatementShape;
 import java.util.Set;
 
 /**
- * Refuses statements based on their text, for problems that the compiled program does not reveal.
+ * Refuses statements based on their SQL text, for problems that the compiled bytecode does not
+ * reveal.
  */
 public final class TextRules {
   public static final String INTERNAL_PREFIX = "sqlite_lockstep_";
@@ -66,12 +67,13 @@ public final class TextRules {
       boolean string = token.type() == SqlToken.Type.STRING;
       if (token.isName() || (definition && string)) {
         String name = SqlNames.lower(token.unquoted(shape.sql()));
-        // Definitions may hide the name, as in content=… of a full-text table.
+        // In DDL, an internal table's name may be embedded in a longer token, as in the content=…
+        // option of a full-text table.
         if (definition ? name.contains(INTERNAL_PREFIX) : name.startsWith(INTERNAL_PREFIX)) {
           throw internal();
         }
-        // Views and triggers are compiled only when used, so check their text. Queries are checked
-        // by their program.
+        // Views and triggers are compiled only when used, so check their SQL here. For queries, the
+        // bytecode is checked instead.
         if (definition && name.equals("pragma_optimize")) {
           throw optimize();
         }
@@ -93,12 +95,18 @@ public final class TextRules {
     }
   }
 
-  /** Whether a definition adds an ordinary object, and changes none that is there. */
+  /**
+   * Whether a DDL statement only creates an object other than a virtual table, and changes no
+   * existing object.
+   */
   public static boolean onlyAdds(StatementShape definition) {
     return definition.word(0).equals("CREATE") && !definition.word(1).equals("VIRTUAL");
   }
 
-  /** The new name of a table or view; empty if the statement gives none. */
+  /**
+   * Returns the name that a CREATE or RENAME gives to a table or view, or an empty string for other
+   * statements.
+   */
   public static String definedName(StatementShape shape) {
     if (shape.word(0).equals("ALTER")) {
       for (int i = 1; i < shape.tokens().size(); i++) {
@@ -169,7 +177,10 @@ public final class TextRules {
             + " instead");
   }
 
-  /** INSERT OR ROLLBACK, ON CONFLICT ROLLBACK, RAISE(ROLLBACK, …). */
+  /**
+   * Refuses the ROLLBACK conflict resolution in all its forms: OR ROLLBACK, ON CONFLICT ROLLBACK
+   * and RAISE(ROLLBACK, …).
+   */
   private static void checkConflictClause(StatementShape shape) throws StatementException {
     for (int i = 0; i < shape.tokens().size(); i++) {
       String word = shape.word(i);

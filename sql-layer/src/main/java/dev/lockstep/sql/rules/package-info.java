@@ -1,2 +1,2 @@
-/** Refuses statements that replicas could not execute alike. */
+/** Refuses statements that could give different results on different replicas. */
 package dev.lockstep.sql.rules;

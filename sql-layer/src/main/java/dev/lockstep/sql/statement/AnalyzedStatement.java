@@ -96,7 +96,10 @@ public record AnalyzedStatement(
         ModeEffects.NONE);
   }
 
-  /** A copy with what the SQL mode adds, which includes the types of computed columns. */
+  /**
+   * Returns a copy with the SQL mode's effects and with result columns that include the types of
+   * computed values.
+   */
   public AnalyzedStatement withMode(ModeEffects effects, List<ColumnInfo> typedColumns) {
     return new AnalyzedStatement(
         sql,

@@ -13,13 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The table of an INSERT without RETURNING: what is needed to ask for generated keys.
+ * The table of an INSERT without RETURNING, with the metadata needed to return generated keys.
  *
- * @param table the table or view as declared
- * @param columns all its columns as declared, generated ones included
- * @param keyColumns what identifies a new row: the INTEGER PRIMARY KEY by its real name, else the
- *     primary key if a sequence fills it or the table is WITHOUT ROWID, else the rowid; empty for a
- *     view and a virtual table, whose RETURNING does not know it
+ * @param table the declared name of the table or view
+ * @param columns all declared columns, including generated columns
+ * @param keyColumns the columns that identify a new row: the INTEGER PRIMARY KEY if there is one;
+ *     else the primary key if a sequence fills it or the table is WITHOUT ROWID; else the rowid.
+ *     Empty for views and virtual tables, where RETURNING cannot report the key
  */
 public record InsertTarget(String table, List<ColumnInfo> columns, List<ColumnInfo> keyColumns) {
   private static final List<String> ROWID_NAMES = List.of("rowid", "_rowid_", "oid");
@@ -132,7 +132,10 @@ public record InsertTarget(String table, List<ColumnInfo> columns, List<ColumnIn
     return primaryKey;
   }
 
-  /** INTEGER PRIMARY KEY DESC, by an old mistake of SQLite, is not the rowid but has an index. */
+  /**
+   * Whether the table's primary key has an index. This detects INTEGER PRIMARY KEY DESC, which
+   * because of an old SQLite bug is not an alias for the rowid.
+   */
   private static boolean hasPrimaryKeyIndex(Connection connection, String table)
       throws SQLException {
     try (PreparedStatement statement =

@@ -7,12 +7,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * An UPDATE or DELETE around a subquery with {@code FOR UPDATE}. In a transaction the subquery runs
- * first, and its rows take its place in the write. All parameters in the texts are numbered.
+ * An UPDATE or DELETE that contains a {@code FOR UPDATE} subquery. In a transaction the subquery
+ * runs first, and is then replaced by its result rows. All parameters in the SQL fragments are
+ * numbered.
  *
- * @param before the text before the subquery
- * @param after the text behind the subquery
- * @param queryParameterCount the greatest parameter number in the subquery
+ * @param before the SQL before the subquery
+ * @param after the SQL after the subquery
+ * @param queryParameterCount the highest parameter number in the subquery
  */
 public record LockingWrite(String before, String after, Use use, int queryParameterCount) {
   /** How the write uses the subquery: after {@code =}, after {@code IN}, or otherwise. */
@@ -23,7 +24,7 @@ public record LockingWrite(String before, String after, Use use, int queryParame
   }
 
   /**
-   * The write with rows in place of the subquery.
+   * Returns the SQL of the write, with the subquery replaced by parameters for the given rows.
    *
    * @param parameters the write's parameters, to which the values of the rows are added
    */

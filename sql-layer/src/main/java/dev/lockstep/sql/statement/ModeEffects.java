@@ -4,9 +4,10 @@ import dev.lockstep.sql.value.ParameterCoercion;
 import java.util.List;
 
 /**
- * What the SQL mode adds to a statement besides its text.
+ * The effects of the database's SQL mode on a statement, apart from the rewritten SQL.
  *
- * @param originalSql the text before the standard mode rewrote it; null if the mode did not see it
+ * @param originalSql the SQL before the standard mode rewrote it; null if that mode did not process
+ *     the statement
  * @param parameters the conversions of bound values
  * @param warnings messages for the client
  */

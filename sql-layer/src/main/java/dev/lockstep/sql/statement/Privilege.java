@@ -19,7 +19,7 @@ public enum Privilege {
   /** Allows everything, including the administration of users and the cluster. */
   SUPERUSER(32);
 
-  /** What can be granted on a table. */
+  /** The bit mask of all privileges that can be granted on a table. */
   public static final int ALL_ON_TABLES = 15;
 
   private final int bit;
@@ -36,7 +36,7 @@ public enum Privilege {
     return (set & bit) != 0;
   }
 
-  /** The set as a list with commas, such as {@code SELECT, INSERT}. */
+  /** Formats a bit mask of privileges as a comma-separated list, such as {@code SELECT, INSERT}. */
   public static String describe(int set) {
     StringBuilder text = new StringBuilder();
     for (Privilege privilege : values()) {

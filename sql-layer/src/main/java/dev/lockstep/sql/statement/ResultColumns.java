@@ -10,7 +10,9 @@ import org.sqlite.core.CoreStatement;
 public final class ResultColumns {
   private ResultColumns() {}
 
-  /** Empty if the statement returns no rows. */
+  /**
+   * Returns the statement's result columns, or an empty list if the statement has no result set.
+   */
   public static List<ColumnInfo> of(PreparedStatement statement) throws SQLException {
     return ((CoreStatement) statement)
         .pointer.safeRun(

@@ -49,7 +49,7 @@ public record RowLock(
     private static final Pattern COLUMN = Pattern.compile("(?:`[^`]*+`)++");
     private static final Pattern LITERAL = Pattern.compile("X?(?:'[^']*+')++|[^,]++");
 
-    /** The columns of the expression, in quotes. */
+    /** Returns the quoted names of the key's columns. */
     public List<String> columns() {
       return COLUMN.matcher(unqualified).results().map(MatchResult::group).toList();
     }
@@ -82,7 +82,7 @@ public record RowLock(
     keys = List.copyOf(keys);
   }
 
-  /** The same lock for a subquery of a write. */
+  /** Returns a copy of this lock for a query that is a subquery of the given UPDATE or DELETE. */
   public RowLock within(LockingWrite enclosing) {
     return new RowLock(whenTaken, keys, items, source, condition, rest, enclosing);
   }
@@ -106,7 +106,10 @@ public record RowLock(
     return countsRows(items + " " + rest) ? null : from(items, "IN", found);
   }
 
-  /** Whether a row of the result may depend on those that are left out, as with an offset. */
+  /**
+   * Whether the SQL has an offset or a window function, so that filtering out other rows could
+   * change the result.
+   */
   private static boolean countsRows(String sql) {
     boolean limited = false;
     for (SqlToken token : SqlTokens.of(sql)) {

@@ -12,9 +12,9 @@ public interface SystemContent {
   }
 
   /**
-   * Gives the rows of a table as they are now. May block.
+   * Passes the current rows of a system table to {@code rows}. May block.
    *
-   * @param connection shows the state of the database that the query will read
+   * @param connection a connection on the database snapshot that the query will read
    */
   void read(SystemTable table, Connection connection, Rows rows) throws SQLException;
 

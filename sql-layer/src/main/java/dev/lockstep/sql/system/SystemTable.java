@@ -51,7 +51,7 @@ public enum SystemTable {
     this.columnCount = columnCount;
   }
 
-  /** The name in the schema, in lower case. */
+  /** Returns the table's unqualified SQL name in lower case. */
   public String sqlName() {
     return SqlNames.lower(name());
   }

@@ -35,12 +35,17 @@ public final class LockstepEnvironmentPostProcessor implements EnvironmentPostPr
   private static final Map<String, String> SCRIPTS =
       Map.of("spring.integration.jdbc.platform", "h2", "spring.quartz.jdbc.platform", "h2");
 
-  /** Detects Spring Modulith, which chooses its SQL by the database product name alone. */
+  /**
+   * The class whose presence indicates Spring Modulith. Modulith chooses its SQL by the database
+   * product name alone, so the driver is then told to report H2.
+   */
   private static final String MODULITH =
       "org.springframework.modulith.events.jdbc.JdbcEventPublicationAutoConfiguration";
 
   /**
-   * Detects Quartz's JDBC store, which would continue after a 40001 and mark a trigger as broken.
+   * The property that selects Quartz's job store. The JDBC store needs the driver's {@code
+   * requireRollback} option, or it would continue after a serialization failure (40001) and mark a
+   * trigger as broken.
    */
   private static final String QUARTZ_STORE = "spring.quartz.job-store-type";
 

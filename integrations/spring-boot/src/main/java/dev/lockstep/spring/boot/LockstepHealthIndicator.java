@@ -11,11 +11,14 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * Reports UP while the cluster answers queries, and lists each node's role. A majority is enough to
- * serve the application, so the details reveal the nodes that are down.
+ * Reports UP while the cluster answers queries, which requires only a majority of the nodes. The
+ * details list each node's role, and so show which nodes are down.
  */
 final class LockstepHealthIndicator extends AbstractHealthIndicator {
-  /** Shorter than the timeout of most health probes, but longer than an election (about 1 s). */
+  /**
+   * The health query's timeout: shorter than that of most health probes, but longer than a leader
+   * election (about 1 s).
+   */
   private static final int TIMEOUT_SECONDS = 5;
 
   private static final String NODES =
