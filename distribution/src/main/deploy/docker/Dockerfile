@@ -14,7 +14,7 @@ ADD lockstep-${VERSION}.tar.gz /opt/
 RUN ln -s /opt/lockstep-${VERSION} /opt/lockstep \
     && ln -s /opt/lockstep/bin/lockstep /usr/local/bin/lockstep \
     && useradd --system --uid 7400 lockstep \
-    # Some platforms run it as a user of their own choice, whose group is root.
+    # Some platforms run the container as an arbitrary user in the root group.
     && install --directory --owner lockstep --group root --mode 0770 /data
 
 USER lockstep
@@ -27,6 +27,6 @@ ENV JAVA_OPTS="-XX:MaxRAMPercentage=40" \
     LOCKSTEP_BIND=0.0.0.0 \
     LOCKSTEP_DATA=/data
 
-# The program replaces the shell that starts it, so that docker stop reaches it.
+# The launcher script execs Java, so that the signal from docker stop reaches the JVM.
 ENTRYPOINT ["lockstep"]
 CMD ["start"]

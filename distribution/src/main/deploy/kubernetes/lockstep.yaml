@@ -10,7 +10,7 @@ metadata:
   name: lockstep-nodes
   labels: {app: lockstep}
 spec:
-  # Each pod has a name of its own, also before it is ready: the nodes need each other to become that.
+  # Give each pod a DNS name even before it is ready, because nodes must reach each other to become ready.
   clusterIP: None
   publishNotReadyAddresses: true
   selector: {app: lockstep}
@@ -23,7 +23,7 @@ kind: PodDisruptionBudget
 metadata:
   name: lockstep
 spec:
-  # Of three nodes two must stay.
+  # Two of the three nodes must stay up to keep a majority.
   maxUnavailable: 1
   selector:
     matchLabels: {app: lockstep}
@@ -36,7 +36,7 @@ metadata:
 spec:
   serviceName: lockstep-nodes
   replicas: 3
-  # All at once: a first node alone would wait for the others.
+  # Start all pods together, because the first node cannot become ready without the others.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {app: lockstep}
@@ -85,7 +85,7 @@ spec:
             - {name: clients, containerPort: 7400}
             - {name: nodes, containerPort: 7410}
             - {name: health, containerPort: 7480}
-          # A start may have to read a long log.
+          # Allow a slow startup, because the node may have to read a long Raft log.
           startupProbe:
             httpGet: {path: /health/live, port: health}
             periodSeconds: 2
@@ -97,7 +97,7 @@ spec:
             httpGet: {path: /health/live, port: health}
             periodSeconds: 10
             failureThreshold: 6
-          # The image gives 40 % of it to the heap. Values of many MB take as much again beside it, and SQLite the rest.
+          # The heap gets 40 % of the memory. Values of many MB need as much again off-heap, and SQLite uses the rest.
           resources:
             requests: {cpu: 500m, memory: 2Gi}
             limits: {memory: 2Gi}

@@ -1,4 +1,4 @@
-/** @file Requests to the web port, and the login whose token they carry. */
+/** @file Sends authenticated requests to the web server, and manages the login session. */
 
 /** @typedef {{ token: string, user: string, database: string }} Session */
 
@@ -39,7 +39,7 @@ export async function logOut() {
 export class NoAnswerError extends Error {}
 
 /**
- * Sends a GET, or with a body a POST. If the login has expired, the console starts anew.
+ * Sends a GET, or a POST if there is a body. Restarts the console if the login has expired.
  * @param {string} path
  * @param {object} [body]
  * @param {Record<string, string>} [headers]

@@ -65,7 +65,7 @@ export function onCluster(listener, signal) {
 }
 
 /**
- * Returns the leader's status, or without a leader that of any node.
+ * Returns the leader's status, or any node's status if there is no leader.
  * @param {Report} report
  */
 export function leadingStatus({ nodes, leader }) {
@@ -76,7 +76,7 @@ export function leadingStatus({ nodes, leader }) {
 }
 
 /**
- * Whether the user is no administrator. The nodes then tell only their roles, so the absence of a
+ * Whether the user is not an administrator. Nodes then report only their roles, so the absence of a
  * fault in the report proves nothing.
  * @param {Report} report
  */

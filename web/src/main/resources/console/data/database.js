@@ -95,7 +95,7 @@ export async function runScript(statements, id) {
 }
 
 /**
- * Asks a script to stop. Its own response says whether a write was still applied.
+ * Requests cancellation of a script. The script's response says whether a write was still applied.
  * @param {string} id
  * @returns {Promise<boolean>} false if the script has not arrived yet, or has ended
  */

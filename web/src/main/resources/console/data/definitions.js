@@ -1,4 +1,4 @@
-/** @file Makes stored definitions readable. */
+/** @file Prepares stored CREATE statements for display. */
 
 const TYPE_CHECK = " CHECK (/* lockstep ";
 

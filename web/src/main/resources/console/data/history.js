@@ -1,4 +1,4 @@
-/** @file What the SQL editor remembers until the tab is closed or the user logs out. */
+/** @file Stores the SQL editor's draft and history until the tab closes or the user logs out. */
 
 const ENTRIES_MAX = 20;
 const CHARACTERS_MAX = 50_000;

@@ -13,7 +13,7 @@
  * @property {number} affected_row_count
  */
 
-/** Spreadsheets take a text for a formula if it begins like this and is not a number. */
+/** Matches non-numeric strings that a spreadsheet would interpret as a formula. */
 const FORMULA = /^(?![-+]?[0-9.,]+$)[=+\-@\t\r＝＋－＠]/;
 
 /**

@@ -1,4 +1,4 @@
-/** @file What runs now, and who waits for whom. */
+/** @file The activity page, which shows running statements and lock waits. */
 import { execute, query } from "../data/database.js";
 import { h } from "../ui/dom.js";
 import { count, duration } from "../ui/format.js";

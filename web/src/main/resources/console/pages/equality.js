@@ -1,4 +1,4 @@
-/** @file The evidence that all replicas have the same content. */
+/** @file The page that shows whether all replicas have the same content. */
 import { request } from "../data/api.js";
 import { checkpointsOf } from "../data/checkpoints.js";
 import { isLimited, leadingStatus, onCluster } from "../data/cluster.js";

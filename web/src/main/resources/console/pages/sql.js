@@ -129,7 +129,7 @@ class Worksheet {
     ];
   }
 
-  /** Repeats the request, because it may overtake the script on the way to the web port. */
+  /** Cancels the running script. Retries, as the cancel may reach the server before the script. */
   async #cancel() {
     const id = this.#scriptId;
     while (id === this.#scriptId && !(await cancel(id))) {

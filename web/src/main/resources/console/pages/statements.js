@@ -9,7 +9,7 @@ import { badge, button, card, dialog, errorNotice, liveView, table } from "../ui
 
 const STATEMENTS_SHOWN = 50;
 
-/** Leaves out the queries of system tables, most of which are the console's own. */
+/** Selects per-statement totals, omitting system table queries (mostly the console's own). */
 const TOTALS = `SELECT *, total_millis / calls AS mean_millis FROM lockstep.statements
   WHERE text NOT LIKE '%FROM lockstep.%' AND instr(lower(text), lower(?)) > 0`;
 

@@ -15,7 +15,7 @@ function loadScript(name) {
   });
 }
 
-/** Loads Ace, which is too large to delay the first page. */
+/** Loads the Ace editor lazily, because its size would delay the first page. */
 export function loadEditor() {
   aceLoaded ??= loadScript("ace").then(async () => {
     ace.config.set("useStrictCSP", true);
@@ -24,7 +24,7 @@ export function loadEditor() {
   return aceLoaded;
 }
 
-/** Can be created after {@link loadEditor}. */
+/** The SQL editor. Create an instance only after {@link loadEditor} has completed. */
 export class Editor {
   #ace;
   #errorMarker = 0;

@@ -1,4 +1,4 @@
-/** @file Measurements as people read them. Values of the database never pass through here. */
+/** @file Formats counts, rates, sizes and durations for display. Not used for SQL values. */
 
 const WHOLE = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
 const ROUNDED = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });

@@ -8,7 +8,7 @@ const COLORS = ["#5b67f1", "#12a594", "#e8930c", "#d6409f"];
 const HEIGHT = 160;
 const SECONDS_MIN = 60;
 
-/** Keeps the noise of an idle cluster near the bottom. */
+/** The minimum top of the y-axis, so that an idle cluster's noise is not magnified. */
 const TOP_MIN = 6;
 
 /** @param {string} name of a CSS variable, which changes with the theme */

@@ -66,7 +66,7 @@ function link(member, report, from, to) {
 function box(member, report, center, top) {
   const { node, address, status, behind } = member;
   const [role, tone] = roleOf(member, report);
-  // Names such as lockstep-eu-0 differ at their end.
+  // Truncate at the start, because names such as lockstep-eu-0 differ at their end.
   const name = node.length > NAME_CHARACTERS_MAX ? `…${node.slice(1 - NAME_CHARACTERS_MAX)}` : node;
   const index = status?.["applied.index"];
   const right = { x: BOX_WIDTH - 14, "text-anchor": "end" };

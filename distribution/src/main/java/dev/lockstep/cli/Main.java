@@ -5,9 +5,11 @@ import dev.lockstep.cli.importer.ImportCommand;
 import dev.lockstep.cli.shell.SqlCommand;
 import picocli.CommandLine;
 
-/** The program {@code lockstep} as it is installed. */
+/** The entry point of the installed {@code lockstep} program. */
 public final class Main {
-  /** The commands that need the driver; those of the server are there already. */
+  /**
+   * The subcommands that need the JDBC driver. They are added to the server module's subcommands.
+   */
   private static final Object[] COMMANDS = {
     DevCommand.class, new SqlCommand(), ImportCommand.class
   };

@@ -1,2 +1,5 @@
-/** The program {@code lockstep}: the server's commands, and those that need the driver. */
+/**
+ * The {@code lockstep} program, which combines the server's commands with the commands that need
+ * the JDBC driver.
+ */
 package dev.lockstep.cli;

@@ -13,7 +13,10 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 
-/** An open web port with all its services. Safe for use by several threads. */
+/**
+ * A running HTTP server (the web port) that serves the browser console and SQL over HTTP.
+ * Thread-safe.
+ */
 public final class WebPort implements WebProvider.OpenPort {
   private final WebServer server;
 

@@ -1,2 +1,5 @@
-/** The web port: a client of the cluster that serves browsers and other languages over HTTP. */
+/**
+ * The web port: an HTTP server for browsers and non-Java programs, which accesses the cluster as a
+ * client.
+ */
 package dev.lockstep.web;

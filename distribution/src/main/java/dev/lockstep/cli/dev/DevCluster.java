@@ -24,8 +24,8 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 /**
- * The nodes and the web port of {@code lockstep dev}, all in this process. The shutdown hook may
- * close it while the main thread starts it.
+ * Runs the nodes and the web port of {@code lockstep dev} in this process. The shutdown hook may
+ * call {@link #close} while the main thread is still starting the cluster.
  */
 final class DevCluster implements AutoCloseable {
   static final int DEFAULT_PORT = 7400;
@@ -35,7 +35,7 @@ final class DevCluster implements AutoCloseable {
   private static final String NAME = "dev";
   private static final String HOST = "127.0.0.1";
 
-  /** Closes what was opened, the latest first. */
+  /** The actions that close the opened resources, in reverse order of opening. */
   private final Deque<Runnable> cleanup = new ArrayDeque<>();
 
   private List<String> addresses;
@@ -49,9 +49,10 @@ final class DevCluster implements AutoCloseable {
   }
 
   /**
-   * The members of an earlier run; none if the directory is empty or does not exist.
+   * Returns the cluster members that an earlier run stored in the data directory, or an empty list
+   * if the directory is empty or missing.
    *
-   * @throws NodeStartException if the directory has something else
+   * @throws NodeStartException if the directory was not written by {@code lockstep dev}
    */
   static List<Member> storedMembers(Path data) throws NodeStartException {
     String[] content = data.toFile().list();
@@ -80,7 +81,8 @@ final class DevCluster implements AutoCloseable {
       throws NodeStartException, IOException {
     addresses = members.stream().map(DevCluster::address).toList();
     Path directory = data == null ? temporaryDirectory() : data;
-    // With a common secret the nodes can still ask each other after CREATE USER.
+    // A shared secret lets the nodes authenticate to each other once CREATE USER makes logins
+    // mandatory.
     NodeSecurity security =
         new NodeSecurity(null, new Secret(UUID.randomUUID().toString()), null, false);
     List<NodeConfig> configs =
@@ -90,7 +92,8 @@ final class DevCluster implements AutoCloseable {
                     new NodeConfig(NAME, member.id(), members, directory.resolve(member.id()))
                         .withSecurity(security))
             .toList();
-    // A data directory remembers its ports, so all are tried before the first node writes one.
+    // A node stores its ports in its data directory, so check that all ports are free before any
+    // node starts.
     PortProbe.check("web", new InetSocketAddress(HOST, webPort));
     for (NodeConfig config : configs) {
       PortProbe.check(config);

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code lockstep dev}. */
+/** The {@code lockstep dev} command, which runs a local cluster for development. */
 @Command(
     name = "dev",
     description =
@@ -73,7 +73,7 @@ public final class DevCommand implements Callable<Integer> {
     requireRange("--nodes", nodes, 1, DevCluster.NODES_MAX);
     requireRange("--port", port, 1, PORT_MAX - DevCluster.RAFT_PORT_OFFSET - nodes + 1);
     requireRange("--web-port", webPort, 0, PORT_MAX);
-    // Read by logback.xml. The nodes' routine lines would bury the greeting.
+    // logback.xml reads this property. Routine log output would bury the welcome message.
     System.getProperties().putIfAbsent("lockstep.log.level", "WARN");
     try (DevCluster cluster = new DevCluster()) {
       Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "lockstep-stop"));
@@ -111,7 +111,7 @@ public final class DevCommand implements Callable<Integer> {
         DriverManager.getConnection(url + "&loginTimeout=300s&failoverTimeout=300s")) {
       return sample && SampleShop.loadIfEmpty(connection);
     } catch (SQLInvalidAuthorizationSpecException e) {
-      // The database is from an earlier run, in which users were created.
+      // Login failed because an earlier run created users in this database. Skip the sample.
       return false;
     }
   }

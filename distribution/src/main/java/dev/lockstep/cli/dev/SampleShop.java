@@ -38,7 +38,7 @@ final class SampleShop {
     try (Statement statement = connection.createStatement()) {
       statement.execute(schema);
     }
-    // The schema creates each table after those that it refers to.
+    // Fill the tables in schema order, in which each table follows the tables that it references.
     for (Matcher table = TABLE.matcher(schema); table.find(); ) {
       fill(connection, table.group(1));
     }

@@ -219,7 +219,7 @@ public final class ImportCommand implements Callable<Integer> {
     Import source = source();
     Properties properties = login.properties();
     if (csv.rawValues) {
-      // Otherwise the driver refuses numbers that SQLite would round.
+      // Without this property, the driver rejects numbers that SQLite would round.
       properties.setProperty("decimals", "rounded");
     }
     try (Connection connection =

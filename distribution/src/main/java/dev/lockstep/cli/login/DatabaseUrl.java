@@ -20,8 +20,8 @@ public final class DatabaseUrl {
   private DatabaseUrl() {}
 
   /**
-   * Like {@link #of(String)}, but asks the cluster if no database is named. The question goes
-   * through the driver, so that all its ways to log in work.
+   * Returns the JDBC URL for an address, asking the cluster for the database name if the address
+   * omits it. The lookup uses the JDBC driver, so that all of the driver's login methods work.
    */
   public static String resolve(String given, Properties properties) throws SQLException {
     String url = of(given);

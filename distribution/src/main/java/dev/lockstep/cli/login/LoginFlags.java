@@ -29,9 +29,9 @@ public final class LoginFlags {
   private Path authority;
 
   /**
-   * The properties of a connection.
+   * Returns the login options as JDBC connection properties.
    *
-   * @throws IOException if the file cannot be read; the message names it
+   * @throws IOException if the password file cannot be read; the message names the file
    */
   public Properties properties() throws IOException {
     Properties properties = new Properties();

@@ -45,7 +45,9 @@ final class S3Clients {
     if (client.serviceClientConfiguration().endpointOverride().isEmpty()) {
       return client;
     }
-    // Non-Amazon stores rarely have per-bucket host names, and have no other regions to search.
+    // A custom endpoint indicates a non-Amazon store, which rarely has per-bucket host names and
+    // has no other regions. Recreate the client, defaulting to path-style URLs and without
+    // cross-region access.
     client.close();
     return client(
         location, region, !Boolean.FALSE.equals(location.pathStyle()), false, retries, trust);

@@ -20,7 +20,7 @@ final class S3Download {
   private static final Logger LOG = LoggerFactory.getLogger(S3Download.class);
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /** The most consecutive attempts without progress. */
+  /** The maximum number of consecutive download attempts that receive no data. */
   private static final int FRUITLESS_MAX = 3;
 
   private final S3Client s3;

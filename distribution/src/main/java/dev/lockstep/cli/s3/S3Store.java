@@ -9,7 +9,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** Files below one path of a bucket. Safe for use by several threads. */
+/** An object store for the files under one key prefix of an S3 bucket. Thread-safe. */
 final class S3Store implements ObjectStore {
   private final StoreLocation location;
   private final boolean patient;
@@ -17,7 +17,7 @@ final class S3Store implements ObjectStore {
   /** The key prefix of all objects: empty, or ending in a slash. */
   private final String prefix;
 
-  // Guarded by this object.
+  // The lazily created client. Guarded by {@code this}.
   private S3Client client;
   private boolean closed;
 

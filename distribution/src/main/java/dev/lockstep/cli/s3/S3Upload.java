@@ -28,7 +28,8 @@ final class S3Upload {
   private static final Logger LOG = LoggerFactory.getLogger(S3Upload.class);
 
   /**
-   * The minimum part size. A request may carry up to 5 GiB, but a failed request is resent in full.
+   * The minimum part size of a multipart upload. It is far below S3's 5 GiB limit, because a failed
+   * part is resent in full.
    */
   static final long PART_BYTES = 32L << 20;
 

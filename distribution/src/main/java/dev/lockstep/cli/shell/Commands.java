@@ -313,7 +313,7 @@ final class Commands {
     shell.out().println(Shell.counted(rows, "row") + " written to " + file);
   }
 
-  /** The user wants to leave. */
+  /** Thrown by the quit command to exit the shell. */
   static final class QuitException extends CommandException {
     private static final long serialVersionUID = 1L;
 

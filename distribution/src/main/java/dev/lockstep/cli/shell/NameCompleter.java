@@ -44,7 +44,7 @@ final class NameCompleter implements Completer, AutoCloseable {
 
   private static final String ALIASED = "(?is)\\b(\\w+)\\s+(?:as\\s+)?%s\\b";
 
-  /** Makes connections. */
+  /** Opens the connection from which table and column names are read. */
   interface Source {
     Connection connect() throws SQLException;
   }

@@ -5,15 +5,15 @@ import java.util.Locale;
 
 /** How rows are printed. */
 enum OutputFormat {
-  /** For people: columns with a frame. */
+  /** A human-readable table with aligned columns. */
   TABLE,
-  /** For people, where rows are wide: a line for each value. */
+  /** A human-readable format for wide rows, with each value on its own line. */
   RECORD,
   /** RFC 4180 with a header line. NULL is an empty field, and the empty string is "". */
   CSV,
   /** CSV for spreadsheets, with a byte order mark and with formulas escaped. */
   SPREADSHEET,
-  /** An array of objects, one in each line. */
+  /** A JSON array with one object per row, each on its own line. */
   JSON;
 
   RowPrinter printer(PrintWriter out) {

@@ -11,9 +11,9 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The statements and commands of a text, read as they are needed, so that a long file takes no more
- * memory than its longest statement. A command is a line that begins with a backslash where a
- * statement could begin.
+ * Reads SQL statements and shell commands from a script incrementally, so that memory use is
+ * bounded by the longest statement. A command is a line between statements that begins with a
+ * backslash.
  */
 final class ScriptReader implements Closeable {
   /**

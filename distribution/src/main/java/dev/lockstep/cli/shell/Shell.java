@@ -53,8 +53,8 @@ final class Shell implements AutoCloseable {
   private final Object importLock = new Object();
 
   /**
-   * The thread that imports rows, or null; {@link #cancel} ends it between two batches. Guarded by
-   * the lock, which is held as well while the thread is interrupted.
+   * The thread running an import, or null. {@link #cancel} interrupts this thread to stop the
+   * import between batches. Guarded by {@code importLock}, which is also held while interrupting.
    */
   private Thread importing;
 

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code lockstep sql}. */
+/** The {@code lockstep sql} command, which runs SQL interactively or from scripts. */
 @Command(
     name = "sql",
     description = {

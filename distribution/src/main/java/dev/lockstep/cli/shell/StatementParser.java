@@ -27,7 +27,7 @@ final class StatementParser implements Parser {
       return List.of(word);
     }
 
-    /** Nothing has to be escaped. */
+    /** Returns the completion candidate unchanged, because candidates need no escaping. */
     @Override
     public CharSequence escape(CharSequence candidate, boolean complete) {
       return candidate;

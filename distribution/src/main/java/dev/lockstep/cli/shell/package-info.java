@@ -1,2 +1,2 @@
-/** {@code lockstep sql}: SQL typed by people, and run by scripts. */
+/** The {@code lockstep sql} shell, which runs SQL interactively or from scripts. */
 package dev.lockstep.cli.shell;

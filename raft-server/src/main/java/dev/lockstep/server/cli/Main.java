@@ -90,7 +90,8 @@ public final class Main {
 
   /** Runs one command and ends the process with its exit code. */
   public static void run(CommandLine commandLine, String... args) {
-    // Set before the first logger is created, unless the user has chosen a configuration.
+    // Select the default Logback configuration before the first logger is created, unless the user
+    // has chosen another.
     if (System.getProperty(LOGBACK_PROPERTY) == null) {
       System.setProperty(LOGBACK_PROPERTY, "dev/lockstep/server/cli/logback.xml");
     }
@@ -106,7 +107,10 @@ public final class Main {
     System.exit(execute(commandLine, System.getenv(), args));
   }
 
-  /** Runs one command. {@code start} falls back to the environment for options without a flag. */
+  /**
+   * Runs one command. For {@code start}, options missing from the command line are read from the
+   * environment or the settings file.
+   */
   static int execute(CommandLine commandLine, Map<String, String> environment, String... args) {
     List<String> given = List.of(args);
     CommandLine start = commandLine.getSubcommands().get(StartCommand.NAME);
@@ -122,9 +126,9 @@ public final class Main {
   }
 
   /**
-   * The commands of the server.
+   * Builds the command-line parser with the server's subcommands.
    *
-   * @param more commands of other modules, annotated for picocli
+   * @param more additional picocli commands from other modules
    */
   public static CommandLine commandLine(Object... more) {
     CommandLine commandLine = new CommandLine(new Main());
@@ -138,8 +142,8 @@ public final class Main {
   }
 
   /**
-   * Reports a mistyped option as unknown, which helps more than reporting the intended one as
-   * missing.
+   * Replaces a "missing option" error with an "unknown option" error if an argument is
+   * unrecognized, because pointing out the typo is more helpful.
    */
   private static ParameterException unknownFirst(ParameterException wrong, String[] args) {
     CommandLine command = wrong.getCommandLine();
@@ -190,7 +194,7 @@ public final class Main {
       return "Unknown option: '" + optionName(first).replaceFirst("(?s)\\s.*", "") + "'";
     }
     if (first.length() > 1 && first.startsWith("-")) {
-      // A value may follow the letter at once, as in -pSECRET.
+      // Echo only the option letter, because a secret may be attached, as in -pSECRET.
       return "Unknown option: '" + first.substring(0, 2) + (first.length() > 2 ? "...'" : "'");
     }
     if (!wrong.getCommandLine().getSubcommands().isEmpty() && first.matches("(?U)[\\w-]*")) {

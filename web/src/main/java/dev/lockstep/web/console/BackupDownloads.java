@@ -21,9 +21,9 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Backups for the browser. One request makes the backup in a temporary directory, so that the page
- * can show a failure. A second request downloads it. Safe for use by several threads: whoever takes
- * a backup out of the map deletes its files.
+ * Serves backups to the browser in two requests. The first creates the backup in a temporary
+ * directory, so that the page can display any failure; the second downloads it. Thread-safe: the
+ * thread that removes a backup from the map deletes its files.
  */
 final class BackupDownloads implements AutoCloseable {
   private static final long KEEP_NANOS = TimeUnit.MINUTES.toNanos(2);
@@ -89,7 +89,8 @@ final class BackupDownloads implements AutoCloseable {
     }
     try (TemporaryDirectory deletedAfterwards = backup.directory()) {
       exchange.setHeader("Content-Disposition", "attachment; filename=\"" + backup.zipName() + '"');
-      // Not closed after a failure, which would give a cut-off file a valid end.
+      // Do not close the ZIP stream after a failure, because closing would make a truncated archive
+      // look valid.
       ZipOutputStream zip = new ZipOutputStream(exchange.stream("application/zip"));
       zip.setLevel(Deflater.BEST_SPEED);
       for (Path file : List.of(backup.file(), BackupManifest.pathFor(backup.file()))) {

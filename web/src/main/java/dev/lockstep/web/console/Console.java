@@ -21,8 +21,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * The routes of the browser console. Each asks the nodes with the caller's login, so the nodes
- * check the rights. Safe for use by several threads.
+ * The HTTP routes of the browser console. Handlers contact the nodes with the caller's credentials,
+ * leaving authorization to the nodes. Thread-safe.
  */
 public final class Console implements WebService {
   private static final int ANSWER_MILLIS = 40_000;

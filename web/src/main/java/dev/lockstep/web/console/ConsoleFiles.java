@@ -10,7 +10,10 @@ import java.util.regex.Pattern;
 
 /** Serves the console's static files from the class path. */
 final class ConsoleFiles {
-  /** Directories have no dots, so no path leads out of the console's directory. */
+  /**
+   * Matches the paths that may be served. Directory names cannot contain dots, which prevents path
+   * traversal.
+   */
   private static final Pattern PATH =
       Pattern.compile("/console/(?:[a-z]+/)?\\w[\\w.-]{0,60}\\.(html|js|css|svg)");
 

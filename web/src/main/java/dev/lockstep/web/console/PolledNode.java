@@ -10,21 +10,21 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One member of a {@link StatusPoller}, whose lock guards all calls. At most one request is under
- * way, and only that request uses the probe.
+ * Polls the status of one cluster member for a {@link StatusPoller}, whose lock guards all calls.
+ * At most one status request is in flight, and only that request uses the connection.
  */
 final class PolledNode implements AutoCloseable {
   private final String id;
   private final StatusProbe probe;
   private CompletableFuture<Status> request = CompletableFuture.completedFuture(null);
 
-  /** Null until the first request has ended. */
+  /** The node's most recent status; null until the first status request completes. */
   private volatile Status latest;
 
   /**
-   * The outcome of a request.
+   * The result of a status request.
    *
-   * @param members as the node knows them; empty if it does not answer
+   * @param members the cluster members known to the node; empty if the node did not respond
    */
   record Status(ClusterReport.Member report, long membersVersion, List<Topology.Member> members) {}
 
@@ -33,7 +33,10 @@ final class PolledNode implements AutoCloseable {
     this.probe = probe;
   }
 
-  /** Completes with a new status, or after the wait with the previous one if there is any. */
+  /**
+   * Requests the node's status. If no response arrives within {@code waitMillis} and a previous
+   * status exists, the future completes with the previous status.
+   */
   CompletableFuture<Status> ask(Executor threads, long waitMillis) {
     Status previous = latest;
     if (request.isDone()) {
@@ -53,7 +56,7 @@ final class PolledNode implements AutoCloseable {
 
   private List<Topology.Member> members(long version) {
     if (latest == null || latest.membersVersion() != version) {
-      // A node lists the members when it greets a new connection.
+      // Reconnect to refresh the member list, which a node sends in the connection handshake.
       probe.close();
     }
     try {

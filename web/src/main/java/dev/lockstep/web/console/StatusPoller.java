@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * a node while it holds the lock.
  */
 final class StatusPoller implements AutoCloseable {
-  /** A hanging node delays a report only this long. The report then has its previous answer. */
+  /** How long a report waits for a slow node before using that node's previous status. */
   private static final long WAIT_MILLIS = 400;
 
   private static final int TIMEOUT_MILLIS = 5_000;
@@ -42,7 +42,7 @@ final class StatusPoller implements AutoCloseable {
     this.threads = threads;
   }
 
-  /** Finds a node that answers, and learns the members from it. */
+  /** Returns the address of a responding node, and updates the member list from that node. */
   InetSocketAddress reachableNode() throws IOException {
     List<String> failures = new ArrayList<>();
     for (InetSocketAddress node : cluster.nodes()) {

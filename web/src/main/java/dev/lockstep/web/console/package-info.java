@@ -1,2 +1,2 @@
-/** The browser console: its files, and the requests of its pages that are not SQL. */
+/** Serves the browser console's static files and its non-SQL API requests. */
 package dev.lockstep.web.console;

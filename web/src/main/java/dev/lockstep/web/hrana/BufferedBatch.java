@@ -6,8 +6,9 @@ import java.io.IOException;
 import java.sql.SQLException;
 
 /**
- * One attempt at a batch in a pipeline, with its results. Clients of SQLite expect no conflict
- * after BEGIN IMMEDIATE, so a batch that is exactly one transaction is repeated after a conflict.
+ * One attempt at executing a batch of statements, with the buffered results. A batch that is
+ * exactly one transaction is retried after a conflict, because SQLite clients expect no conflicts
+ * after BEGIN IMMEDIATE.
  */
 final class BufferedBatch implements JsonContent {
   private static final int REPETITIONS_MAX = 10;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** The whole result of a statement in a pipeline. */
+/** The complete result of one statement, buffered in memory until the pipeline response is sent. */
 final class BufferedResult implements ResultSink, JsonContent {
   private final ResultBudget budget;
   private final long startNanoTime = System.nanoTime();
@@ -24,7 +24,10 @@ final class BufferedResult implements ResultSink, JsonContent {
     this.budget = budget;
   }
 
-  /** Executes a statement. The rows of a statement that fails take nothing from the budget. */
+  /**
+   * Executes a statement and buffers its result. If the statement fails, the memory reserved for
+   * its rows is returned to the budget.
+   */
   static BufferedResult of(HranaStatement statement, StreamExecutor executor, ResultBudget budget)
       throws SQLException, IOException {
     long mark = budget.mark();
@@ -68,8 +71,8 @@ final class BufferedResult implements ResultSink, JsonContent {
     json.writeEndArray();
     json.writeNumberField("affected_row_count", affectedRows);
     json.writeStringField("last_insert_rowid", Objects.toString(lastInsertRowid, null));
-    // Version 3 requires these fields. Nodes do not report scanned rows, so the returned ones
-    // count.
+    // Hrana 3 requires these fields. Nodes do not report how many rows they scanned, so rows_read
+    // is the number of rows returned.
     json.writeNumberField("rows_read", rows.size());
     json.writeNumberField("rows_written", affectedRows);
     json.writeNumberField("query_duration_ms", durationMicros / 1000.0);

@@ -9,13 +9,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets another thread stop the statements of one request. The monitor keeps a cancel from reaching
- * the connection after the statement has ended, when another stream may have the connection.
+ * Lets another thread cancel the statements of one HTTP request. Synchronization prevents a late
+ * cancel from reaching the pooled connection after the statement has ended, when another client may
+ * be using that connection.
  */
 final class Cancellation implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Cancellation.class);
 
-  /** A cancel is repeated, because it is lost if it reaches the node before its statement. */
+  /**
+   * The maximum number of cancel attempts. Retries are needed because a cancel that reaches the
+   * node before the statement has no effect.
+   */
   private static final int ATTEMPTS_MAX = 8;
 
   private static final Duration FIRST_BACKOFF = Duration.ofMillis(100);

@@ -16,16 +16,21 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Connections to the cluster, each for one account, under one limit for all accounts. Safe for use
- * by several threads; connections are opened and closed outside of the monitor.
+ * A pool of connections to the cluster. Each connection belongs to one account, and all accounts
+ * share one size limit. Thread-safe; connections are opened and closed without holding the lock.
  *
- * <p>An idle connection can be reserved for a baton, so that the stream's next request finds its
- * {@code last_insert_rowid()}. Other streams take a reserved connection only if the pool is full.
+ * <p>An idle connection can be reserved for a baton (the token with which a client continues its
+ * stream, or session), so that {@code last_insert_rowid()} still works in the client's next
+ * request. Other streams take a reserved connection only if the pool is full.
  */
 final class ConnectionPool implements AutoCloseable {
   private static final Duration IDLE_MAX = Duration.ofMinutes(1);
 
-  /** The baton is null unless the connection is reserved. */
+  /**
+   * An idle connection.
+   *
+   * @param baton the continuation token of the stream for which the connection is reserved, or null
+   */
   private record Idle(StreamConnection connection, String baton, long sinceNanoTime) {}
 
   private final WebLimits limits;
@@ -33,7 +38,7 @@ final class ConnectionPool implements AutoCloseable {
   /** One permit for each connection that is lent or being opened. */
   private final Semaphore permits;
 
-  /** The most recently used connection comes first. */
+  /** The idle connections, most recently used first. */
   private final Deque<Idle> idle = new ArrayDeque<>();
 
   private final Set<StreamConnection> open = new HashSet<>();
@@ -45,7 +50,10 @@ final class ConnectionPool implements AutoCloseable {
     this.permits = new Semaphore(limits.connectionsMax(), true);
   }
 
-  /** Lends the connection that is reserved for a baton; null if there is none, or others wait. */
+  /**
+   * Borrows the connection reserved for a baton (a stream's continuation token). Returns null if no
+   * connection is reserved, or if other threads are waiting for connections.
+   */
   StreamConnection reclaim(Account account, String baton) {
     if (permits.hasQueuedThreads() || !permits.tryAcquire()) {
       return null;
@@ -57,7 +65,10 @@ final class ConnectionPool implements AutoCloseable {
     return reserved;
   }
 
-  /** Lends a connection that has no state of an earlier stream. */
+  /**
+   * Borrows a connection that carries no session state from its previous user, waiting if all
+   * connections are in use.
+   */
   StreamConnection borrow(Account account) throws HttpException, SQLException {
     try {
       if (!permits.tryAcquire(limits.connectionTimeout().toNanos(), TimeUnit.NANOSECONDS)) {
@@ -132,9 +143,10 @@ final class ConnectionPool implements AutoCloseable {
   }
 
   /**
-   * Takes a connection back, and rolls its transaction back.
+   * Returns a connection to the pool, rolling back any open transaction.
    *
-   * @param baton with which the stream goes on; null if the stream has ended
+   * @param baton the token with which the client will continue its stream; null if the stream has
+   *     ended
    */
   void giveBack(StreamConnection connection, String baton) {
     try {
@@ -173,7 +185,7 @@ final class ConnectionPool implements AutoCloseable {
     expired.forEach(entry -> discard(entry.connection()));
   }
 
-  /** Closes the lent connections too. */
+  /** Closes all connections, including borrowed connections. */
   @Override
   public void close() {
     List<StreamConnection> all;

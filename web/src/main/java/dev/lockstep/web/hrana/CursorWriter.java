@@ -11,7 +11,7 @@ import java.util.Objects;
 final class CursorWriter implements ResultSink {
   private final JsonGenerator json;
 
-  /** The index of the running step. */
+  /** The index, within the batch, of the statement being executed. */
   private int step;
 
   CursorWriter(JsonGenerator json) {

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The HTTP endpoints of Hrana. Safe for use by several threads. */
+/** The endpoints of Hrana, libSQL's protocol for SQL over HTTP. Thread-safe. */
 public final class Hrana implements WebService {
   private static final Pattern DATABASE_PATH = Pattern.compile("/db/([^/]+)/+(v.*)");
   private static final Set<String> VERSIONS = Set.of("v2", "v3");
@@ -83,7 +83,10 @@ public final class Hrana implements WebService {
     return path;
   }
 
-  /** Runs all requests before it responds, so a slow reader holds no connection. */
+  /**
+   * Handles the pipeline endpoint. All requests run before the response is sent, so that a slowly
+   * reading client does not tie up a database connection.
+   */
   private void pipeline(WebExchange exchange) throws HttpException, IOException, SQLException {
     Pipeline pipeline = Pipeline.parse(exchange.json());
     List<JsonContent> results;
@@ -108,7 +111,10 @@ public final class Hrana implements WebService {
     exchange.respondJson(Pipeline.response(baton, results));
   }
 
-  /** Sends the baton first, and then the rows as they come. */
+  /**
+   * Handles the cursor endpoint: sends the baton (the token for the client's next request), then
+   * streams the result rows.
+   */
   private void cursor(WebExchange exchange) throws HttpException, IOException, SQLException {
     HranaBatch batch = HranaBatch.parse(exchange.json().object("batch"));
     String baton = null;
@@ -127,7 +133,8 @@ public final class Hrana implements WebService {
       }
       new CursorWriter(json).run(baton, batch, executor);
     } finally {
-      // A client may drop the rest of the rows and go on with its transaction.
+      // Keep the stream even if sending failed: a client may abandon the remaining rows and
+      // continue its transaction.
       streams.putBack(stream, baton);
     }
   }

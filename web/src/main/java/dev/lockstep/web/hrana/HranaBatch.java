@@ -9,14 +9,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Statements that run in order, each if its condition holds. A batch is no transaction by itself.
+ * A list of statements, called steps, that run in order, each only if its condition holds. A batch
+ * is not implicitly a transaction.
  */
 record HranaBatch(List<Step> steps) {
   static final int STEPS_MAX = 10_000;
 
   record Step(StepCondition condition, HranaStatement statement) {}
 
-  /** Executes a step and keeps its result or error. */
+  /** Executes one statement of a batch and records its result or error. */
   interface StepAction {
     StepCondition.Outcome run(int index, HranaStatement statement) throws IOException;
   }
@@ -47,7 +48,10 @@ record HranaBatch(List<Step> steps) {
     }
   }
 
-  /** The text of each step. An unknown sql_id has an empty text here, and fails when it runs. */
+  /**
+   * Returns the analyzed SQL of each statement in the batch. An unknown sql_id yields empty SQL
+   * here, and fails later when executed.
+   */
   List<StatementText> texts(HranaStream stream) {
     Map<String, StatementText> scanned = new HashMap<>();
     return steps.stream()
@@ -59,8 +63,9 @@ record HranaBatch(List<Step> steps) {
   }
 
   /**
-   * Whether texts are BEGIN, other statements, COMMIT and perhaps ROLLBACK. Migrations also switch
-   * foreign keys around that. Such a batch leaves nothing behind when it is rolled back.
+   * Whether the statements form exactly one transaction: BEGIN, other statements, COMMIT, and
+   * optionally ROLLBACK. The {@code PRAGMA foreign_keys} statements that migration tools add are
+   * ignored. Rolling back such a batch undoes all its effects.
    */
   static boolean isOneTransaction(List<StatementText> texts) {
     List<StatementText> rest =

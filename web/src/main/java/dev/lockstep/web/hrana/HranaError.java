@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.util.Objects;
 
 /**
- * A failed statement as libSQL's clients read it.
+ * An SQL error in the format that libSQL clients expect.
  *
  * @param code the name of SQLite's primary result code, where SQLite has one that fits
  */
@@ -39,12 +39,18 @@ record HranaError(String message, String code, String sqlState) implements JsonC
     return Objects.requireNonNullElse(failure.getSQLState(), "HY000");
   }
 
-  /** Whether the transaction was rolled back because of others, and may succeed if repeated. */
+  /**
+   * Whether the transaction was rolled back because of a serialization failure or deadlock, and may
+   * succeed if retried.
+   */
   static boolean isConflict(SQLException failure) {
     return sqlStateOf(failure).equals("40001") || sqlStateOf(failure).equals("40P01");
   }
 
-  /** Makes a lack of memory the error of one statement, since earlier ones may be applied. */
+  /**
+   * Converts a memory-limit error into an SQL error for the current statement. The HTTP request
+   * must not fail as a whole, because earlier statements may have been applied.
+   */
   static SQLException outOfMemory(HttpException refusal) {
     return new SQLException(
         refusal.getMessage(), refusal.status() == 413 ? TOO_LARGE : OUT_OF_MEMORY);

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A statement with its arguments.
+ * An SQL statement with its arguments.
  *
- * @param rowsMax the rows that the client wants: 0 without {@code want_rows}, or Lockstep's own
- *     field {@code max_rows}
+ * @param rowsMax the maximum number of rows to return: 0 if {@code want_rows} is false, otherwise
+ *     the Lockstep-specific {@code max_rows} field, if present
  */
 record HranaStatement(
     SqlReference sql, List<Object> positional, Map<String, Object> named, long rowsMax) {
@@ -36,8 +36,9 @@ record HranaStatement(
   }
 
   /**
-   * The value of each parameter. A name may lack its prefix, and wins over a position. Names that
-   * the statement lacks are ignored, because programs pass whole objects.
+   * Returns the argument for each SQL parameter. A named argument may omit its prefix (such as
+   * ":"), and takes precedence over a positional argument. Unused names are ignored, because
+   * programs often pass whole objects.
    */
   Object[] bind(List<String> parameters) throws SQLException {
     if (positional.size() > parameters.size()) {

@@ -8,7 +8,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** A stream, with its connection and stored SQL texts. Used by one request at a time. */
+/**
+ * A client session (a "stream" in the Hrana protocol), with its database connection and stored SQL
+ * strings. Used by one request at a time.
+ */
 final class HranaStream {
   private static final int STORED_TEXTS_MAX = 1_000;
 
@@ -17,7 +20,7 @@ final class HranaStream {
   private final MemoryLease memory;
   private final Map<Long, String> storedSql = new HashMap<>();
 
-  /** Null until a request needs one. */
+  /** The connection borrowed from the pool; null until a request needs a connection. */
   private StreamConnection connection;
 
   private boolean ended;
@@ -94,9 +97,9 @@ final class HranaStream {
   }
 
   /**
-   * Gives connection and memory back.
+   * Releases the stream's memory and returns its connection to the pool.
    *
-   * @param baton with which a stateless stream goes on; otherwise null
+   * @param baton the token with which the client may continue a stateless stream; otherwise null
    */
   void release(String baton) {
     memory.close();

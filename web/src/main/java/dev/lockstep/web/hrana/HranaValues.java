@@ -11,9 +11,9 @@ import java.sql.SQLException;
 import java.util.Base64;
 import java.util.List;
 
-/** SQLite's values and columns in Hrana's JSON. */
+/** Converts SQLite values and column descriptions to and from the JSON of the Hrana protocol. */
 final class HranaValues {
-  /** The Go client reads a padded blob as nil. */
+  /** Base64 without padding, because libSQL's Go client decodes a padded blob as nil. */
   private static final Base64Variant BASE64 =
       Base64Variants.MIME_NO_LINEFEEDS.withWritePadding(false);
 
@@ -55,7 +55,10 @@ final class HranaValues {
     }
   }
 
-  /** Refuses a row that JSON cannot express, before a part of it is written. */
+  /**
+   * Throws if the row has a value that JSON cannot represent. Called before any part of the row is
+   * written.
+   */
   static void checkRow(Object[] row) throws SQLException {
     for (Object value : row) {
       if (value instanceof Double real && !Double.isFinite(real)) {

@@ -113,7 +113,10 @@ final class Pipeline {
     };
   }
 
-  /** Storing SQL takes a connection too, so that the pool limits the streams with state. */
+  /**
+   * Whether any request needs a database connection. Storing SQL counts too, so that the pool size
+   * also limits the number of stateful streams.
+   */
   boolean needsConnection() {
     return requests.stream()
         .anyMatch(
@@ -162,7 +165,7 @@ final class Pipeline {
     return json -> {
       json.writeStartObject();
       json.writeStringField("baton", baton);
-      // The Rust client would keep a base URL after its node has died.
+      // Send no base URL: the Rust client would keep using that URL even after the node has died.
       json.writeNullField("base_url");
       json.writeArrayFieldStart("results");
       for (JsonContent result : results) {

@@ -7,14 +7,17 @@ import dev.lockstep.web.server.WebLimits;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Limits the results that a pipeline holds until it responds. Used by the request's thread. */
+/**
+ * Limits the memory for the results that a pipeline request buffers before responding. Confined to
+ * the request's thread.
+ */
 final class ResultBudget {
-  /** About what a value takes in JSON besides its characters. */
+  /** The approximate JSON overhead per value, excluding the value's content. */
   private static final int VALUE_BYTES = 32;
 
   private static final int HEAP_PER_BYTE = 2;
 
-  /** So much of an error's message is kept even if there is no room. */
+  /** The length to which an error message is truncated when the memory budget is exhausted. */
   private static final int SHORT_MESSAGE_CHARACTERS = 200;
 
   private final MemoryLease memory;
@@ -54,7 +57,10 @@ final class ResultBudget {
     }
   }
 
-  /** The error for the response. An error is always reported, if need be with a shorter message. */
+  /**
+   * Converts an exception to an error for the response, and charges a long message to the budget.
+   * If the budget is exhausted, the message is truncated rather than the error dropped.
+   */
   HranaError takeError(SQLException failure) {
     HranaError error = HranaError.of(failure);
     if (error.message().length() > SHORT_MESSAGE_CHARACTERS) {
@@ -70,12 +76,12 @@ final class ResultBudget {
     return error;
   }
 
-  /** A position for {@link #resetTo}. */
+  /** Returns the current memory usage, for a later call to {@link #resetTo}. */
   long mark() {
     return usedBytes;
   }
 
-  /** Gives back what was taken since the mark. */
+  /** Releases the memory reserved since {@link #mark} returned the given value. */
   void resetTo(long mark) {
     memory.release((usedBytes - mark) * HEAP_PER_BYTE);
     usedBytes = mark;

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Takes the result of a statement: its columns, each row, and its end. */
 interface ResultSink {
-  /** Drops the result. */
+  /** A sink that discards the result. */
   ResultSink NONE = new ResultSink() {};
 
   default void columns(List<RawResult.Column> columns) throws IOException, SQLException {}
@@ -15,9 +15,9 @@ interface ResultSink {
   default void row(Object[] values) throws IOException, SQLException {}
 
   /**
-   * Ends a statement that has succeeded.
+   * Called after a statement has completed successfully.
    *
-   * @param lastInsertRowid null if the statement has none
+   * @param lastInsertRowid the rowid of the last inserted row, or null if not available
    */
   default void end(long affectedRows, Long lastInsertRowid) throws IOException {}
 }

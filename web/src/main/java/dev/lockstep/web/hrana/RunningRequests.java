@@ -13,7 +13,10 @@ final class RunningRequests {
 
   private final Map<Key, Cancellation> requests = new ConcurrentHashMap<>();
 
-  /** The cancellation of a request, which also fires when the client disconnects. */
+  /**
+   * Registers a request and returns its cancellation handle, which is also triggered if the client
+   * disconnects.
+   */
   Cancellation begin(WebExchange exchange) throws HttpException {
     Optional<Key> key =
         exchange.header("Lockstep-Request-Id").map(id -> new Key(exchange.account(), id));
@@ -28,7 +31,9 @@ final class RunningRequests {
     return cancellation;
   }
 
-  /** Returns false if the account has no such request. */
+  /**
+   * Cancels the account's running request with this id. Returns false if there is no such request.
+   */
   boolean cancel(Account account, String id) {
     Cancellation cancellation = requests.get(new Key(account, id));
     if (cancellation != null) {

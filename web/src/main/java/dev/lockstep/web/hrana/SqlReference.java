@@ -6,9 +6,10 @@ import java.sql.SQLException;
 import java.util.Optional;
 
 /**
- * SQL in a request: a text, or the id of a text that the stream has stored.
+ * The SQL of a request, given either inline or as the id of an SQL string that the client stored
+ * earlier.
  *
- * @param sql null if the id counts
+ * @param sql the inline SQL, or null if {@code id} is used
  */
 record SqlReference(String sql, long id) {
   static SqlReference parse(JsonObject json) throws HttpException {

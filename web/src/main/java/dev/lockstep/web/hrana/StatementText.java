@@ -11,13 +11,16 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * What the web port must know of a statement before it runs, read from its tokens.
+ * An SQL statement with the properties that the web server needs before executing it, found by
+ * scanning its tokens.
  *
- * @param verb after WITH, the verb of the main statement
- * @param target the table or view of an INSERT, without quotes; otherwise empty
+ * @param verb the statement type; for a WITH statement, the type of the main statement
+ * @param target the unquoted table or view name of an INSERT; otherwise empty
  */
 record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
-  /** The heap that the splitter takes for a statement besides its characters. */
+  /**
+   * The heap overhead per statement when splitting a script, excluding the statement's characters.
+   */
   private static final int STATEMENT_BYTES = 80;
 
   enum Verb {
@@ -37,7 +40,7 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
   enum Trait {
     /** libSQL's {@code BEGIN TRANSACTION READONLY}. */
     READ_ONLY,
-    /** An INSERT whose rows stand in its text, so that their keys are few. */
+    /** An INSERT with a VALUES clause, which can generate only as many keys as it lists rows. */
     VALUES,
     /** An INSERT that may update rows instead. */
     UPSERT,
@@ -58,7 +61,7 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
         sql, scanner.verb == null ? Verb.OTHER : scanner.verb, scanner.target, scanner.traits);
   }
 
-  /** The statements of a script, for which memory is taken first. */
+  /** Splits a script into statements, after reserving memory for them from the lease. */
   static List<String> split(String script, MemoryLease memory) throws HttpException {
     for (int i = script.indexOf(';'); i >= 0; i = script.indexOf(';', i + 1)) {
       memory.take(STATEMENT_BYTES);
@@ -78,7 +81,10 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
     return verb == Verb.INSERT || verb == Verb.UPDATE_OR_DELETE;
   }
 
-  /** Whether a stateless stream may have state after this statement. */
+  /**
+   * Whether this statement may leave session state on the connection: an open transaction, a
+   * foreign key setting or a named lock.
+   */
   boolean mayLeaveState() {
     return verb == Verb.BEGIN || has(Trait.FOREIGN_KEYS) || has(Trait.NAMED_LOCK);
   }
@@ -126,7 +132,10 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
       previous = text;
     }
 
-    /** SQLite reads {@code f(*)}, {@code f(ALL)} and {@code f(DISTINCT)} as {@code f()}. */
+    /**
+     * Whether the token leaves a function's argument list empty. SQLite reads {@code f(*)}, {@code
+     * f(ALL)} and {@code f(DISTINCT)} as {@code f()}.
+     */
     private boolean isNoArgument(SqlToken token) {
       return token.isSymbol(sql, '*') || token.isWord(sql, "ALL") || token.isWord(sql, "DISTINCT");
     }
@@ -161,7 +170,10 @@ record StatementText(String sql, Verb verb, String target, Set<Trait> traits) {
       }
     }
 
-    /** The calls in a definition or an explained statement do not run now. */
+    /**
+     * Records a function call, except in a CREATE or EXPLAIN statement, where the call is not
+     * executed now.
+     */
     private void noteCall(Trait function) {
       if (function != null && verb != Verb.CREATE && verb != Verb.EXPLAIN) {
         traits.add(function);

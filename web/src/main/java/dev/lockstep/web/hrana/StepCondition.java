@@ -5,12 +5,12 @@ import dev.lockstep.web.server.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Decides whether a step of a batch runs. */
+/** The condition under which a step (one statement) of a batch is executed. */
 @FunctionalInterface
 interface StepCondition {
   StepCondition ALWAYS = (outcomes, autocommit) -> true;
 
-  /** How a step has ended. */
+  /** The outcome of one statement of a batch. */
   enum Outcome {
     OK,
     ERROR,
@@ -20,7 +20,7 @@ interface StepCondition {
   /**
    * Evaluates the condition.
    *
-   * @param outcomes of the earlier steps
+   * @param outcomes the outcomes of the batch's earlier statements
    */
   boolean holds(List<Outcome> outcomes, boolean autocommit);
 

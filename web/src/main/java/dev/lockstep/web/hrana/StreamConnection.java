@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A pooled connection, with what its present stream has done on it. Makes transactions and session
- * functions behave as clients of SQLite expect. Used by one thread at a time.
+ * A pooled connection that tracks what its current stream (client session) has executed. Makes
+ * transactions and functions such as {@code changes()} behave as SQLite clients expect. Used by one
+ * thread at a time.
  */
 final class StreamConnection implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StreamConnection.class);
@@ -27,13 +28,19 @@ final class StreamConnection implements AutoCloseable {
   private boolean mayHoldNamedLocks;
   private boolean broken;
 
-  /** Whether {@code changes()} has a value of the present stream. */
+  /**
+   * Whether the current client session has written on this connection, so that {@code changes()}
+   * refers to its own write.
+   */
   private boolean hasWritten;
 
   /** The tables and views into which the present stream has inserted rows. */
   private final Set<String> insertTargets = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
-  /** Whether {@code last_insert_rowid()} is known to have a value of the present stream. */
+  /**
+   * Whether {@code last_insert_rowid()} is known to refer to an INSERT by the current client
+   * session.
+   */
   private boolean hasInserted;
 
   /** Whether the last statement was a COMMIT that failed. */
@@ -53,7 +60,10 @@ final class StreamConnection implements AutoCloseable {
     return raw;
   }
 
-  /** Whether later statements would mean the same on a new connection. */
+  /**
+   * Whether the connection is interchangeable with a new one: no open transaction, no named locks,
+   * and foreign keys enforced.
+   */
   boolean isStateless() {
     return !raw.isInTransaction() && raw.enforcesForeignKeys() && !mayHoldNamedLocks;
   }
@@ -68,7 +78,8 @@ final class StreamConnection implements AutoCloseable {
     boolean followsFailedCommit = commitFailed;
     commitFailed = false;
     if (!wasOpen && text.verb() == StatementText.Verb.ROLLBACK && followsFailedCommit) {
-      // In SQLite a failed COMMIT leaves the transaction open. An error here would hide the first.
+      // Accept the ROLLBACK: clients send it because in SQLite a failed COMMIT leaves the
+      // transaction open. Throwing here would mask the COMMIT's error.
       return;
     }
     if (!wasOpen && text.verb() == StatementText.Verb.COMMIT) {
@@ -94,7 +105,7 @@ final class StreamConnection implements AutoCloseable {
     }
   }
 
-  /** Executes any other statement. */
+  /** Executes a statement other than BEGIN, COMMIT or ROLLBACK. */
   RawResult execute(StatementText text, Object[] values, boolean generatedKeys, long rowsMax)
       throws SQLException {
     commitFailed = false;
@@ -106,7 +117,10 @@ final class StreamConnection implements AutoCloseable {
     return raw.execute(text.sql(), values, generatedKeys, rowsMax);
   }
 
-  /** Refuses functions that would show what an earlier stream has done on this connection. */
+  /**
+   * Rejects calls to functions such as {@code last_insert_rowid()} if they would return a value
+   * left by a previous user of this pooled connection.
+   */
   private void checkSessionFunctions(StatementText text) throws SQLException {
     if (text.has(StatementText.Trait.TOTAL_CHANGES)) {
       throw new SQLException(
@@ -127,7 +141,10 @@ final class StreamConnection implements AutoCloseable {
     }
   }
 
-  /** Asks the schema, because an INSERT into a view or a WITHOUT ROWID table sets no rowid. */
+  /**
+   * Whether the current client session has inserted into a table with rowids. Queries the schema,
+   * because an INSERT into a view or a WITHOUT ROWID table sets no rowid.
+   */
   private boolean hasInsertedRowid() throws SQLException {
     for (String target : insertTargets) {
       if (hasInserted) {
@@ -157,7 +174,10 @@ final class StreamConnection implements AutoCloseable {
     }
   }
 
-  /** Whether the stream's next request is better served by this connection than by another. */
+  /**
+   * Whether the client's next request should reuse this connection, because the connection holds
+   * the outcome of the client's last write or failed COMMIT.
+   */
   boolean remembersStream() {
     return hasWritten || commitFailed;
   }

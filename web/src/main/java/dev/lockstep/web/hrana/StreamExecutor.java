@@ -32,7 +32,10 @@ final class StreamExecutor {
     execute(text, values, text.has(StatementText.Trait.VALUES), statement.rowsMax(), sink);
   }
 
-  /** Executes a script up to its first error. Unlike in JDBC, the earlier statements stay. */
+  /**
+   * Executes a script up to its first error. Unlike a script run through JDBC, the earlier
+   * statements are not rolled back.
+   */
   void sequence(SqlReference script) throws SQLException, IOException {
     try (MemoryLease lease = memory.newLease()) {
       for (String sql : split(script, lease)) {
@@ -99,7 +102,8 @@ final class StreamExecutor {
         sink.end(0, null);
         return;
       }
-      // All rows of RETURNING are fetched, because they are the count of the affected rows.
+      // For a write, fetch all RETURNING rows, because counting them gives the number of affected
+      // rows.
       long fetchedMax = text.changesRows() || rowsMax == HranaStatement.ALL_ROWS ? 0 : rowsMax;
       RawResult result = connection.execute(text, values, wantsRowid, fetchedMax);
       try (result) {
@@ -129,7 +133,10 @@ final class StreamExecutor {
     sink.end(text.changesRows() ? count : 0, rowid);
   }
 
-  /** Returns the number of all rows, including those that the client does not want. */
+  /**
+   * Sends up to {@code rowsMax} rows to the sink. Returns the total row count, including rows that
+   * were not sent.
+   */
   private long deliverRows(StatementText text, RawResult result, long rowsMax, ResultSink sink)
       throws SQLException, IOException {
     long count = 0;
@@ -139,7 +146,8 @@ final class StreamExecutor {
         if (!text.changesRows()) {
           cancellation.check();
         }
-        // The driver's batch, and the decoded row, which may be as large.
+        // Reserve memory for the driver's buffered rows and for one decoded row, which may be
+        // equally large.
         long heldBytes = 2L * result.bufferedBytes();
         if (heldBytes > chargedBytes) {
           lease.take(heldBytes - chargedBytes);
@@ -157,7 +165,10 @@ final class StreamExecutor {
     }
   }
 
-  /** Asking for {@code last_insert_rowid()} instead would make concurrent inserts conflict. */
+  /**
+   * Returns the last generated key if it is a single INTEGER column, or else null. Querying {@code
+   * last_insert_rowid()} instead would make concurrent inserts conflict.
+   */
   private static Long lastRowid(RawResult keys) throws SQLException {
     List<RawResult.Column> columns = keys.columns();
     if (columns.size() != 1 || !columns.get(0).declaredType().equalsIgnoreCase("INTEGER")) {
@@ -170,7 +181,11 @@ final class StreamExecutor {
     return last;
   }
 
-  /** Clients take an error for "nothing happened". So the write is undone, or the error says so. */
+  /**
+   * Returns the error for a successful write whose result could not be delivered. Clients assume
+   * that a failed statement had no effect, so an open transaction is rolled back; in autocommit
+   * mode, the error states that the write was applied.
+   */
   private SQLException resultOfWriteLost(SQLException cause) throws SQLException {
     stream.connection().recordFailure(cause);
     if (stream.isAutocommit()) {

@@ -14,11 +14,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The streams between their requests, by baton. Safe for use by several threads.
+ * Holds streams (client sessions) between HTTP requests, keyed by baton (the token with which a
+ * client continues its stream). Thread-safe.
  *
- * <p>Only streams with state are kept, and each of their batons is valid once. The baton of a
- * stateless stream is marked, and any web port continues it as a new stream. So an idle client
- * holds nothing, and survives a restart.
+ * <p>Only stateful streams are stored, and their batons are single-use. A stateless stream's baton
+ * has a special prefix, and any web port accepts it by starting a new stream. An idle stateless
+ * client therefore holds no resources, and is unaffected by a server restart.
  */
 final class Streams {
   private static final String STATELESS = "n.";
@@ -31,10 +32,16 @@ final class Streams {
   private final WebLimits limits;
   private final Map<String, Parked> parked = new HashMap<>();
 
-  /** Batons of cursors that are still running. */
+  /**
+   * The batons (continuation tokens) already sent to clients by cursor requests that are still
+   * running.
+   */
   private final Set<String> announced = new HashSet<>();
 
-  /** Unmarked batons of cursors that have left no state after all, the oldest first. */
+  /**
+   * The batons (continuation tokens) that were issued as stateful, but whose cursor request left no
+   * session state. Oldest first.
+   */
   private final Set<String> resumable = new LinkedHashSet<>();
 
   Streams(ConnectionPool pool, WebLimits limits) {
@@ -47,9 +54,10 @@ final class Streams {
   }
 
   /**
-   * The stream of a request, which the caller must {@link #putBack}.
+   * Returns the stream (client session) for a request. The caller must return the stream with
+   * {@link #putBack}.
    *
-   * @param baton null or empty for a new stream
+   * @param baton the continuation token from the previous response; null or empty for a new stream
    */
   HranaStream take(WebExchange exchange, String baton) throws HttpException {
     Account account = exchange.account();
@@ -64,7 +72,10 @@ final class Streams {
     return new HranaStream(account, pool, reserved, exchange.memory().newLease());
   }
 
-  /** Returns null if the baton's stream is stateless. */
+  /**
+   * Removes and returns the stream stored under a baton (continuation token), or returns null if
+   * that stream is stateless.
+   */
   private synchronized HranaStream unpark(Account account, String baton) throws HttpException {
     if (!Monitors.await(this, () -> !announced.contains(baton), limits.transferTimeout())) {
       throw HttpException.unavailable("the stream's cursor is still open; nothing was executed");
@@ -83,15 +94,18 @@ final class Streams {
             + " this request was executed");
   }
 
-  /** Makes a request with this baton wait until the stream is put back. */
+  /**
+   * Registers a baton (continuation token) that is sent before its request has finished. A request
+   * that presents the baton waits for {@link #putBack}.
+   */
   synchronized void announce(String baton) {
     announced.add(baton);
   }
 
   /**
-   * Ends a request's use of a stream.
+   * Stores or releases a stream (client session) when a request has finished using it.
    *
-   * @param baton which the client gets; null ends the stream
+   * @param baton the continuation token sent to the client; null to close the stream
    */
   void putBack(HranaStream stream, String baton) {
     if (baton == null) {

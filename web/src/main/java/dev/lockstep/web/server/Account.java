@@ -8,25 +8,28 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A user with one password. All requests with these credentials share the object, so it serves as
- * the key of whatever belongs to them. Safe for use by several threads.
+ * The login state of one user name and password. All requests with these credentials share one
+ * instance, which serves as the key for their resources, such as pooled connections. Thread-safe.
  */
 public final class Account {
   private final UserPassword credentials;
   private final ClusterAddress cluster;
   private final LoginQueue logins;
 
-  /** The running requests and console logins, which keep the account from expiring. */
+  /**
+   * The number of running requests and issued tokens that use this account and keep it from
+   * expiring.
+   */
   private final AtomicInteger references = new AtomicInteger();
 
-  /** Null until the cluster has accepted the password. */
+  /** The result of the last successful login; null until the cluster has accepted the password. */
   private volatile ClusterAddress.LoginResult login;
 
   private volatile long loginNanoTime;
   private volatile boolean loginDue = true;
   private volatile long usedNanoTime = System.nanoTime();
 
-  /** Why the account has ended; null while it is valid. */
+  /** The error that invalidated this account; null while the account is valid. */
   private volatile HttpException refusal;
 
   Account(UserPassword credentials, ClusterAddress cluster, LoginQueue logins) {
@@ -35,7 +38,7 @@ public final class Account {
     this.logins = logins;
   }
 
-  /** Empty on a cluster without users. */
+  /** Returns the user name, or an empty string if the cluster has no users. */
   public String user() {
     return login.hasUsers() ? credentials.user() : "";
   }
@@ -44,7 +47,7 @@ public final class Account {
     return login.database();
   }
 
-  /** For administrative calls as this user. */
+  /** Returns the credentials for sending administrative requests to nodes as this user. */
   public PeerLogin peerLogin() {
     return cluster.peerLogin(credentials);
   }
@@ -61,7 +64,10 @@ public final class Account {
     }
   }
 
-  /** False for good once the cluster has refused the password, or the account has expired. */
+  /**
+   * Whether the account is still usable. It becomes permanently invalid when the cluster rejects
+   * the password or the account expires.
+   */
   public boolean isValid() {
     return refusal == null;
   }
@@ -80,7 +86,10 @@ public final class Account {
     return login != null;
   }
 
-  /** Logs in unless the last login is recent. Requests that come together share one login. */
+  /**
+   * Checks the password with the cluster, unless it was checked within {@code lifetime}. Concurrent
+   * requests share one check.
+   */
   void verify(Duration lifetime) throws HttpException {
     long now = System.nanoTime();
     usedNanoTime = now;

@@ -15,8 +15,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Checks passwords, and remembers the right ones. Nodes see only the web port's address, so
- * guessing is slowed and logged here, by the client's address. Safe for use by several threads.
+ * Verifies passwords and caches successful logins. This class throttles and logs password guessing
+ * per client address, because the nodes see only the web server's address. Thread-safe.
  */
 final class Accounts {
   private static final int ACCOUNTS_MAX = 2_000;
@@ -30,7 +30,10 @@ final class Accounts {
   private final LoginQueue logins = new LoginQueue();
   private final SecretKeySpec hashKey = new SecretKeySpec(RandomToken.next().getBytes(UTF_8), HASH);
 
-  /** By a keyed hash of the credentials, so the time of a lookup says nothing about a password. */
+  /**
+   * The accounts, keyed by an HMAC of their credentials so that lookup timing reveals nothing about
+   * a password.
+   */
   private final Map<ByteBuffer, Account> accounts = new HashMap<>();
 
   private record Lookup(Account account, boolean added) {}
@@ -47,10 +50,14 @@ final class Accounts {
     this.loginLifetime = loginLifetime;
   }
 
-  /** The account of a caller whose password the cluster accepts. */
+  /**
+   * Authenticates a caller and returns the caller's account. Throws if the cluster rejects the
+   * password.
+   */
   Account logIn(UserPassword caller, String address, boolean tls) throws HttpException {
     ByteBuffer key = hash(caller);
-    // A remembered password waits too, or a quick answer would tell a guesser that it is right.
+    // Apply the login delay to cached passwords too; otherwise a fast response would tell an
+    // attacker that a guess is correct.
     sleep(delayMillis(key, caller.user(), address));
     Lookup lookup = findOrAdd(key, caller, address);
     Account account = lookup.account();
@@ -113,7 +120,8 @@ final class Accounts {
       return new Lookup(account, false);
     }
     if (!caller.user().isEmpty()) {
-      // A new password counts as wrong until it is accepted, so parallel guesses wait as well.
+      // Count a new password as a failed login until it is accepted, so that parallel guesses are
+      // throttled too.
       delays.failed(address, caller.user(), System.nanoTime());
     }
     if (accounts.size() >= ACCOUNTS_MAX && !accounts.values().removeIf(each -> !each.isValid())) {
@@ -124,7 +132,7 @@ final class Accounts {
     return new Lookup(account, true);
   }
 
-  /** Forgets the passwords that are wrong or no longer used. */
+  /** Removes invalid and idle accounts from the cache. */
   synchronized void expire(long nanoTime) {
     for (Account account : accounts.values()) {
       if (account.isIdleFor(IDLE_MAX, nanoTime)) {

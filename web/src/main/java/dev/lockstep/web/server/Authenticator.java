@@ -13,16 +13,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds out who sends a request. A program's bearer token is {@code user:password}. A browser
- * exchanges the password for a random token, and that token for tickets to downloads. There are no
- * cookies, so other sites cannot use a login. Safe for use by several threads.
+ * Authenticates HTTP requests. Programs send {@code user:password} as a bearer token. A browser
+ * exchanges the password for a random token, and uses that token to obtain single-use download
+ * tickets. No cookies are used, which prevents cross-site request forgery. Thread-safe.
  */
 final class Authenticator implements WebService {
   private static final String BEARER = "Bearer";
   private static final AttributeKey<SocketLogin> SOCKET_LOGIN =
       AttributeKey.valueOf(Authenticator.class, "login");
 
-  /** The token that a socket has proved. Its further requests do not wait behind guessers. */
+  /**
+   * The token already authenticated on a socket. Later requests with that token skip the delay that
+   * throttles password guessing.
+   */
   private record SocketLogin(String token, String address, Account account) {
     boolean covers(String otherToken, String otherAddress) {
       return account.isValid()
@@ -118,7 +121,7 @@ final class Authenticator implements WebService {
         });
   }
 
-  /** Empty if the request has none. */
+  /** Returns the request's bearer token, or an empty string if there is no Authorization header. */
   private static String bearerToken(WebExchange exchange) throws HttpException {
     String header = exchange.header("Authorization").orElse(BEARER);
     if (!header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
@@ -128,7 +131,10 @@ final class Authenticator implements WebService {
     return header.substring(BEARER.length()).strip();
   }
 
-  /** Only the last forwarded address is the proxy's word. The client can invent the others. */
+  /**
+   * Returns the client's IP address. Behind a proxy, only the last X-Forwarded-For entry is
+   * trusted, because the client can forge earlier entries.
+   */
   private String clientAddress(WebExchange exchange) {
     if (behindProxy) {
       String chain = exchange.header("X-Forwarded-For").orElse("");

@@ -28,11 +28,15 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Where the nodes are, and how to reach them as a caller. It has no credentials of its own, so a
- * request can never do more than its user may. Safe for use by several threads.
+ * Holds the nodes' addresses, and connects to the nodes with an HTTP caller's credentials. This
+ * class has no credentials of its own, so a request never exceeds its user's privileges.
+ * Thread-safe.
  */
 public final class ClusterAddress {
-  /** A silent node is soon passed over, and gets more time only if no node answers. */
+  /**
+   * The login timeout for each round over the nodes. The short first round skips unresponsive nodes
+   * quickly; the second runs only if the first fails on every node.
+   */
   private static final List<Integer> LOGIN_TIMEOUTS_MILLIS = List.of(5_000, 30_000);
 
   private final List<InetSocketAddress> seeds;
@@ -42,17 +46,18 @@ public final class ClusterAddress {
   private volatile InetSocketAddress lastAnswering;
 
   /**
-   * What a node has said at a login.
+   * The information that a node returns for a successful login.
    *
-   * @param hasUsers false if the node lets everybody in
+   * @param hasUsers false if the node requires no authentication
    */
   record LoginResult(String database, boolean hasUsers) {}
 
   /**
-   * Reads the authority, and connects to nobody.
+   * Loads the CA certificate, without connecting to any node.
    *
    * @param nodes client addresses of the form HOST:PORT; at least one
-   * @param authority PEM file with the nodes' authority; null if the nodes speak plain text
+   * @param authority the PEM file of the nodes' certificate authority; null if the nodes do not use
+   *     TLS
    */
   public ClusterAddress(List<String> nodes, Path authority) throws IOException {
     this.seeds = nodes.stream().map(ClusterAddress::parse).toList();
@@ -68,7 +73,10 @@ public final class ClusterAddress {
         Integer.parseInt(node.substring(colon + 1)));
   }
 
-  /** The given nodes, and the members that the last login has named. Names are not resolved. */
+  /**
+   * Returns the unresolved addresses of the configured nodes and of the members discovered at the
+   * last login.
+   */
   public List<InetSocketAddress> nodes() {
     return Stream.concat(seeds.stream(), members.stream()).distinct().toList();
   }
@@ -77,7 +85,7 @@ public final class ClusterAddress {
     return new PeerLogin(caller.user(), caller.password(), sockets);
   }
 
-  /** Has any node check the password, which needs no leader. */
+  /** Verifies the password with the first node that responds. No leader is needed. */
   LoginResult logIn(UserPassword caller) throws HttpException {
     List<InetSocketAddress> candidates = new ArrayList<>(nodes());
     Collections.rotate(candidates, -Math.max(0, candidates.indexOf(lastAnswering)));
@@ -120,7 +128,10 @@ public final class ClusterAddress {
     }
   }
 
-  /** A refused password is not tried at other nodes, which would multiply a guesser's attempts. */
+  /**
+   * Throws if a node rejected the credentials. The login is not retried on other nodes, because
+   * that would multiply an attacker's attempts.
+   */
   private static void throwIfFinal(ServerMessage.Failure failure) throws HttpException {
     if (failure.kind() == FailureKind.STATEMENT
         && failure.sqlState().startsWith("28")
@@ -137,7 +148,8 @@ public final class ClusterAddress {
     properties.setProperty("user", caller.user());
     properties.setProperty("password", caller.password().text());
     properties.setProperty("ApplicationName", "lockstep-web");
-    // HTTP clients do not notice a lost transaction, and would commit its second half.
+    // Require an explicit ROLLBACK after an aborted transaction. HTTP clients do not notice the
+    // abort, and would otherwise commit the remaining statements.
     properties.setProperty("requireRollback", "true");
     if (authority != null) {
       properties.setProperty("sslmode", "verify-ca");

@@ -9,7 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a request through guard, route and login to its handler. Safe for use by several threads.
+ * Checks a request's Host and Origin headers, finds its route, authenticates the caller and invokes
+ * the handler. Thread-safe.
  */
 final class Dispatcher {
   private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
@@ -36,7 +37,7 @@ final class Dispatcher {
     } catch (IOException e) {
       exchange.fail(HttpException.unavailable(Objects.toString(e.getMessage(), e.toString())));
     } catch (RuntimeException | Error e) {
-      // Without this answer, half a response would go out as a success.
+      // Fail the exchange, or a partially written response would be sent with a success status.
       exchange.fail(
           new HttpException(500, "OUTCOME_UNKNOWN", "the web port has failed; its log says why"));
       LOG.error("a request to the web port failed", e);

@@ -8,6 +8,9 @@ import java.sql.SQLException;
  */
 @FunctionalInterface
 public interface Handler {
-  /** An exception becomes an error response, or cuts off a response that has begun. */
+  /**
+   * Handles one request. A thrown exception becomes an error response, or aborts the response if
+   * sending has already begun.
+   */
   void handle(WebExchange exchange) throws IOException, SQLException, HttpException;
 }

@@ -27,14 +27,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One socket. Hands its requests to worker threads one at a time, and closes the socket when the
- * client is silent for too long. The state belongs to the event loop; workers call only the
+ * Handles one HTTP connection: passes its requests to worker threads one at a time, and closes the
+ * socket after an idle timeout. The state is confined to the event loop; workers call only the
  * package-private methods.
  */
 final class HttpConnection extends ChannelInboundHandlerAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
 
-  /** Longer than clients keep idle sockets, so that no request meets a socket that is closing. */
+  /**
+   * The idle timeout. It exceeds the clients' own keep-alive timeouts, so that a new request does
+   * not race with the server closing the socket.
+   */
   private static final Duration KEEP_ALIVE = Duration.ofMinutes(11);
 
   private final SocketChannel channel;
@@ -44,7 +47,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   private final Executor workers;
   private final Dispatcher dispatcher;
 
-  /** Messages of requests that wait for the response to the current one. */
+  /**
+   * Received HTTP messages not yet processed, such as pipelined requests that must wait for the
+   * current response.
+   */
   private final Queue<HttpObject> backlog = new ArrayDeque<>();
 
   /** The request that is being answered, or null. */
@@ -53,10 +59,16 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   /** Whether all further input is dropped. */
   private boolean closing;
 
-  /** Whether the last response is sent, and only the end of its request is awaited. */
+  /**
+   * Whether the final response has been sent, and the socket stays open only to drain the rest of
+   * the request.
+   */
   private boolean lingering;
 
-  /** Closes the socket; null while a worker has the request. */
+  /**
+   * The scheduled task that closes the socket on timeout; null while a worker is handling a
+   * request.
+   */
   private Future<?> timeout;
 
   HttpConnection(
@@ -163,7 +175,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Goes on reading, now that a handler wants the body. */
+  /** Resumes reading from the socket when a handler asks for the request body. */
   void readBody(boolean clientAwaitsContinue) {
     if (clientAwaitsContinue) {
       channel.writeAndFlush(
@@ -199,7 +211,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
           } else if (!done.isSuccess() || (current != null && current.body().isComplete())) {
             channel.close();
           } else {
-            // Closing with unread input resets the socket, and the client would lose the response.
+            // Drain the request first: closing with unread input causes a TCP reset, and the client
+            // would lose the response.
             dropInput();
             channel.config().setAutoRead(true);
             lingering = true;

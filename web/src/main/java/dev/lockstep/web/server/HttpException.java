@@ -13,7 +13,7 @@ public final class HttpException extends Exception {
   private final int status;
   private final String code;
 
-  /** Null if the error is not the cluster's. */
+  /** The SQLSTATE of an error from the cluster; null for other errors. */
   private final String sqlState;
 
   public HttpException(int status, String code, String message) {
@@ -43,7 +43,10 @@ public final class HttpException extends Exception {
     return new HttpException(503, "UNAVAILABLE", message);
   }
 
-  /** The answer of a thread that was interrupted, which happens only when the port closes. */
+  /**
+   * Restores the thread's interrupt flag and returns a 503 error. Request threads are interrupted
+   * only when the web server shuts down.
+   */
   public static HttpException interrupted() {
     Thread.currentThread().interrupt();
     return unavailable("the web port is closing");
@@ -61,7 +64,7 @@ public final class HttpException extends Exception {
     return new HttpException(429, "TOO_MANY_LOGINS", "too many failed logins: try again later");
   }
 
-  /** The response to an error of the cluster. */
+  /** Converts an error from the cluster to an HTTP error, choosing the status from the SQLSTATE. */
   static HttpException ofSqlState(String sqlState, String message) {
     String state = Objects.requireNonNullElse(sqlState, "HY000");
     HttpException kind;

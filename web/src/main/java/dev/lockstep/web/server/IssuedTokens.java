@@ -7,16 +7,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Random tokens that stand for accounts until they are idle. Safe for use by several threads. */
+/** Issues random tokens that identify accounts and expire after an idle timeout. Thread-safe. */
 final class IssuedTokens {
-  /** A further token replaces the least recently used one of the same account. */
+  /**
+   * The maximum number of tokens per account. Issuing another evicts the account's least recently
+   * used token.
+   */
   static final int PER_ACCOUNT_MAX = 100;
 
   private record Grant(Account account, long usedNanoTime) {}
 
   private final Duration idleMax;
 
-  /** The least recently used token comes first. */
+  /** The issued tokens, least recently used first. */
   private final Map<String, Grant> grants = new LinkedHashMap<>(16, 0.75f, true);
 
   IssuedTokens(Duration idleMax) {
@@ -34,7 +37,7 @@ final class IssuedTokens {
     return token;
   }
 
-  /** The account of a token, whose idle time begins again. */
+  /** Returns the token's account, if any, and resets the token's idle timeout. */
   synchronized Optional<Account> use(String token, long nanoTime) {
     return Optional.ofNullable(
             grants.computeIfPresent(token, (key, grant) -> new Grant(grant.account(), nanoTime)))

@@ -14,12 +14,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads and writes JSON within the port's limits. */
+/** Parses and writes JSON, enforcing the web server's nesting and memory limits. */
 public final class Json {
-  /** Without a charset: libSQL's clients compare the whole text. */
+  /**
+   * The JSON content type. It has no charset parameter, because libSQL clients compare the whole
+   * header value.
+   */
   public static final String CONTENT_TYPE = "application/json";
 
-  /** The heap that a parsed value takes besides its characters. */
+  /** The estimated heap overhead per parsed JSON value, excluding its characters. */
   private static final int VALUE_BYTES = 96;
 
   private static final JsonFactory FACTORY =

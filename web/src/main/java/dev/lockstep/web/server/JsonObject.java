@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An object in a request's body. A null field counts as missing. The getters answer a field of the
- * wrong type with status 400.
+ * A JSON object from a request body. A null field counts as missing. The getters throw an HTTP 400
+ * error if a field has the wrong type.
  */
 public final class JsonObject {
   private final Map<String, Object> fields;
@@ -23,7 +23,7 @@ public final class JsonObject {
     return field(name, String.class, "a string");
   }
 
-  /** Null if the field is missing. */
+  /** Returns a string field, or null if the field is missing. */
   public String optionalString(String name) throws HttpException {
     return has(name) ? string(name) : null;
   }
@@ -57,7 +57,7 @@ public final class JsonObject {
     return objects;
   }
 
-  /** Empty if the field is missing. */
+  /** Returns the objects of an array field, or an empty list if the field is missing. */
   public List<JsonObject> optionalObjects(String name) throws HttpException {
     return has(name) ? objects(name) : List.of();
   }

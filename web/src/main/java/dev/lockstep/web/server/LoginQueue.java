@@ -5,27 +5,32 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Sends each user's logins to the cluster one at a time, known passwords first. After wrong
- * passwords a node refuses parallel logins from one address, so without this queue a guesser could
- * lock a user out of the whole web port. Safe for use by several threads.
+ * Serializes each user's logins to the cluster, giving priority to previously accepted passwords.
+ * After failed logins, a node rejects concurrent logins from the same address, and all HTTP clients
+ * share the web server's address. Without this queue, an attacker guessing passwords could
+ * therefore lock a user out. Thread-safe.
  */
 final class LoginQueue {
-  /** A login that waits for a leader holds up the others only for so long. */
+  /**
+   * The maximum time to wait for the same user's earlier logins, which may be blocked waiting for a
+   * leader.
+   */
   private static final Duration WAIT_MAX = Duration.ofSeconds(3);
 
   private final Map<String, UserLogins> byUser = new ConcurrentHashMap<>();
 
-  /** The right to log in, until it is closed. */
+  /** A permit to attempt one login. Closing the permit lets the next login proceed. */
   interface Permit extends AutoCloseable {
     @Override
     void close();
   }
 
   /**
-   * Waits for the user's other logins.
+   * Waits for the user's other logins to finish, and returns a permit to log in.
    *
    * @param known whether the cluster has accepted this password before
-   * @throws HttpException 429 if the password is new, and other new ones keep the queue busy
+   * @throws HttpException 429 if the password is unverified, and another unverified password is
+   *     still being checked after the wait
    */
   Permit enter(String user, boolean known) throws HttpException {
     if (user.isEmpty()) {
@@ -56,7 +61,10 @@ final class LoginQueue {
   }
 
   private static final class UserLogins {
-    /** The waiting and running logins; guarded by the map. */
+    /**
+     * The number of this user's waiting and running logins. Accessed only in the compute methods of
+     * {@code byUser}.
+     */
     private int references;
 
     private int running;

@@ -3,11 +3,12 @@ package dev.lockstep.web.server;
 import dev.lockstep.server.request.MemoryBudget;
 
 /**
- * The share of the port's memory that one request or stream holds. The first 16 KiB are not
- * counted, so large requests cannot keep a COMMIT out. Safe for use by several threads.
+ * The share of the web server's memory budget reserved by one request or client session. The first
+ * 16 KiB are free, so that a small request such as COMMIT succeeds even when large requests have
+ * exhausted the budget. Thread-safe.
  */
 public final class MemoryLease implements AutoCloseable {
-  /** The budget is asked in steps of this size, and not for each value. */
+  /** The granularity of reservations, which avoids a call to the shared budget for every value. */
   private static final int STEP_BYTES = MemoryBudget.SMALL_BYTES;
 
   private final MemoryBudget budget;
@@ -19,15 +20,16 @@ public final class MemoryLease implements AutoCloseable {
     this.bytesMax = bytesMax;
   }
 
-  /** An empty lease on the same memory, which the caller must close. */
+  /** Returns a new, empty lease on the same memory budget. The caller must close the lease. */
   public MemoryLease newLease() {
     return new MemoryLease(budget, bytesMax);
   }
 
   /**
-   * Takes more memory.
+   * Reserves additional memory.
    *
-   * @throws HttpException 413 if the port never has so much, 503 if others hold it now
+   * @throws HttpException 413 if the lease would exceed the whole budget, or 503 if other requests
+   *     currently hold the memory
    */
   public synchronized void take(long bytes) throws HttpException {
     checkPossible(usedBytes + bytes);

@@ -9,9 +9,9 @@ public final class Monitors {
   private Monitors() {}
 
   /**
-   * Waits for a condition. The caller holds the monitor.
+   * Waits until a condition is true. The caller must hold the monitor.
    *
-   * @return false if the time is over
+   * @return false if the wait timed out
    */
   public static boolean await(Object monitor, BooleanSupplier condition, Duration timeout)
       throws HttpException {

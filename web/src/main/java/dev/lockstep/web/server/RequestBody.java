@@ -12,15 +12,18 @@ import java.time.Duration;
 final class RequestBody {
   static final int READ_AHEAD_BYTES = 8 << 10;
 
-  /** A body is copied several times: by the JSON parser, into strings, and by the driver. */
+  /**
+   * The heap bytes to reserve per body byte. The body is copied several times: by the JSON parser,
+   * into strings, and by the driver.
+   */
   private static final int HEAP_PER_BYTE = 6;
 
   private final MemoryLease memory;
 
-  /** Null once the body was taken or discarded. */
+  /** The body received so far; null once the body has been consumed or discarded. */
   private ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
-  /** Zero until the body is asked for. */
+  /** The body's size limit; zero until a handler asks for the body. */
   private int bytesMax;
 
   private int chargedBytes;
@@ -46,7 +49,10 @@ final class RequestBody {
     return complete;
   }
 
-  /** Whether the socket must not be read for now. */
+  /**
+   * Whether reading from the socket should pause, because the read-ahead buffer is full and no
+   * handler has asked for the body.
+   */
   synchronized boolean isPaused() {
     return !complete && bytesMax == 0 && bytes != null && bytes.size() >= READ_AHEAD_BYTES;
   }
@@ -102,7 +108,7 @@ final class RequestBody {
     notifyAll();
   }
 
-  /** Drops what has arrived and what will arrive. No memory is taken afterwards. */
+  /** Discards the buffered body and any parts that arrive later. No further memory is reserved. */
   synchronized void discard() {
     bytes = null;
   }

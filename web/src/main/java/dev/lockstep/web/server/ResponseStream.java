@@ -23,8 +23,8 @@ import java.io.OutputStream;
 import java.time.Duration;
 
 /**
- * A response, written by the request's thread. A short response is sent in one piece when the
- * handler has returned. A long one is sent in chunks, and each chunk waits for the client.
+ * An HTTP response, written by the request's thread. A short response is sent whole after the
+ * handler returns. A long response is sent in chunks, blocking if the client reads slowly.
  */
 final class ResponseStream extends OutputStream {
   private static final int CHUNK_BYTES = 32 << 10;
@@ -55,7 +55,7 @@ final class ResponseStream extends OutputStream {
         .set(HttpHeaderNames.CACHE_CONTROL, "no-store");
   }
 
-  /** The whole response to a request that gets no handler. */
+  /** Builds a complete error response for a request that is rejected before reaching a handler. */
   static HttpObject refusal(Channel channel, HttpException reason) {
     ResponseStream response = new ResponseStream(channel, Duration.ZERO, false);
     response.replaceBy(reason);
@@ -72,7 +72,10 @@ final class ResponseStream extends OutputStream {
     buffer.reset();
   }
 
-  /** Answers with an error, or closes the socket if the client has a part of another answer. */
+  /**
+   * Replaces the response with an error response, or closes the socket if part of the original
+   * response has already been sent.
+   */
   void replaceBy(HttpException error) {
     if (lastWrite != null) {
       channel.close();

@@ -17,7 +17,10 @@ public final class Routes {
   }
 
   record Route(HttpMethod method, String path, Access access, Handler handler) {
-    /** Higher for a closer match, and negative for none. */
+    /**
+     * Scores how well this route matches a path: higher for a more specific match, and negative for
+     * no match.
+     */
     int match(String requested) {
       if (!path.endsWith("*")) {
         return path.equals(requested) ? Integer.MAX_VALUE : -1;
@@ -30,7 +33,10 @@ public final class Routes {
 
   Routes() {}
 
-  /** Adds a GET that needs a login. No GET may change anything: any site can cause one. */
+  /**
+   * Adds a GET route that requires a login. GET handlers must have no side effects, because any web
+   * site can make a browser send a GET.
+   */
   public void get(String path, Handler handler) {
     routes.add(new Route(HttpMethod.GET, path, Access.TOKEN, handler));
   }
@@ -49,7 +55,10 @@ public final class Routes {
     routes.add(new Route(HttpMethod.POST, path, Access.PUBLIC, handler));
   }
 
-  /** Adds a GET that needs the parameter {@code ticket}, because a link cannot send a token. */
+  /**
+   * Adds a GET route that authenticates by the {@code ticket} query parameter, because a download
+   * link cannot send an Authorization header.
+   */
   public void download(String path, Handler handler) {
     routes.add(new Route(HttpMethod.GET, path, Access.TICKET, handler));
   }

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Keeps the pages of other web sites out. On a cluster without users, these checks are all that
- * stands between a page in the developer's browser and the database.
+ * Rejects cross-site requests by checking the Host and Origin headers. On a cluster without users,
+ * only these checks keep a web page in the developer's browser from accessing the database.
  */
 final class SiteGuard {
   private static final Pattern HOST_AND_PORT =
@@ -21,7 +21,10 @@ final class SiteGuard {
     this.options = options;
   }
 
-  /** Refuses unknown names, because their owner can point them at this port (DNS rebinding). */
+  /**
+   * Rejects an unknown host name in the Host header, because the name's owner could point it at
+   * this server (DNS rebinding).
+   */
   void checkHost(String header) throws HttpException {
     Matcher parts = HOST_AND_PORT.matcher(header.toLowerCase(Locale.ROOT));
     if (!parts.matches() || !isAllowed(parts.group(1))) {
@@ -38,7 +41,10 @@ final class SiteGuard {
         || options.hosts().contains(host);
   }
 
-  /** Whether a page comes from the scheme, host and port that its request goes to. */
+  /**
+   * Whether the request is same-origin: the Origin header matches the request's own scheme, host
+   * and port.
+   */
   boolean isOwnOrigin(String origin, String hostHeader) {
     boolean https = options.certificate() != null || options.behindProxy();
     return origin.equalsIgnoreCase((https ? "https://" : "http://") + hostHeader)
@@ -47,7 +53,10 @@ final class SiteGuard {
             && origin.equalsIgnoreCase("http://" + hostHeader));
   }
 
-  /** A tunnel or a container's published port leads past the proxy, without TLS. */
+  /**
+   * Whether the Host header names a loopback address. Such requests may come through a tunnel or a
+   * container's published port, bypassing the TLS proxy.
+   */
   private static boolean isLoopback(String hostHeader) {
     return Stream.of("localhost:", "127.0.0.1:", "[::1]:").anyMatch(hostHeader::startsWith);
   }

@@ -7,7 +7,7 @@ import dev.lockstep.server.node.Secret;
 import java.net.URLDecoder;
 
 /**
- * What a caller logs in with.
+ * The user name and password of an HTTP caller.
  *
  * @param user empty for a caller without a token
  */
@@ -35,7 +35,7 @@ record UserPassword(String user, Secret password) {
 
   private static String decode(String text) throws HttpException {
     try {
-      // Unlike in a form, a plus sign is no space: passwords in Base64 have it.
+      // Keep "+" rather than decoding it as a space, because Base64 passwords contain plus signs.
       return URLDecoder.decode(text.replace("+", "%2B"), UTF_8);
     } catch (IllegalArgumentException e) {
       throw HttpException.unauthorized("the token has a malformed percent escape: write % as %25");

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /** One request and its response. The public methods are for the thread of the request's handler. */
 public final class WebExchange {
-  /** The size of a body that is read without a login. */
+  /** The maximum body size of an unauthenticated request. */
   private static final int PUBLIC_BODY_BYTES_MAX = 16 << 10;
 
   private final HttpConnection connection;
@@ -79,7 +79,7 @@ public final class WebExchange {
     return json;
   }
 
-  /** The caller; null on a public route. */
+  /** Returns the authenticated caller's account, or null on a route that needs no login. */
   public Account account() {
     return account;
   }
@@ -94,7 +94,9 @@ public final class WebExchange {
     return connection.channel().isActive();
   }
 
-  /** Has another thread call the listener if the client disconnects from now on. */
+  /**
+   * Registers a listener to be called on another thread if the client disconnects after this call.
+   */
   public void onDisconnect(Runnable listener) {
     disconnectListener = listener;
   }

@@ -3,16 +3,17 @@ package dev.lockstep.web.server;
 import java.time.Duration;
 
 /**
- * The limits of a web port.
+ * The resource limits and timeouts of the web server.
  *
- * @param socketsMax open HTTP connections
- * @param connectionsMax connections to the cluster that run SQL
- * @param memoryBytes for all request bodies and results together
- * @param headerTimeout for the headers of a client that has not logged in
+ * @param socketsMax the maximum number of open HTTP connections
+ * @param connectionsMax the maximum number of SQL connections to the cluster
+ * @param memoryBytes the memory budget for all request bodies and results together
+ * @param headerTimeout how long an unauthenticated client may take to send its headers
  * @param connectionTimeout how long a request waits for a free connection to the cluster
- * @param transferTimeout for a client to send a whole body, or to take a part of a response
- * @param streamTimeout how long a stream with state, such as a transaction, may be idle
- * @param loginLifetime after this time the cluster checks a password again
+ * @param transferTimeout how long a client may take to send a whole body, or to read a chunk of a
+ *     response
+ * @param streamTimeout how long a client session with state, such as a transaction, may be idle
+ * @param loginLifetime how long an accepted password is cached before the cluster checks it again
  */
 public record WebLimits(
     int socketsMax,
@@ -23,13 +24,16 @@ public record WebLimits(
     Duration transferTimeout,
     Duration streamTimeout,
     Duration loginLifetime) {
-  /** The size of a request body, and of the results of a pipeline. */
+  /** The maximum size of a request body, and of the buffered results of one pipeline request. */
   public static final int MESSAGE_BYTES_MAX = 16 << 20;
 
   static final int HEADER_BYTES_MAX = 16 << 10;
   static final int JSON_DEPTH_MAX = 32;
 
-  /** Takes only an eighth of the heap, because a node may live in the same process. */
+  /**
+   * The default limits. The memory budget is only an eighth of the heap, because a node may run in
+   * the same process.
+   */
   public static final WebLimits DEFAULT =
       new WebLimits(
           1_000,

@@ -34,9 +34,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Owns the socket, the threads and the services of a web port. {@code lockstep-web-net} moves bytes
- * and never blocks. Each request has a {@code lockstep-web} thread, so a commit never queues behind
- * requests that wait for its locks. {@code lockstep-web-timer} releases what is idle.
+ * The HTTP server, which owns the listening socket, threads and services. The {@code
+ * lockstep-web-net} thread does non-blocking network I/O. Each request gets its own {@code
+ * lockstep-web} thread, so that a COMMIT is never queued after requests that are waiting for its
+ * locks. The {@code lockstep-web-timer} thread releases idle resources.
  */
 public final class WebServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WebServer.class);
@@ -56,7 +57,7 @@ public final class WebServer implements AutoCloseable {
   private final AtomicBoolean closed = new AtomicBoolean();
   private URI uri;
 
-  /** Belongs to the event loop. */
+  /** The number of open HTTP connections. Accessed only by the event loop. */
   private int openSockets;
 
   private WebServer(
@@ -72,7 +73,8 @@ public final class WebServer implements AutoCloseable {
     Routes routes = new Routes();
     services.forEach(service -> service.addRoutes(routes));
     this.dispatcher = new Dispatcher(new SiteGuard(options), routes, authenticator);
-    // A request can outlive its socket, and takes a second thread while it is cancelled.
+    // Allow more threads than sockets: a request can outlive its socket, and cancelling it needs a
+    // second thread.
     this.workers =
         new ThreadPoolExecutor(
             0,
@@ -83,7 +85,9 @@ public final class WebServer implements AutoCloseable {
             threads("lockstep-web"));
   }
 
-  /** Opens the port. The server closes the services, also if the port cannot be opened. */
+  /**
+   * Starts the server, which takes ownership of the services and closes them even if startup fails.
+   */
   public static WebServer start(
       WebOptions options, WebLimits limits, ClusterAddress cluster, List<WebService> services)
       throws IOException {
@@ -158,7 +162,10 @@ public final class WebServer implements AutoCloseable {
             new HttpConnection(channel, limits, memory, workers, dispatcher));
   }
 
-  /** Closes a surplus socket. The reason is sent only where that costs no TLS handshake. */
+  /**
+   * Closes a socket that exceeds the connection limit. An error response is sent only without TLS,
+   * to avoid the cost of a handshake.
+   */
   private void refuse(SocketChannel channel) {
     if (options.certificate() == null) {
       channel.pipeline().addLast(new HttpServerCodec());
@@ -178,7 +185,7 @@ public final class WebServer implements AutoCloseable {
         options.certificate().readIfChanged();
       }
     } catch (RuntimeException e) {
-      // An exception would end the schedule.
+      // Only log the exception; rethrowing would cancel this periodic task.
       LOG.error("the web port could not release idle resources", e);
     }
   }
@@ -198,7 +205,7 @@ public final class WebServer implements AutoCloseable {
     try {
       workers.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
       timer.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
-      // Responses that are queued in the event loop go out before it closes the sockets.
+      // Wait for the event loop to send its queued responses before the sockets are closed.
       eventLoop.submit(() -> {}).await(STOP_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -2,7 +2,7 @@ package dev.lockstep.web.server;
 
 /** A group of routes with their state. Handlers of a service run on many threads at once. */
 public interface WebService extends AutoCloseable {
-  /** Called once, before the first request. */
+  /** Registers this service's routes. Called once, before the first request. */
   void addRoutes(Routes routes);
 
   /** Releases what has been idle for too long. Called every second by a single thread. */

@@ -28,9 +28,9 @@ public enum ColumnKind {
   }
 
   /**
-   * The kind of a column.
+   * Returns the kind of a column with the given type.
    *
-   * @param declaredType as it stands in CREATE TABLE; may be empty
+   * @param declaredType the type as written in CREATE TABLE; may be empty
    */
   public static ColumnKind of(String declaredType) {
     String type = declaredType.toUpperCase(Locale.ROOT).strip();
@@ -56,7 +56,7 @@ public enum ColumnKind {
     };
   }
 
-  /** What messages call a value of this kind. */
+  /** Returns the noun that error messages use for a value of this kind. */
   public String noun() {
     return noun;
   }

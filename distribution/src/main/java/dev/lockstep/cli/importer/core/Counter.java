@@ -2,7 +2,7 @@ package dev.lockstep.cli.importer.core;
 
 import java.util.List;
 
-/** The last key that an AUTOINCREMENT table has handed out. */
+/** The AUTOINCREMENT counter of a table: the last key that the table has generated. */
 public record Counter(String table, long last) {
   /** Statements that raise the table's counter to this value. They never lower it. */
   public List<String> statements() {

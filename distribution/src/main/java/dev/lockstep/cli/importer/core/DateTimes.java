@@ -74,7 +74,8 @@ public final class DateTimes {
       if (zoned.getYear() < 0 || zoned.getYear() > YEAR_MAX) {
         return null;
       }
-      // When clocks go back, two instants have the same text. The later one gets its offset.
+      // When daylight saving time ends, two instants share a local time. Append the UTC offset to
+      // the later instant to tell them apart.
       boolean isRepeated = !zoned.withEarlierOffsetAtOverlap().equals(zoned);
       return storedText(zoned.toLocalDateTime(), zone) + (isRepeated ? zoned.getOffset() : "");
     }

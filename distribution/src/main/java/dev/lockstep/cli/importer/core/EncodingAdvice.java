@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Helps to find a file's encoding, by showing its first undecodable line in several encodings. Only
- * a person can choose, because any bytes are valid in these encodings.
+ * Helps the user identify a file's encoding by showing the first undecodable line in several
+ * single-byte encodings. The choice cannot be automatic, because those encodings accept any bytes.
  */
 final class EncodingAdvice {
   private static final List<String> CODE_PAGES =
@@ -25,7 +25,10 @@ final class EncodingAdvice {
 
   private EncodingAdvice() {}
 
-  /** What is wrong with the file, and the option that helps. */
+  /**
+   * Returns an error message that says where the file cannot be decoded and suggests {@code
+   * --encoding}.
+   */
   static String of(Path file, Charset charset) throws IOException {
     String advice = "; name its encoding, such as --encoding windows-1252 or UTF-16LE";
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {

@@ -11,7 +11,7 @@ public final class ExactNumber {
   /** Every decimal with this many digits survives the conversion to a double. */
   private static final int DIGITS = 15;
 
-  /** Limits parsing, whose time grows with the square of the length. */
+  /** The maximum length of a number to parse, because parsing takes quadratic time. */
   private static final int CHARACTERS_MAX = 1_000;
 
   private ExactNumber() {}
@@ -48,10 +48,10 @@ public final class ExactNumber {
   }
 
   /**
-   * The parameter to bind for a number. A long fraction is bound as a double, because the driver
-   * may refuse its text.
+   * Returns the JDBC parameter value for a number. A fraction with many digits becomes a double,
+   * because the driver may reject it as a string.
    *
-   * @param text a number that SQLite keeps, or that may be rounded
+   * @param text a number that SQLite stores exactly, or that may be rounded
    */
   public static Object given(String text) {
     if (text.length() <= DIGITS) {

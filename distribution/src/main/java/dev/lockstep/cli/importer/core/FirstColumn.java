@@ -11,7 +11,7 @@ import java.util.List;
 public final class FirstColumn {
   private FirstColumn() {}
 
-  /** The texts in the first column of all rows. */
+  /** Runs a query and returns the first column of every row as a string. */
   public static List<String> of(Connection connection, String sql, String... parameters)
       throws SQLException {
     List<String> texts = new ArrayList<>();

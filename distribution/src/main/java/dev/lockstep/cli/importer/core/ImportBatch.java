@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Sends rows or statements in large JDBC batches, and tracks which lines of the file have taken
- * effect, so that a failed import can be resumed. For one thread.
+ * Sends rows or statements in large JDBC batches, and tracks which lines of the file have been
+ * imported, so that a failed import can be resumed. Not thread-safe.
  */
 public final class ImportBatch {
   private static final int ENTRIES_MAX = 5_000;
@@ -22,11 +22,11 @@ public final class ImportBatch {
 
   private static final String OUTCOME_UNKNOWN = "08007";
 
-  /** What becomes of an import that fails. */
+  /** What happens to the data already imported when an import fails. */
   public enum After {
     /** Earlier batches stay, and the user can resume at a line. */
     GOES_ON,
-    /** The caller removes everything, and reports that itself. */
+    /** The caller removes all imported data and tells the user about the removal. */
     TAKEN_BACK
   }
 
@@ -35,7 +35,7 @@ public final class ImportBatch {
   private final List<SourcePlace> places = new ArrayList<>();
   private Statement statement;
 
-  /** The line of the last entry that has taken effect. */
+  /** The line number, in the imported file, of the last row or statement that succeeded. */
   private long doneLine;
 
   private long nextLine;
@@ -44,7 +44,9 @@ public final class ImportBatch {
   private long done;
 
   /**
-   * @param what the plural noun for the entries, such as "rows"
+   * Creates an empty batch.
+   *
+   * @param what the plural noun that messages use for the entries, such as "rows"
    */
   public ImportBatch(String what, After after) {
     this.what = what;
@@ -52,9 +54,10 @@ public final class ImportBatch {
   }
 
   /**
-   * Counts an entry that was just added to the statement's batch.
+   * Records an entry that the caller has just added to the JDBC batch, and sends the batch if it is
+   * full.
    *
-   * @param statement the same for all entries of a batch
+   * @param statement the JDBC statement, which must be the same for all entries of a batch
    */
   public void added(Statement statement, SourcePlace place, long entryChars)
       throws ImportException {
@@ -92,7 +95,10 @@ public final class ImportBatch {
     }
   }
 
-  /** How many entries of a failed batch took effect. The driver splits large batches. */
+  /**
+   * Returns how many entries of a failed batch were committed. A batch can succeed in part, because
+   * the driver splits large batches.
+   */
   private static int stored(SQLException failure) {
     return failure instanceof BatchUpdateException batch
         ? (int)
@@ -142,7 +148,10 @@ public final class ImportBatch {
         place + ": " + cause.getMessage() + (isUnknown ? doubt(place) : rest()), cause);
   }
 
-  /** Advice for a batch whose outcome is unknown: the user has to look before resuming. */
+  /**
+   * Returns the advice for a batch whose outcome is unknown: the user must check whether its lines
+   * were imported before resuming.
+   */
   private String doubt(SourcePlace place) {
     if (after == After.TAKEN_BACK) {
       return "";
@@ -168,7 +177,7 @@ public final class ImportBatch {
     if (done == 0) {
       return "; nothing was imported";
     }
-    // A line can have several statements.
+    // --from-line cannot resume in the middle of a line that holds several statements.
     boolean isResumable = nextLine > doneLine;
     return "; the first "
         + done

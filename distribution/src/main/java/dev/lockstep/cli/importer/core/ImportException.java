@@ -12,7 +12,9 @@ public final class ImportException extends Exception {
     super(message, cause);
   }
 
-  /** This failure with its place in the file, for an import that has not written anything yet. */
+  /**
+   * Returns an exception whose message adds the file position and says that nothing was imported.
+   */
   public ImportException at(SourcePlace place) {
     return new ImportException(place + ": " + getMessage() + "; nothing was imported", this);
   }

@@ -13,17 +13,17 @@ import java.util.TreeSet;
 public final class ImportReport {
   private static final int QUOTE_CHARS_MAX = 80;
 
-  /** Tables and columns, by the description of their change. */
+  /** Maps the description of each change to the names of the affected tables and columns. */
   private final Map<String, Set<String>> changes = new TreeMap<>();
 
   private final Set<String> omissions = new TreeSet<>();
 
-  /** The first example of each loss, by the description of the loss. */
+  /** Maps the description of each data loss to its first example. */
   private final Map<String, String> losses = new LinkedHashMap<>();
 
   private long line;
 
-  /** Sets the line of the file to which the following losses belong; 0 for none. */
+  /** Sets the line number to report for data losses recorded from now on; 0 for no line. */
   public void setLine(long line) {
     this.line = line;
   }
@@ -33,7 +33,7 @@ public final class ImportReport {
     changes.computeIfAbsent(how, any -> new TreeSet<>()).add(subject);
   }
 
-  /** Notes a definition that is not imported, such as a view or a constraint. */
+  /** Records a schema object that is not imported, such as a view or a constraint. */
   public void leftOut(String definition) {
     omissions.add(definition);
   }
@@ -50,7 +50,7 @@ public final class ImportReport {
         " (such as " + shortened(example) + (line == 0 ? ")" : " in line " + line + ")"));
   }
 
-  /** The beginning of a value or statement, on one line. */
+  /** Truncates a value or statement to one short line, for quoting in a message. */
   public static String shortened(String text) {
     return (text.length() > QUOTE_CHARS_MAX ? text.substring(0, QUOTE_CHARS_MAX) + "..." : text)
         .replaceAll("\\p{Cntrl}", " ");
@@ -60,7 +60,7 @@ public final class ImportReport {
     return !losses.isEmpty();
   }
 
-  /** Fails if a loss was noted. Call this before anything is written. */
+  /** Throws if any data loss was recorded. Call this method before writing to the database. */
   public void refuseLosses(String sourceName) throws ImportException {
     if (hasLosses()) {
       throw new ImportException(

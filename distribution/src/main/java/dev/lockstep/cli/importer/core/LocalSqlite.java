@@ -10,15 +10,17 @@ import java.util.UUID;
 public final class LocalSqlite {
   private LocalSqlite() {}
 
-  /** An empty database. It moves from memory to a temporary file when it outgrows 64 MiB. */
+  /**
+   * Opens an empty database, which spills from memory to a temporary file when it exceeds 64 MiB.
+   */
   public static Connection open() throws SQLException {
     Properties settings = new Properties();
     settings.setProperty("cache_size", "-65536");
     // An imported file must not open other files.
     settings.setProperty("limit_attached", "0");
-    // Otherwise sqlite-jdbc refuses the INSERT of a blob above 500 kB.
+    // With its default length limit, sqlite-jdbc rejects the INSERT of a blob larger than 500 kB.
     settings.setProperty("limit_sql_length", String.valueOf(Integer.MAX_VALUE));
-    // Otherwise sqlite-jdbc runs a SELECT after every statement.
+    // With generated keys enabled, sqlite-jdbc runs an extra SELECT after every statement.
     settings.setProperty("jdbc.get_generated_keys", "false");
     Connection connection = DriverManager.getConnection("jdbc:sqlite:", settings);
     try {
@@ -30,7 +32,10 @@ public final class LocalSqlite {
     }
   }
 
-  /** Stands in for the function of the nodes, which is the default of many keys. */
+  /**
+   * A local substitute for the server's {@code gen_random_uuid()}, which many key columns use as
+   * their default.
+   */
   private static final class RandomUuid extends org.sqlite.Function {
     @Override
     protected void xFunc() throws SQLException {

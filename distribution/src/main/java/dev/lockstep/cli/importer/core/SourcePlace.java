@@ -3,10 +3,10 @@ package dev.lockstep.cli.importer.core;
 import java.nio.file.Path;
 
 /**
- * A place in a file that is imported.
+ * A position in an imported file.
  *
- * @param line from 1
- * @param column from 1
+ * @param line the 1-based line number
+ * @param column the 1-based column number
  */
 public record SourcePlace(Path file, long line, int column) {
   @Override

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A text file, read character by character with the place of each. For one thread. */
+/** Reads a text file character by character, tracking the line and column. Not thread-safe. */
 public final class SourceText implements AutoCloseable {
   private static final int MARK_BYTES_MAX = 3;
 
@@ -24,7 +24,9 @@ public final class SourceText implements AutoCloseable {
   private long chars;
 
   /**
-   * @param otherwise the encoding, unless the file's first bytes reveal UTF-8 or UTF-16
+   * Opens the file.
+   *
+   * @param otherwise the encoding to use unless the file's first bytes indicate UTF-8 or UTF-16
    */
   public SourceText(Path file, Charset otherwise) throws IOException, ImportException {
     this.file = file;
@@ -91,7 +93,7 @@ public final class SourceText implements AutoCloseable {
     return new SourcePlace(file, line, column);
   }
 
-  /** The encoding that turns a string of the file back into the bytes that it stands for. */
+  /** Returns the charset for converting a string literal from the file back into binary data. */
   public Charset byteCharset() {
     return charset.name().startsWith("UTF-") ? StandardCharsets.UTF_8 : charset;
   }

@@ -14,17 +14,21 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Converts values as a database in the standard mode does. So an import knows which values would be
- * rounded or refused before it writes the first row.
+ * Converts values as a database in the standard SQL mode (which enforces column types) would. An
+ * import uses this class to find values that would be rounded or rejected before it writes any row.
  */
 public final class StandardValues {
   private static final MathContext DIGITS = new MathContext(Decimals.DIGITS_MAX);
 
-  /** Differences below this share of a column's last digit are errors of floating point. */
+  /**
+   * A difference below this fraction of a column's last decimal place counts as floating-point
+   * error rather than as data loss.
+   */
   private static final double DRIFT_MAX = 1e-6;
 
   /**
-   * Selects the name and type of each column, and whether SQLite gives an INTEGER 64 bits there.
+   * Selects each column's name and type, and whether INTEGER means 64 bits for that column, as in a
+   * STRICT table or a rowid alias.
    */
   private static final String COLUMNS =
       "SELECT c.name, c.type, t.strict OR c.pk AND NOT EXISTS"
@@ -35,7 +39,9 @@ public final class StandardValues {
   private final String table;
   private final ImportReport report;
 
-  /** By the names of the columns. Empty if the target is in SQLite's mode. */
+  /**
+   * The column types by column name. Empty unless the target database is in the standard SQL mode.
+   */
   private final Map<String, ColumnType> types = new HashMap<>();
 
   /**
@@ -61,17 +67,20 @@ public final class StandardValues {
     }
   }
 
-  /** The value that a column of the table stores: in SQLite's mode, the given value. */
+  /**
+   * Returns the value as the column would store it. Outside the standard SQL mode, the value is
+   * unchanged.
+   */
   public Object convert(Object value, String column) {
     ColumnType type = types.get(column);
     return type == null ? value : convert(value, type, table + "." + column, report);
   }
 
   /**
-   * The value that a column stores. A value that is rounded, or that does not fit and becomes null,
-   * is reported as a loss.
+   * Converts a value to a column's type. A value that is rounded, or that does not fit and becomes
+   * null, is reported as data loss.
    *
-   * @param column what the report calls the column
+   * @param column the column name to use in the report
    */
   public static Object convert(Object given, ColumnType type, String column, ImportReport report) {
     if (given == null) {
@@ -93,7 +102,10 @@ public final class StandardValues {
     }
   }
 
-  /** Rounds a long fraction, which loses less than the NULL that a refusal would leave. */
+  /**
+   * Rounds a fraction to the maximum supported precision. Without rounding, a longer fraction would
+   * be rejected and imported as NULL.
+   */
   private static Object withinLimits(Object value, ColumnType type) throws InvalidValueException {
     if (type.kind() != ColumnType.Kind.DECIMAL && type.kind() != ColumnType.Kind.INTEGER) {
       return value;

@@ -2,12 +2,12 @@ package dev.lockstep.cli.importer.core;
 
 import java.io.IOException;
 
-/** The statements of an SQL file, in SQLite's dialect. For one thread. */
+/** Supplies the statements of an SQL file, in SQLite's dialect. Not thread-safe. */
 public interface StatementSource extends AutoCloseable {
   /** The next statement without its semicolon, or null at the end of the file. */
   String next() throws IOException, ImportException;
 
-  /** Where the last statement begins in the file. */
+  /** Returns the file position of the most recently read statement. */
   SourcePlace place();
 
   /** The number of characters read so far, for the progress line. */

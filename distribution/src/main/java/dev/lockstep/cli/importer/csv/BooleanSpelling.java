@@ -3,9 +3,12 @@ package dev.lockstep.cli.importer.csv;
 import java.util.Locale;
 import java.util.Set;
 
-/** Truth values as programs and spreadsheets of many languages write them. */
+/** Parses boolean values as programs and spreadsheets in many languages write them. */
 final class BooleanSpelling implements Spelling {
-  /** Access writes true as -1. The number is kept, because SQLite takes all but 0 as true. */
+  /**
+   * The numbers accepted as booleans; Microsoft Access writes true as -1. They are not converted,
+   * because SQLite treats any nonzero number as true.
+   */
   private static final Set<String> NUMBERS = Set.of("0", "1", "-1", "0.0", "1.0");
 
   private static final Set<String> TRUE =

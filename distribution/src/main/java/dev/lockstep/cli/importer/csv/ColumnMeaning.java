@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * then {@link #decide}, then {@link #value}. Ambiguous values are refused.
  */
 final class ColumnMeaning {
-  /** What people and programs write where a number, a date or a truth value is missing. */
+  /** Placeholders that stand for a missing number, date or boolean. */
   private static final Set<String> MISSING =
       Set.of("n/a", "#n/a", "#nv", "na", "nan", "null", "none", "\\n");
 
@@ -25,16 +25,19 @@ final class ColumnMeaning {
   private final ColumnKind kind;
   private final CsvFlags flags;
 
-  /** The spellings that fit all values so far. After {@link #decide}, the first is used. */
+  /**
+   * The candidate formats that can parse all values seen so far. After {@link #decide}, the first
+   * candidate is used.
+   */
   private List<Spelling> possible;
 
-  /** The first value on which the possible spellings disagree, or null. */
+  /** The first field that the candidate formats parse to different values, or null. */
   private CsvField doubtful;
 
-  /** The last value that ruled out a spelling, or null. */
+  /** The most recent field that eliminated a candidate format, or null. */
   private CsvField decisive;
 
-  /** The first value with a currency; null if none has one. */
+  /** The first field of the column that includes a currency, or null. */
   private CsvField priced;
 
   private long missing;
@@ -51,7 +54,7 @@ final class ColumnMeaning {
     return kind;
   }
 
-  /** Checks a value, and rules out the spellings that cannot read it. */
+  /** Validates a field, and eliminates the candidate formats that cannot parse it. */
   void see(CsvField field) throws ImportException {
     String text = content(field);
     if (text == null || kind == ColumnKind.TEXT) {
@@ -110,7 +113,10 @@ final class ColumnMeaning {
     }
   }
 
-  /** Refuses a second currency, because only the amounts are stored. */
+  /**
+   * Rejects a field whose currency differs from that of earlier fields, because only the amounts
+   * are stored.
+   */
   private void seeCurrency(CsvField field, String text) throws ImportException {
     String unit = NumberSpelling.unit(text);
     if (unit.isEmpty()) {
@@ -130,15 +136,18 @@ final class ColumnMeaning {
     }
   }
 
-  /** The option for the format that the values prove, or empty if they prove none. */
+  /**
+   * Returns the command-line option, such as {@code --decimal ,}, for the only format that fits the
+   * column's values. Returns an empty string if the values do not determine a format.
+   */
   String shows() {
     return decisive != null && possible.size() == 1 ? possible.get(0).option() : "";
   }
 
   /**
-   * Chooses the spelling, after all values were seen.
+   * Chooses the column's format after all values have been examined.
    *
-   * @param shown the formats that the file's columns prove, from {@link #shows}
+   * @param shown the formats detected in any column of the file, from {@link #shows}
    * @param delimiter the file's field separator
    */
   void decide(Set<String> shown, char delimiter) throws ImportException {
@@ -159,8 +168,9 @@ final class ColumnMeaning {
   }
 
   /**
-   * Whether an ambiguous number can safely be read with a decimal point. Spreadsheets that write
-   * 1.234 for a thousand separate fields by semicolons or tabs, or add a currency.
+   * Whether an ambiguous number can be read with "." as the decimal separator. Spreadsheets that
+   * use "." as a thousands separator can be recognized: they separate fields by semicolons or tabs,
+   * or add a currency.
    */
   private boolean isUsual(String text, char delimiter) {
     boolean hasComma = text.indexOf(',') >= 0;
@@ -170,9 +180,9 @@ final class ColumnMeaning {
   }
 
   /**
-   * What is stored for a field.
+   * Converts a field to the value to insert.
    *
-   * @return a text from which SQLite makes the value, a number, bytes, or null
+   * @return a string for SQLite to convert, a number, a byte array, or null
    */
   Object value(CsvField field) throws ImportException {
     String value = read(field);
@@ -196,7 +206,7 @@ final class ColumnMeaning {
     return kind.isNumber() && NumberSpelling.isUnitAlone(field.text().strip());
   }
 
-  /** The number that a cell has; null if it has none. */
+  /** Returns a field's numeric value, or null if the field is NULL or the column is not numeric. */
   BigDecimal number(CsvField field) throws ImportException {
     String value = kind.isNumber() ? read(field) : null;
     return value == null ? null : new BigDecimal(value);
@@ -269,7 +279,7 @@ final class ColumnMeaning {
             + why);
   }
 
-  /** The candidate spellings for the column, with the most common one first. */
+  /** Returns the candidate formats for the column's type, the most common format first. */
   private List<Spelling> spellings() {
     return switch (kind) {
       case WHOLE, NUMBER, REAL ->

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** Says what to do with a CSV file whose columns are not those of its table. */
+/**
+ * Builds error messages, with advice, for a CSV file whose header does not match the target table.
+ */
 final class CsvAdvice {
   private CsvAdvice() {}
 

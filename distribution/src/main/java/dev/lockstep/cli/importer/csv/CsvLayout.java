@@ -83,7 +83,8 @@ record CsvLayout(
           new CsvReader(file, charset, delimiters(file, charset, flags).get(0), false)) {
         CsvRow row = csv.next();
         while (row != null) {
-          // If no separator can parse the header, this call throws the reason.
+          // If no delimiter can parse the header, this call throws the parse error for the user to
+          // see.
           row = csv.next();
         }
       }
@@ -165,7 +166,8 @@ record CsvLayout(
         }
       }
     } catch (ImportException e) {
-      // A wrong delimiter can make a quote invalid. The rows before that still count.
+      // Ignore quoting errors, which a wrongly guessed delimiter can cause, and return the rows
+      // read so far.
       if (e.getCause() != null) {
         throw e;
       }

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Turns the values of a row into the parameters of an INSERT. Dates and times are bound as objects,
- * so that the driver stores them in the zone and spelling in which queries look for them.
+ * Converts a row's values to INSERT parameters. Dates and times are bound as objects, so that the
+ * driver stores them in the same time zone and format that it uses for query parameters.
  */
 final class CsvParameters {
   private final List<String> columns;
@@ -25,7 +25,9 @@ final class CsvParameters {
   private final ImportReport report;
 
   /**
-   * @param report receives the values that the standard mode cannot keep
+   * Creates a converter for the table.
+   *
+   * @param report records values that the standard SQL mode would round or reject
    */
   CsvParameters(Connection connection, String table, CsvTable rows, ImportReport report)
       throws SQLException {

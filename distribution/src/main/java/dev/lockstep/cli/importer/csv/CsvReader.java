@@ -10,11 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Parses CSV by RFC 4180, and records the place of each field. An empty line is returned as a row,
- * because it is a NULL in a file with one column. For one thread.
+ * Parses CSV according to RFC 4180, and records each field's position. An empty line is returned as
+ * a row, because it represents NULL in a single-column file. Not thread-safe.
  */
 final class CsvReader implements AutoCloseable {
-  /** A quote that is never closed would otherwise read the whole file. */
+  /**
+   * The maximum length of a quoted field, so that an unclosed quote does not load the whole file
+   * into memory.
+   */
   private static final int FIELD_CHARS_MAX = 64 << 20;
 
   private final SourceText in;

@@ -6,8 +6,8 @@ import java.nio.charset.Charset;
 import java.nio.file.Path;
 
 /**
- * Reads the data rows below the header, each with one field for each column. Skips lines that hold
- * no data. For one thread.
+ * Reads the data rows below the CSV header, each with one field per column. Skips lines without
+ * data. Not thread-safe.
  */
 final class CsvRows implements AutoCloseable {
   private final CsvReader csv;
@@ -17,7 +17,10 @@ final class CsvRows implements AutoCloseable {
   private final int width;
 
   /**
-   * @param hasKey whether a column refuses NULL, so that an empty row cannot be data
+   * Opens the file.
+   *
+   * @param hasKey whether any imported column rejects NULL, in which case an empty row cannot be
+   *     data
    */
   CsvRows(Path file, Charset charset, CsvLayout layout, CsvFlags flags, boolean hasKey)
       throws IOException, ImportException {

@@ -25,16 +25,16 @@ final class CsvTable {
   /** Receives the parsed rows. */
   interface Rows {
     /**
-     * Takes a row.
+     * Receives one row.
      *
-     * @param values for each of {@link #columns} a text from which SQLite makes the value, a
-     *     number, bytes, or null
-     * @param chars read so far
+     * @param values one value for each of {@link #columns}: a string for SQLite to convert, a
+     *     number, a byte array, or null
+     * @param chars the number of characters read so far
      */
     void row(SourcePlace place, List<Object> values, long chars) throws ImportException;
   }
 
-  /** Where a column of the table stands in the file. */
+  /** A table column with its field index in the CSV file and its parser. */
   private record Position(int index, TableColumn column, ColumnMeaning meaning) {}
 
   private static final Pattern TOTAL =
@@ -128,7 +128,10 @@ final class CsvTable {
     }
   }
 
-  /** The formats that rows before {@code --from-line} prove, which a resumed import must keep. */
+  /**
+   * Returns the number and date formats detected in the rows before {@code --from-line}. A resumed
+   * import must use the same formats as the first run.
+   */
   private Set<String> shownBySkippedRows() throws IOException, ImportException {
     List<ColumnMeaning> meanings =
         positions.stream().map(position -> new ColumnMeaning(position.column, flags)).toList();
@@ -149,7 +152,7 @@ final class CsvTable {
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  /** What is wrong with a row; null if nothing is. */
+  /** Validates a row and returns its first error, or null if the row is valid. */
   private ImportException fault(CsvRow row) {
     try {
       for (Position position : positions) {

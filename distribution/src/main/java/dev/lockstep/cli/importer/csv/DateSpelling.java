@@ -35,7 +35,10 @@ record DateSpelling(boolean isMonthFirst, boolean isDay) implements Spelling {
   private static final Pattern NAME_AND_DAY =
       Pattern.compile("(\\p{L}+)\\.?[- ]([0-9]{1,2})(?:st|nd|rd|th)?,?[- ]([0-9]{4})" + REST);
 
-  /** Seconds or milliseconds since 1970, or a Julian day; SQLite's functions know them. */
+  /**
+   * Matches a numeric date that SQLite's date functions can handle: seconds or milliseconds since
+   * 1970, or a Julian day.
+   */
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{6,18}(?:\\.[0-9]*)?");
 
   /** Dates without separators, such as 251231, 31122025 and 20251231103000. */

@@ -14,15 +14,20 @@ import java.util.Locale;
 
 /** Parses dates in the form that {@code --date-format} names, or in any unambiguous form. */
 final class GivenDates implements Spelling {
-  /** Days since 1899-12-30, as spreadsheets count them. */
+  /**
+   * The {@code --date-format} value for spreadsheet day numbers, which count days since 1899-12-30.
+   */
   static final String SERIAL = "serial";
 
-  /** Numbers that are stored as they are. */
+  /** The {@code --date-format} value for storing numeric dates unchanged. */
   static final String NUMBER = "number";
 
   private static final LocalDate DAY_ZERO = LocalDate.of(1899, 12, 30);
 
-  /** Spreadsheets disagree before March 1900, because Excel takes 1900 for a leap year. */
+  /**
+   * The smallest accepted day number, 1 March 1900. Spreadsheets disagree on earlier dates, because
+   * Excel treats 1900 as a leap year.
+   */
   private static final double SERIAL_MIN = 61;
 
   private static final double SERIAL_MAX = 2_958_466;

@@ -20,7 +20,10 @@ final class MonthNames {
 
   private MonthNames() {}
 
-  /** The month, from 1. Returns 0 if the name is unknown, or ambiguous between languages. */
+  /**
+   * Returns the number (1 to 12) of the named month, or 0 if the name is unknown or ambiguous
+   * between languages.
+   */
   static int month(String name) {
     return MONTHS.getOrDefault(folded(name), 0);
   }
@@ -44,7 +47,7 @@ final class MonthNames {
         }
       }
     }
-    // Excel and many programs write four letters, or another short form than Java.
+    // Add abbreviations that Excel and other programs use but Java's locale data may lack.
     months.putIfAbsent("sept", Month.SEPTEMBER.getValue());
     months.putIfAbsent("mrz", Month.MARCH.getValue());
     months.keySet().removeAll(doubtful);

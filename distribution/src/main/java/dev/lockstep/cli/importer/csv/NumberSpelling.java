@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 
 /** Parses numbers as people and spreadsheets write them, with a decimal point or comma. */
 enum NumberSpelling implements Spelling {
-  /** 1,234.56 */
+  /** Numbers with a decimal point, such as 1,234.56. */
   POINT,
-  /** 1.234,56 */
+  /** Numbers with a decimal comma, such as 1.234,56. */
   COMMA;
 
   /** The longest number that may have separators or a currency. */
@@ -98,14 +98,14 @@ enum NumberSpelling implements Spelling {
     if (begin == end) {
       return null;
     }
-    // The point of Fr.12 belongs to the currency.
+    // In "Fr.12", the dot ends the currency abbreviation and is not a decimal point.
     boolean abbreviates = begin > 1 && Character.isLetter(plain.charAt(begin - 2));
     if (begin > 0 && ".,".indexOf(plain.charAt(begin - 1)) >= 0 && !abbreviates) {
       begin--;
     }
     int after = end;
     if (plain.startsWith(".-", end) || plain.startsWith(",-", end)) {
-      // 12.- is twelve and no cents.
+      // A price written as "12.-" means 12.00.
       after += plain.startsWith("--", end + 1) ? 3 : 2;
       end++;
     }

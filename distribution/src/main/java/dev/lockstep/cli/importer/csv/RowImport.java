@@ -20,8 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Inserts the rows of a CSV file, which names its columns, into a table. Nothing between two
- * delimiters is NULL, {@code ""} the empty text; blobs are hexadecimal.
+ * Inserts the rows of a CSV file with a header into a table. An empty field is NULL, {@code ""} is
+ * the empty string, and blobs are hexadecimal.
  */
 public final class RowImport implements Import {
   private final Path file;

@@ -2,7 +2,7 @@ package dev.lockstep.cli.importer.csv;
 
 /** A stateless parser for one format of a column's values. */
 interface Spelling {
-  /** Texts that are stored as they are. */
+  /** The parser that returns every field unchanged. */
   Spelling AS_WRITTEN = text -> text;
 
   /**
@@ -13,7 +13,10 @@ interface Spelling {
    */
   String read(String text);
 
-  /** The option that chooses this spelling for all files; empty if there is none. */
+  /**
+   * Returns the command-line option that selects this format explicitly, or an empty string if
+   * there is no such option.
+   */
   default String option() {
     return "";
   }

@@ -17,7 +17,10 @@ final class TimeText {
 
   private TimeText() {}
 
-  /** The time as hh:mm:ss, with fraction and zone if it has them; null if it is none. */
+  /**
+   * Normalizes a time to hh:mm:ss, keeping any fraction and zone. Returns null if the text is not a
+   * valid time.
+   */
   static String read(String text) {
     Matcher time = TIME.matcher(text);
     if (!time.matches()) {

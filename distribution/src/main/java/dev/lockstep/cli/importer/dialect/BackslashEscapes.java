@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
 public final class BackslashEscapes {
   private static final Pattern ONE_CHARACTER = Pattern.compile("\\\\(.)", Pattern.DOTALL);
 
-  /** The groups are an octal byte, a hexadecimal byte, a code point, and any other character. */
+  /**
+   * Matches a PostgreSQL escape sequence. The groups capture an octal byte, a hexadecimal byte, a
+   * code point, or any other character.
+   */
   private static final Pattern POSTGRESQL =
       Pattern.compile(
           "\\\\(?:([0-7]{1,3})|x(\\p{XDigit}{1,2})"
@@ -39,7 +42,7 @@ public final class BackslashEscapes {
                     }));
   }
 
-  /** Resolves a field of COPY, or a string such as {@code E'a\nb'}. */
+  /** Decodes the escape sequences in a COPY field or in a string such as {@code E'a\tb'}. */
   static String postgresText(String escaped) throws ImportException {
     if (escaped.indexOf('\\') < 0) {
       return escaped;

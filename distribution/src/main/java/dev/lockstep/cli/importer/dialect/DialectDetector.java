@@ -26,7 +26,10 @@ public final class DialectDetector {
   private static final Pattern MYSQL_BANNER =
       Pattern.compile("(?i)-- (?:mysql|mariadb|phpmyadmin sql) dump");
 
-  /** This and the next pattern match an {@link #outline}. */
+  /**
+   * Matches PostgreSQL-specific syntax in the normalized SQL that {@link #outline} returns. The
+   * next pattern does the same for MySQL.
+   */
   private static final Pattern POSTGRESQL_SYNTAX =
       Pattern.compile(
           "; SET (?:STATEMENT_TIMEOUT|CLIENT_ENCODING|STANDARD_CONFORMING_STRINGS|SEARCH_PATH) "
@@ -64,7 +67,8 @@ public final class DialectDetector {
     if (MYSQL_BANNER.matcher(banner).find()) {
       return DumpDialect.mysql;
     }
-    // The earlier sign wins: SQLite's tokenizer may lose track of the quotes in the rows after it.
+    // If both dialects match, trust the earlier match: SQLite's tokenizer may misread the quoting
+    // of later data rows.
     int postgres = firstMatch(POSTGRESQL_SYNTAX, outline);
     int mySql = firstMatch(MYSQL_SYNTAX, outline);
     if (postgres == mySql) {

@@ -1,6 +1,9 @@
 package dev.lockstep.cli.importer.dialect;
 
-/** The database for which an SQL file was written. The names are the values of an option. */
+/**
+ * The database product for which an SQL file was written. The constant names are the values of
+ * {@code --dialect}.
+ */
 public enum DumpDialect {
   sqlite,
   postgresql,

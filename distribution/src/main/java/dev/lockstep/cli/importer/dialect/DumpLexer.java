@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Splits a file of PostgreSQL or MySQL into tokens. MySQL's conditional comments, which begin with
- * an exclamation mark, are read as SQL, as a MySQL server reads them. For one thread.
+ * Tokenizes a PostgreSQL or MySQL dump. MySQL's conditional comments, which begin with an
+ * exclamation mark, are read as SQL, as a MySQL server reads them. Not thread-safe.
  */
 final class DumpLexer {
   private static final Set<String> TWO_CHARACTER_SYMBOLS =
@@ -22,7 +22,7 @@ final class DumpLexer {
   private static final Pattern CHARSET_INTRODUCER =
       Pattern.compile("_(?:binary|utf8(?:mb[34])?|latin1|ascii)");
 
-  /** The version of a conditional comment that no server executes. */
+  /** The version number that marks a MySQL conditional comment as never to be executed. */
   private static final String NO_VERSION = "999999";
 
   private final SourceText in;
@@ -42,7 +42,10 @@ final class DumpLexer {
     this.hasBackslashEscapes = isMySql;
   }
 
-  /** Follows PostgreSQL's setting {@code standard_conforming_strings}. */
+  /**
+   * Sets whether a backslash starts an escape sequence in strings, as controlled by settings such
+   * as PostgreSQL's {@code standard_conforming_strings}.
+   */
   void setBackslashEscapes(boolean on) {
     hasBackslashEscapes = on;
   }
@@ -235,7 +238,7 @@ final class DumpLexer {
     return digits.toString();
   }
 
-  /** PostgreSQL's block comments nest, and MySQL's do not. */
+  /** Skips the rest of a block comment. Block comments nest in PostgreSQL but not in MySQL. */
   private void skipBlockComment(SourcePlace start) throws IOException, ImportException {
     int depth = 1;
     while (depth > 0) {

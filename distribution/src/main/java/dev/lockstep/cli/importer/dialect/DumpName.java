@@ -22,7 +22,7 @@ public record DumpName(String schema, String name) {
     return parsed;
   }
 
-  /** This name, in the given schema unless it names one itself. */
+  /** Returns this name qualified with the given schema, or unchanged if it already has a schema. */
   public DumpName withDefaultSchema(String defaultSchema) {
     return schema.isEmpty() ? new DumpName(defaultSchema, name) : this;
   }

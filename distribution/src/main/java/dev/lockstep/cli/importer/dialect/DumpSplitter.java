@@ -12,18 +12,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Splits a file into statements and rows of COPY, as the clients {@code psql} and {@code mysql} do.
- * Only one statement is in memory at a time. For one thread.
+ * Splits a dump into statements and COPY data rows, as the {@code psql} and {@code mysql} clients
+ * do. Only one statement is in memory at a time. Not thread-safe.
  */
 public final class DumpSplitter implements AutoCloseable {
-  /** Limits the recursion of everything that reads a statement. */
+  /**
+   * The maximum nesting depth of parentheses, which bounds the recursion of the statement parsers.
+   */
   private static final int NESTING_MAX = 200;
 
   private final SourceText in;
   private final DumpLexer lexer;
   private final boolean isMySql;
 
-  /** Ends a statement. MySQL's dumps change it around routines. */
+  /** The current statement terminator. MySQL dumps change the terminator around stored routines. */
   private String delimiter = ";";
 
   private boolean isInCopy;
@@ -38,8 +40,8 @@ public final class DumpSplitter implements AutoCloseable {
   }
 
   /**
-   * The next statement, or null at the end of the file. A command of psql is a backslash, a word,
-   * and the rest of the line. Rows of COPY that the caller has not read are skipped.
+   * Returns the next statement, or null at the end of the file. A psql command is returned as three
+   * tokens: the backslash, the command name and the rest of the line. Unread COPY rows are skipped.
    */
   public DumpTokens nextStatement() throws IOException, ImportException {
     while (isInCopy) {
@@ -71,7 +73,9 @@ public final class DumpSplitter implements AutoCloseable {
     }
   }
 
-  /** Follows the statements that change how the rest of the file is read. */
+  /**
+   * Updates the parser state if the statement starts COPY data or changes how strings are escaped.
+   */
   private void adaptTo(DumpTokens statement) throws IOException, ImportException {
     if (statement.skip("COPY") && statement.skipPast("FROM", "STDIN")) {
       lexer.restOfLine();
@@ -84,7 +88,10 @@ public final class DumpSplitter implements AutoCloseable {
     }
   }
 
-  /** Semicolons in parentheses, as in a rule, or in {@code BEGIN ATOMIC … END} end nothing. */
+  /**
+   * Reads tokens up to the semicolon that ends the statement. Semicolons inside parentheses (as in
+   * CREATE RULE) or {@code BEGIN ATOMIC … END} do not end the statement.
+   */
   private DumpTokens untilSemicolon(DumpToken first) throws IOException, ImportException {
     List<DumpToken> tokens = new ArrayList<>();
     int depth = 0;
@@ -110,7 +117,8 @@ public final class DumpSplitter implements AutoCloseable {
   }
 
   /**
-   * A delimiter may be several tokens, as {@code ;;} is, or the end of one, as in {@code END$$}.
+   * Reads tokens up to the custom delimiter, which may span several tokens ({@code ;;}) or be the
+   * suffix of a token ({@code END$$}).
    */
   private DumpTokens untilDelimiter(DumpToken first) throws IOException, ImportException {
     List<DumpToken> tokens = new ArrayList<>();
@@ -170,12 +178,15 @@ public final class DumpSplitter implements AutoCloseable {
     return isInCopy ? line : null;
   }
 
-  /** Whether pg_dump or mysqldump began the file, and their closing comment has not been read. */
+  /**
+   * Whether the header comment of pg_dump or mysqldump has been read, but not the comment that
+   * marks the dump as complete.
+   */
   public boolean lacksClosingComment() {
     return lexer.awaitsClosingComment();
   }
 
-  /** The encoding that turns a string of the file back into the bytes that it stands for. */
+  /** Returns the charset for converting a string literal from the file back into binary data. */
   public Charset byteCharset() {
     return in.byteCharset();
   }

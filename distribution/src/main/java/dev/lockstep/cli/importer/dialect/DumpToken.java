@@ -12,7 +12,7 @@ import dev.lockstep.sql.text.SqlNames;
 public record DumpToken(Type type, String text, boolean followsSpace) {
   public static final DumpToken NULL = new DumpToken(Type.WORD, "NULL", true);
 
-  /** What a reader gets after the last token. */
+  /** The sentinel returned when reading past the last token. */
   static final DumpToken END = new DumpToken(Type.SYMBOL, "", false);
 
   public enum Type {
@@ -41,7 +41,7 @@ public record DumpToken(Type type, String text, boolean followsSpace) {
     return type == Type.WORD || type == Type.QUOTED_NAME;
   }
 
-  /** The token with standard quotes. */
+  /** Returns the token as SQL text, with standard SQL quoting. */
   public String sql() {
     return switch (type) {
       case WORD, NUMBER, SYMBOL -> text;

@@ -23,7 +23,10 @@ public final class DumpTokens {
     return new DumpTokens(tokens.subList(position, tokens.size()));
   }
 
-  /** The tokens from this cursor up to a copy of it that has moved ahead. */
+  /**
+   * Returns the tokens between this cursor's position and that of {@code ahead}, an advanced copy
+   * of this cursor.
+   */
   public DumpTokens before(DumpTokens ahead) {
     return new DumpTokens(tokens.subList(position, tokens.size() - ahead.remaining()));
   }
@@ -97,7 +100,10 @@ public final class DumpTokens {
     return false;
   }
 
-  /** The value that this statement gives a session variable if it is MySQL's SET; else null. */
+  /**
+   * Returns the value that a MySQL SET statement assigns to the session variable, or null if this
+   * statement does not set the variable.
+   */
   public String assignedTo(String variable) {
     DumpTokens in = copy();
     if (!in.skip("SET")) {
@@ -135,7 +141,10 @@ public final class DumpTokens {
     }
   }
 
-  /** Takes the content of the parentheses or brackets that come next; empty if none do. */
+  /**
+   * Consumes a group in parentheses or brackets and returns its content. Returns no tokens if no
+   * group starts here.
+   */
   public DumpTokens group() {
     if (!skipAny("(", "[")) {
       return of();
@@ -150,7 +159,7 @@ public final class DumpTokens {
     return until(position, ends);
   }
 
-  /** Like {@link #until}, but takes the first token even if it is one of the ends. */
+  /** Like {@link #until}, but consumes the first token even if it matches one of {@code ends}. */
   public DumpTokens oneOrMoreUntil(String... ends) {
     int start = position;
     skipAny(ends);

@@ -1,2 +1,2 @@
-/** Recognises the dialect of an SQL file, and splits PostgreSQL's and MySQL's into tokens. */
+/** Detects the dialect of an SQL file, and tokenizes PostgreSQL and MySQL dumps. */
 package dev.lockstep.cli.importer.dialect;

@@ -10,7 +10,9 @@ import java.util.Set;
 
 /** Reads the definition of one column or domain. Clauses that it does not know are reported. */
 final class ColumnParser {
-  /** The keywords that begin a clause, and so end the clause before. */
+  /**
+   * The keywords that start a clause of a column definition, and thereby end the previous clause.
+   */
   private static final String[] CLAUSES =
       ("NOT NULL DEFAULT CONSTRAINT CHECK PRIMARY UNIQUE REFERENCES COLLATE GENERATED"
               + " AUTO_INCREMENT ON COMMENT INVISIBLE FIRST AFTER")
@@ -95,7 +97,10 @@ final class ColumnParser {
     return true;
   }
 
-  /** Takes a REFERENCES clause, in which ON and SET NULL do not begin the next clause. */
+  /**
+   * Consumes a whole REFERENCES clause, including actions such as ON DELETE SET NULL, whose
+   * keywords would otherwise start a new clause.
+   */
   private static DumpTokens references(DumpTokens in) {
     DumpTokens start = in.copy();
     in.oneOrMoreUntil(CLAUSES);
@@ -124,7 +129,8 @@ final class ColumnParser {
       in.until(CLAUSES);
       context.report().leftOut("ON UPDATE of " + table.nameOf(column));
     } else if (in.isAt("FIRST", "AFTER")) {
-      // The values of an INSERT without column names would go into other columns.
+      // Column reordering is not translated. Report data loss, because an INSERT without column
+      // names would fill the wrong columns.
       context.loseStatement(table.nameOf(column) + " " + in.oneOrMoreUntil(CLAUSES));
     } else {
       context.report().leftOut(in.oneOrMoreUntil(CLAUSES) + " of " + table.nameOf(column));
@@ -162,10 +168,13 @@ final class ColumnParser {
     column.defaultValue = column.sequence == null ? value : null;
   }
 
-  /** The first argument of nextval or setval: a string in PostgreSQL, and a name in MariaDB. */
+  /**
+   * Parses the sequence name from the first argument of nextval or setval, which is a string in
+   * PostgreSQL and an identifier in MariaDB.
+   */
   static DumpName sequenceName(DumpTokens argument) {
     argument.skip("(");
-    // MariaDB names the database here, although the dump's CREATE SEQUENCE does not.
+    // Drop the database qualifier, which MariaDB writes here but not in the dump's CREATE SEQUENCE.
     return argument.peek().isName()
         ? new DumpName("", argument.name().name())
         : DumpName.parse(argument.take().text());

@@ -73,7 +73,8 @@ final class ConstraintWriter {
     if (keys == null || hasExpressions && !probe.acceptsIndex(table, keys)) {
       return null;
     }
-    // In MySQL each table has its own index names, and in SQLite the whole database shares them.
+    // Index names are unique per table in MySQL but per database in SQLite, so prefix the table
+    // name.
     String name = index.name().isEmpty() ? "key" : index.name();
     String prefix = context.isMySql() || index.name().isEmpty() ? table.targetName + "_" : "";
     return "CREATE %s %s ON %s %s"
@@ -84,7 +85,10 @@ final class ConstraintWriter {
             keys);
   }
 
-  /** The keys in parentheses, without operator classes and other hints. Null if one is unknown. */
+  /**
+   * Returns the parenthesized key list, without operator classes and other hints, or null if a key
+   * cannot be translated.
+   */
   private String keys(DumpConstraint constraint) {
     List<String> keys = new ArrayList<>();
     for (DumpTokens item : constraint.content().items()) {
@@ -119,7 +123,8 @@ final class ConstraintWriter {
     List<String> parentColumns =
         options.group().items().stream().map(item -> item.take().text()).toList();
     String keys = keys(constraint);
-    // A missing parent of another schema must not be mistaken for a table with the same name.
+    // If the referenced table is missing from the dump, do not point the foreign key at a
+    // same-named table from another schema.
     if (keys == null
         || (parent == null
             ? context.schema().isTaken(parentName.name())
@@ -143,7 +148,10 @@ final class ConstraintWriter {
     return sql.toString();
   }
 
-  /** SQLite requires a foreign key to refer to a unique key, and MySQL does not. */
+  /**
+   * Whether the columns form a unique key of the parent table. SQLite, unlike MySQL, requires
+   * foreign keys to reference a unique key.
+   */
   private static boolean isKey(DumpTable parent, List<String> columns) {
     if (parent.partitionOf != null) {
       return false;

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Finds out whether an expression can be part of a table, by trying it in a transaction that is
- * rolled back. Both a local SQLite and the target must accept it, because the rows pass through
- * both.
+ * Tests whether an expression is allowed in a table definition, by running the DDL in a transaction
+ * that is rolled back. Both a local SQLite database and the target database must accept the
+ * expression, because imported rows pass through both.
  */
 final class DefinitionProbe implements AutoCloseable {
   private static final String TABLE = "lockstep_import_probe";
@@ -28,7 +28,8 @@ final class DefinitionProbe implements AutoCloseable {
   }
 
   boolean acceptsDefault(DumpType type, String expression) throws SQLException {
-    // SQLite looks for the functions of a default only when a row needs it.
+    // Insert a row too, because SQLite resolves the functions in a DEFAULT only when the default is
+    // used.
     return accepts(
         "CREATE TABLE %s (c %s DEFAULT %s)".formatted(TABLE, type.declaration(), expression),
         "INSERT INTO " + TABLE + " DEFAULT VALUES");
@@ -43,7 +44,7 @@ final class DefinitionProbe implements AutoCloseable {
   }
 
   /**
-   * Tries an index.
+   * Whether an index with these keys can be created.
    *
    * @param keys the keys in parentheses, and the WHERE clause if there is one
    */

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A column of a dump, or a domain or enum that columns copy. It is mutable, because a dump spreads
- * a definition over several statements.
+ * A column defined in a dump, or a domain or enum type whose attributes columns copy. Mutable,
+ * because a dump spreads a column's definition over several statements.
  */
 final class DumpColumn {
   private static final Pattern NO_BOOLEAN = Pattern.compile("-[1-9]\\d*|[2-9]|[1-9]\\d+");
@@ -78,7 +78,10 @@ final class DumpColumn {
     labels = literals;
   }
 
-  /** Turns a boolean column into an integer if it has another number, as TINYINT(1) may. */
+  /**
+   * Changes a boolean column's type to INTEGER if the literal is an integer other than 0 or 1,
+   * which MySQL's TINYINT(1) allows.
+   */
   void widenFor(DumpToken literal) {
     if (type.kind() == ColumnKind.BOOLEAN && NO_BOOLEAN.matcher(literal.text()).matches()) {
       type = DumpType.of("INTEGER");

@@ -25,13 +25,13 @@ record DumpConstraint(Kind kind, String name, DumpTokens content, DumpTokens opt
     }
   }
 
-  /** A new cursor for each caller. */
+  /** Returns a new cursor over the tokens inside the constraint's parentheses. */
   @Override
   public DumpTokens content() {
     return content.copy();
   }
 
-  /** A new cursor for each caller. */
+  /** Returns a new cursor over the tokens after the constraint's parentheses. */
   @Override
   public DumpTokens options() {
     return options.copy();
@@ -51,7 +51,7 @@ record DumpConstraint(Kind kind, String name, DumpTokens content, DumpTokens opt
     return (kind.sql() + " (" + content + ") " + options).strip();
   }
 
-  /** What the report calls it. */
+  /** Returns the text that identifies this constraint or index in the import report. */
   String description() {
     return isIndex() && !name.isEmpty() ? SqlNames.lower(kind.sql()) + " " + name : definition();
   }

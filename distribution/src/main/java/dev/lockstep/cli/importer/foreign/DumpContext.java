@@ -4,7 +4,7 @@ import dev.lockstep.cli.importer.core.ImportReport;
 import dev.lockstep.cli.importer.core.TargetSettings;
 import dev.lockstep.cli.importer.dialect.DumpDialect;
 
-/** What all parts of the translation of one dump share. */
+/** The state shared by all classes that translate one dump. */
 record DumpContext(
     DumpDialect dialect,
     TargetSettings target,
@@ -16,7 +16,10 @@ record DumpContext(
     return dialect == DumpDialect.mysql;
   }
 
-  /** Reports a statement without a translation, which may have written rows. */
+  /**
+   * Reports an untranslatable statement as data loss, because the statement might have written
+   * rows.
+   */
   void loseStatement(Object statement) {
     report.lost("the effect of " + ImportReport.shortened(statement.toString()));
   }

@@ -3,7 +3,9 @@ package dev.lockstep.cli.importer.foreign;
 import dev.lockstep.cli.importer.core.ImportSql;
 import dev.lockstep.cli.importer.dialect.DumpName;
 
-/** A table or a sequence. Both become tables, so they share one namespace. */
+/**
+ * A table or sequence of a dump. Sequences are imported as tables, so the two share one namespace.
+ */
 abstract sealed class DumpRelation permits DumpTable, DumpSequence {
   final DumpName name;
 
@@ -13,7 +15,10 @@ abstract sealed class DumpRelation permits DumpTable, DumpSequence {
   /** Whether the target database has the relation already, and the dump does not create it. */
   boolean isExisting;
 
-  /** Whether the dump drops the relation again, as it does with the placeholder of a view. */
+  /**
+   * Whether the dump later drops this table or sequence, as happens to the placeholder table for a
+   * view.
+   */
   boolean isDropped;
 
   DumpRelation(DumpName name) {

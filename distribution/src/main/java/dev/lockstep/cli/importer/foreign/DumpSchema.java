@@ -26,7 +26,7 @@ final class DumpSchema {
           + " FROM sqlite_schema AS s, pragma_table_xinfo(s.name) AS c"
           + " WHERE s.type = 'table' AND c.hidden <> 1 ORDER BY s.name, c.cid";
 
-  /** Domains and enums. */
+  /** The dump's domain and enum types, by name. */
   final Map<DumpName, DumpColumn> types = new HashMap<>();
 
   /** The names of the collations of PostgreSQL that ignore case. */
@@ -52,7 +52,8 @@ final class DumpSchema {
                 rows.getString(1), name -> new DumpTable(new DumpName("", name)));
         table.isExisting = true;
         DumpColumn column = new DumpColumn(rows.getString(2));
-        // SQLite declares an identity as INTEGER, although it has 64 bits.
+        // Treat an AUTOINCREMENT key as BIGINT: it has 64 bits, although SQLite declares it as
+        // INTEGER.
         column.type =
             DumpType.of(rows.getBoolean(6) ? "BIGINT" : rows.getString(3))
                 .written(DumpType.Notation.UNKNOWN);
@@ -101,13 +102,16 @@ final class DumpSchema {
     return null;
   }
 
-  /** The table of the dump with this name, or else that of the target database, or null. */
+  /**
+   * Looks up a table in the dump, then in the target database. Returns null if neither has the
+   * table.
+   */
   DumpTable findTable(DumpName name) {
     if (find(name) instanceof DumpTable table) {
       return table;
     }
     DumpTable table = withOrWithoutSchema(existing, name);
-    // An existing table must not receive the rows of two schemas.
+    // Do not map same-named tables from two schemas of the dump to one existing table.
     if (table == null || relations.containsValue(table)) {
       return null;
     }
@@ -127,7 +131,10 @@ final class DumpSchema {
     return table;
   }
 
-  /** The name of the target's table that a name means, or null if there is no such table. */
+  /**
+   * Returns the name of the target database's table that corresponds to a name in the dump, or null
+   * if there is no such table.
+   */
   String existingName(DumpName name) {
     DumpTable table = withOrWithoutSchema(existing, name);
     return table == null || isTaken(table.targetName) ? null : table.targetName;
@@ -140,7 +147,10 @@ final class DumpSchema {
     }
   }
 
-  /** The sequence of the dump with this name, or else that of the target database, or null. */
+  /**
+   * Looks up a sequence in the dump, then in the target database. Returns null if neither has the
+   * sequence.
+   */
   DumpSequence findSequence(DumpName name) {
     if (find(name) instanceof DumpSequence sequence) {
       return sequence;
@@ -160,7 +170,10 @@ final class DumpSchema {
     return tables.getOrDefault(name.schema() + "_" + name.name(), tables.get(name.name()));
   }
 
-  /** Names the new relations. Those whose names collide get their schema as a prefix. */
+  /**
+   * Chooses the names of the new tables and sequences in the target database. Colliding names are
+   * prefixed with their schema.
+   */
   void assignTargetNames(ImportReport report) {
     Map<String, Integer> uses = new TreeMap<>(SqlNames.ORDER);
     relations.values().forEach(relation -> uses.merge(relation.targetName, 1, Integer::sum));
@@ -185,7 +198,10 @@ final class DumpSchema {
     return takenNames.contains(targetName);
   }
 
-  /** Reserves a name for a table or an index. A name that is taken gets a number. */
+  /**
+   * Reserves and returns a unique table or index name, appending a number if the wanted name is
+   * taken.
+   */
   String freeName(String wanted) {
     String name = wanted;
     for (int number = 2; !takenNames.add(name); number++) {

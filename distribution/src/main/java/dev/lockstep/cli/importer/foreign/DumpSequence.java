@@ -9,19 +9,28 @@ import java.util.List;
 
 /** A sequence of a dump, or the counter of an identity or AUTO_INCREMENT column. */
 final class DumpSequence extends DumpRelation {
-  /** Limits from here on only restate the range of an integer type. */
+  /**
+   * A MAXVALUE at least this large counts as no limit, because it only restates the range of an
+   * integer type.
+   */
   private static final long NO_LIMIT = Integer.MAX_VALUE;
 
   long next = 1;
   long increment = 1;
 
-  /** Whether the dump has a CREATE SEQUENCE for it, so that applications may use its name. */
+  /**
+   * Whether the dump creates this sequence explicitly with CREATE SEQUENCE, in which case
+   * applications may refer to it by name.
+   */
   boolean isDeclared;
 
   /** The table whose AUTOINCREMENT key replaces the sequence, or null. */
   DumpTable identityOf;
 
-  /** Whether {@link #next} is the last number that was handed out, as setval says by default. */
+  /**
+   * Whether the value in {@link #next} has already been used, which is the default meaning of a
+   * setval call.
+   */
   private boolean isTaken;
 
   DumpSequence(DumpName name) {

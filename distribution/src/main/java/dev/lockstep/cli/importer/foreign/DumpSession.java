@@ -6,7 +6,10 @@ import dev.lockstep.cli.importer.dialect.DumpTokens;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 
-/** The settings of a dump that change what its later statements mean. One for each pass. */
+/**
+ * Tracks the current schema and time zone, which affect the meaning of a dump's later statements.
+ * Each pass over the dump has its own instance.
+ */
 final class DumpSession {
   private String schema;
   private String zone = "";
@@ -15,7 +18,7 @@ final class DumpSession {
     this.schema = dialect == DumpDialect.postgresql ? "public" : "";
   }
 
-  /** Follows a statement if it changes the current schema or the time zone. */
+  /** Updates the current schema or time zone if the statement sets either. */
   void follow(DumpTokens statement) {
     String mySqlZone = statement.assignedTo("time_zone");
     if (mySqlZone != null) {
@@ -37,12 +40,15 @@ final class DumpSession {
     return name.withDefaultSchema(schema);
   }
 
-  /** The time zone that the dump has set, or null if it relies on that of its server. */
+  /**
+   * Returns the time zone that the dump has set, or null if the dump relies on the server's time
+   * zone.
+   */
   ZoneId zone() {
     try {
       return zone.isEmpty() ? null : ZoneId.of(zone);
     } catch (DateTimeException e) {
-      // SYSTEM, DEFAULT or a variable.
+      // The value is not a zone ID but SYSTEM, DEFAULT or a variable.
       return null;
     }
   }

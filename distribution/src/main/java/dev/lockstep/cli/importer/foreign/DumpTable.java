@@ -21,13 +21,15 @@ final class DumpTable extends DumpRelation {
   /** Whether the table has PARTITION BY, so that all its rows are in partitions. */
   boolean isPartitioned;
 
-  /** MySQL's collation for the text columns that name none; empty for the server's default. */
+  /**
+   * The MySQL collation of text columns without a COLLATE clause; empty for the server's default.
+   */
   String defaultCollation = "";
 
   /** Whether the first pass has met rows of this table so far. */
   boolean hasRows;
 
-  /** In their order, by their names in lower case. */
+  /** The columns in declaration order, keyed by lower-case name. */
   private final Map<String, DumpColumn> columns = new LinkedHashMap<>();
 
   DumpTable(DumpName name) {
@@ -39,7 +41,10 @@ final class DumpTable extends DumpRelation {
     columns.put(SqlNames.lower(column.name), column);
   }
 
-  /** Notes a statement that inserts rows. Later definitions must not change those rows. */
+  /**
+   * Records that the dump inserts rows into this table. The first call saves the columns' sequence
+   * values, so that later DDL statements do not affect how those rows are numbered.
+   */
   void noteRows() {
     if (!hasRows) {
       hasRows = true;
@@ -87,7 +92,7 @@ final class DumpTable extends DumpRelation {
     return root;
   }
 
-  /** What the report calls a column. */
+  /** Returns the column's name for the import report, as {@code table.column}. */
   String nameOf(DumpColumn column) {
     return targetName + "." + column.name;
   }

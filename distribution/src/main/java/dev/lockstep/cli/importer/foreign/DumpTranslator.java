@@ -15,13 +15,16 @@ import java.util.Map;
 import java.util.Queue;
 
 /**
- * One pass over a dump whose schema is known. It yields each table with its complete definition,
- * the rows, and at the end the indexes and sequences.
+ * Translates a dump whose schema an earlier pass has collected. Produces each table's complete
+ * CREATE TABLE, the rows, and finally the indexes and sequences.
  */
 final class DumpTranslator implements StatementSource {
   static final String UNTRANSLATED = "queries, UPDATE and DELETE were executed without translation";
 
-  /** A long INSERT is split here, far below the length of a statement that a node accepts. */
+  /**
+   * The length at which a multi-row INSERT is split; far below the maximum statement length that a
+   * node accepts.
+   */
   private static final int INSERT_CHARS = 100_000;
 
   private final DumpSplitter in;
@@ -37,7 +40,9 @@ final class DumpTranslator implements StatementSource {
   private boolean isAtEnd;
 
   /**
-   * @param in is closed with this object
+   * Creates a translator.
+   *
+   * @param in the dump's statements; closed when this translator is closed
    */
   DumpTranslator(DumpSplitter in, DumpContext context, Map<DumpTable, TableWriter> tables) {
     this.in = in;
@@ -105,7 +110,8 @@ final class DumpTranslator implements StatementSource {
   private void insert(DumpTokens statement) throws ImportException {
     String verb = statement.keyword();
     statement.skipAny("DELAYED", "LOW_PRIORITY");
-    // SQLite's OR IGNORE would also skip the rows that fail a CHECK or NOT NULL.
+    // Translate INSERT IGNORE with ON CONFLICT, because SQLite's OR IGNORE would also skip rows
+    // that violate a CHECK or NOT NULL.
     String onConflict = statement.skip("IGNORE") ? " ON CONFLICT DO NOTHING" : "";
     statement.skip("INTO");
     DumpTable table = context.schema().table(name(statement));
@@ -154,7 +160,8 @@ final class DumpTranslator implements StatementSource {
     if (table.partitionOf != null
         || isOnly
             && context.schema().tables().stream().anyMatch(t -> table.equals(t.partitionOf))) {
-      // The statement would reach the rows of all partitions.
+      // Skip the statement: partitions are merged into one table, so it would affect the rows of
+      // all partitions.
       context.loseStatement(verb + table.name + " " + statement);
       return;
     }

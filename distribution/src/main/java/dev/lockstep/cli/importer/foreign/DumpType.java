@@ -6,7 +6,7 @@ import dev.lockstep.sql.text.SqlNames;
 import dev.lockstep.sql.value.ColumnType;
 
 /**
- * The type that a column of a dump gets.
+ * The Lockstep type to which a column of a dump is translated.
  *
  * @param declaration the type in the new table
  * @param standardType what the declaration means in the standard mode
@@ -22,7 +22,10 @@ record DumpType(
   static final DumpType ENUM =
       TEXT.withCaveat("enum became TEXT with a CHECK, and is sorted alphabetically");
 
-  /** How the dump writes the values, where the kind alone does not say. */
+  /**
+   * How the dump encodes a column's values, for cases where the {@link ColumnKind} is not enough to
+   * parse them.
+   */
   enum Notation {
     PLAIN,
     /** MySQL's BIT: a string whose bytes are a number. */
@@ -30,7 +33,7 @@ record DumpType(
 
     /** The number of a large object of PostgreSQL. */
     LARGE_OBJECT,
-    /** Not known, because the dump has only the rows of the table. */
+    /** The notation is unknown, because the dump has the table's rows but not its CREATE TABLE. */
     UNKNOWN,
     /** An instant, which is in the dump's time zone unless it has an offset. */
     INSTANT
@@ -46,7 +49,9 @@ record DumpType(
         "");
   }
 
-  /** The type for values that Lockstep can only keep in their written form. */
+  /**
+   * Returns TEXT as the substitute for an unsupported type, with a warning for the import report.
+   */
   static DumpType textInPlaceOf(String original) {
     return TEXT.withCaveat(original + " became TEXT, and is compared and sorted as text");
   }
@@ -59,7 +64,10 @@ record DumpType(
     return new DumpType(declaration, kind, standardType, notation, other);
   }
 
-  /** Rounds an expression to the scale of this type, which SQLite would ignore. */
+  /**
+   * Returns SQL that rounds the expression to this type's scale, because SQLite ignores a declared
+   * scale.
+   */
   String rounded(String expression, TargetSettings target) {
     if (kind == ColumnKind.WHOLE && expression.contains("1.0 /")) {
       return "round(" + expression + ")";

@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Translates a default, a condition or a computed value. It follows the kinds of the operands,
- * because SQLite accepts many expressions and gives them another meaning: it divides the decimal
- * 10.00 as an integer, and adds days to a date's year. What SQLite refuses is left to {@link
- * DefinitionProbe}.
+ * Translates a default, condition or generated-column expression to SQLite's dialect. Operand types
+ * are tracked, because SQLite accepts many expressions with a different meaning: it applies integer
+ * division to the decimal 10.00, and adds days to a date's year. Expressions that SQLite rejects
+ * are detected by {@link DefinitionProbe}.
  */
 final class ExpressionTranslator {
   /** Functions that SQLite has under the same name with another meaning. */
@@ -73,7 +73,10 @@ final class ExpressionTranslator {
     return translator.keepsMeaning ? sql : null;
   }
 
-  /** Translates operands and the operators between them. The result has their widest kind. */
+  /**
+   * Translates a series of operands and operators. The result has the widest type among the
+   * operands.
+   */
   private Term sequence(DumpTokens in) {
     List<Term> terms = new ArrayList<>();
     while (!in.isEnd()) {
@@ -170,7 +173,8 @@ final class ExpressionTranslator {
 
   private Term call(String name, DumpTokens arguments) {
     if (context.isMySql() && name.equals("concat")) {
-      // MySQL's result is NULL if an argument is, and that of SQLite's concat is not.
+      // Use ||, because MySQL's concat() returns NULL if any argument is NULL, whereas SQLite's
+      // concat() does not.
       List<Term> parts = arguments.items().stream().map(this::sequence).toList();
       keepsMeaning &= parts.stream().noneMatch(Term::isFraction);
       return new Term(
@@ -188,7 +192,10 @@ final class ExpressionTranslator {
         function.endsWith("length") ? ColumnKind.WHOLE : inner.kind);
   }
 
-  /** PostgreSQL dumps {@code IN (1, 2)} as {@code = ANY (ARRAY[1, 2])}. */
+  /**
+   * Translates an array comparison back to IN or NOT IN. PostgreSQL dumps {@code IN (1, 2)} as
+   * {@code = ANY (ARRAY[1, 2])}.
+   */
   private Term list(String operator, DumpTokens operand) {
     DumpTokens array = operand.isAt("(") ? operand.group() : operand;
     keepsMeaning &= array.skip("ARRAY");
@@ -200,7 +207,8 @@ final class ExpressionTranslator {
     in.take();
     DumpType type = type(in);
     String sql = ValueTranslator.constant(literal, type, context);
-    // Intervals, ranges and the like would be compared or added as texts.
+    // Reject types that are imported as TEXT, such as intervals and ranges: SQLite would compare or
+    // add their values as strings.
     keepsMeaning &= sql != null && (type.caveat().isEmpty() || type.equals(DumpType.ENUM));
     return new Term(String.valueOf(sql), type.kind());
   }

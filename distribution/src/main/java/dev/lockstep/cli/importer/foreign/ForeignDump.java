@@ -39,8 +39,10 @@ public final class ForeignDump implements AutoCloseable {
   private final Map<DumpTable, TableWriter> tables = new LinkedHashMap<>();
 
   /**
+   * Prepares to translate a dump.
+   *
    * @param target the database to import into, which this class does not change
-   * @param report receives everything that is not carried over with its meaning
+   * @param report records everything that the translation changes, omits or loses
    */
   public ForeignDump(
       Path file, Charset charset, DumpDialect dialect, Connection target, ImportReport report)
@@ -54,7 +56,7 @@ public final class ForeignDump implements AutoCloseable {
   }
 
   /**
-   * Reads and translates all definitions.
+   * Reads and translates the dump's DDL statements.
    *
    * @param largeObjectColumns columns, as TABLE.COLUMN, that hold numbers of large objects although
    *     their type is not oid

@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Decides which sequences become identity columns. SQLite numbers only the primary key of one
- * table, in steps of one. Any other sequence stays a sequence, which the columns' defaults call.
+ * Decides which sequences become AUTOINCREMENT columns. A sequence qualifies only if it generates
+ * the primary key of a single table in steps of one. Other sequences are kept, and column defaults
+ * call them with nextval().
  */
 final class Identities {
   private Identities() {}
@@ -47,15 +48,17 @@ final class Identities {
                 sequence.name.toString());
       }
     } else if (sequence.identityOf != null || context.isMySql() && !sequence.isDeclared) {
-      // The sequence is another table's identity already. Or it is an AUTO_INCREMENT, which unlike
-      // a default also replaces NULL and follows explicit values.
+      // A nextval() default cannot number this column. Either the sequence has become another
+      // table's AUTOINCREMENT counter, or the column uses MySQL's AUTO_INCREMENT, which unlike a
+      // default also replaces NULL and advances past explicit values.
       context.report().leftOut("the numbering of " + table.nameOf(column));
       sequence.isDropped = !sequence.isExisting;
       column.sequence = null;
       return;
     }
     if (isKey) {
-      // An identity has 64 bits, and SQLite would ignore the default of an INTEGER PRIMARY KEY.
+      // Use BIGINT: an AUTOINCREMENT key has 64 bits, and for other keys SQLite would ignore the
+      // nextval() default of an INTEGER PRIMARY KEY.
       column.type = DumpType.of("BIGINT");
     }
   }

@@ -16,11 +16,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The large objects of a PostgreSQL dump. They follow the rows that refer to them, and need not fit
- * into memory together, so the first pass copies them into a temporary file. For one thread.
+ * Stores the large objects of a PostgreSQL dump. The first pass copies the objects to a temporary
+ * file, because they come after the rows that reference them and may not all fit in memory. Not
+ * thread-safe.
  */
 final class LargeObjects implements AutoCloseable {
-  /** An object becomes one value, which has to fit into one request. */
+  /**
+   * The maximum size of a large object. Each object becomes one column value, which must fit in one
+   * request.
+   */
   private static final int OBJECT_BYTES_MAX = Limits.ROW_BYTES_MAX;
 
   private record Extent(long start, int length) {}
@@ -28,7 +32,7 @@ final class LargeObjects implements AutoCloseable {
   private final Map<Long, Extent> extents = new HashMap<>();
   private final Set<Long> unused = new TreeSet<>();
 
-  /** Null until the first object is opened. */
+  /** The temporary file that holds the objects; null until the first object is opened. */
   private FileChannel file;
 
   private long openId;
@@ -71,7 +75,10 @@ final class LargeObjects implements AutoCloseable {
         && extents.containsKey(Long.valueOf(value));
   }
 
-  /** The content of an object that the dump {@link #contains}, which counts as used from now on. */
+  /**
+   * Returns a large object's content and marks the object as referenced. {@link #contains} must be
+   * true for the number.
+   */
   byte[] use(String number) throws ImportException {
     Extent extent = extents.get(Long.valueOf(number));
     unused.remove(Long.valueOf(number));

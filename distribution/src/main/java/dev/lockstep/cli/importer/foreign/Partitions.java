@@ -30,8 +30,9 @@ final class Partitions {
   }
 
   /**
-   * Before version 10, a partition was a child table with a CHECK and no columns of its own. Any
-   * other child stays a table, because applications use it by its name.
+   * Decides whether a table declared with INHERITS is a partition. Before PostgreSQL 10, a
+   * partition was a child table with a CHECK and no columns of its own. Any other child remains a
+   * separate table, because applications refer to it by name.
    */
   private static void resolveInheritance(DumpTable child, ImportReport report) {
     for (DumpTable parent : child.inheritsFrom) {
@@ -55,7 +56,10 @@ final class Partitions {
     return table.constraints.stream().filter(each -> each.kind() == Kind.CHECK).toList();
   }
 
-  /** The root takes over plain indexes, and the rules for single rows that hold in every leaf. */
+  /**
+   * Copies to the root table the partitions' non-unique indexes, and the CHECK and foreign key
+   * constraints that all partitions share. Other constraints are reported as omitted.
+   */
   private static void mergeConstraints(
       DumpTable root, List<DumpTable> leaves, ImportReport report) {
     for (DumpTable leaf : leaves) {

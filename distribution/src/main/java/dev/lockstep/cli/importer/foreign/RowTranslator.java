@@ -50,7 +50,7 @@ final class RowTranslator {
     return into;
   }
 
-  /** One row, in parentheses. */
+  /** Translates one row to a parenthesized SQL value list. */
   String row(List<DumpTokens> values) throws ImportException {
     if (values.size() != columns.size()) {
       throw new ImportException(
@@ -74,7 +74,8 @@ final class RowTranslator {
     DumpToken literal = ValueTranslator.literalOf(value);
     if (literal != null) {
       if (!table.isExisting) {
-        // The dry run comes here before the table is created.
+        // The column's type can still be widened, because the dry run reaches this code before the
+        // table is created.
         column.widenFor(literal);
       }
       return literals.translate(literal, column.type, table.nameOf(column));
@@ -101,7 +102,10 @@ final class RowTranslator {
     return expression;
   }
 
-  /** Whether a row that omits the column may get another value than in the old database. */
+  /**
+   * Whether a row that omits the column may get a different value than it had in the source
+   * database.
+   */
   private static boolean lacksDefault(DumpColumn column) {
     return column.translatedDefault == null || column.hasLateDefault;
   }

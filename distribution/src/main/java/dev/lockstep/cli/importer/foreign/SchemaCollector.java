@@ -8,8 +8,9 @@ import dev.lockstep.sql.text.SqlNames;
 import java.io.IOException;
 
 /**
- * The first pass over a dump. Each statement either adds to the {@link DumpSchema}, or is left to
- * {@link DumpTranslator}, or only concerns the loading session, or is named in the report.
+ * Collects a dump's DDL into the {@link DumpSchema} during the first pass. Data changes are left to
+ * {@link DumpTranslator}, statements that only affect the loading session are not imported, and all
+ * other statements are listed in the import report.
  */
 final class SchemaCollector {
   private static final String PRIVILEGES = "owners and privileges";
@@ -46,10 +47,10 @@ final class SchemaCollector {
     switch (in.keyword()) {
       case "INSERT", "REPLACE", "COPY" -> noteRows(in);
       case "UPDATE", "DELETE", "TRUNCATE" -> {
-        // DumpTranslator translates these.
+        // DumpTranslator translates these statements in a later pass.
       }
       case "BEGIN", "START", "COMMIT", "END", "LOCK", "UNLOCK", "FLUSH", "SHOW" -> {
-        // These leave nothing in a database.
+        // These statements have no lasting effect on a database, and are ignored.
       }
       case "SET", "RESET", "USE" -> session.follow(statement);
       case "CREATE" -> create(in, statement);
@@ -100,7 +101,8 @@ final class SchemaCollector {
     } else if (in.skipAny("SCHEMA", "DATABASE")) {
       report.changed("the tables of these schemas or databases are in main", newName(in).name());
     } else {
-      // MySQL has a DEFINER and other options before the keyword.
+      // Search for the object type (VIEW, TRIGGER and so on), because MySQL puts DEFINER and other
+      // options before it.
       DumpTokens head = in.until("(", "AS", "FOR", "ON");
       head.until(PROGRAMS);
       if (head.isEnd()) {
@@ -119,7 +121,10 @@ final class SchemaCollector {
     return session.qualified(in.name());
   }
 
-  /** A domain is defined like a column, whose name in conditions is VALUE. */
+  /**
+   * Parses CREATE DOMAIN as the definition of a column named VALUE, the name that the domain's
+   * CHECK conditions use.
+   */
   private void createDomain(DumpName name, DumpTokens in) throws ImportException {
     DumpTable holder = new DumpTable(name);
     DumpColumn domain = new DumpColumn("VALUE");
@@ -139,7 +144,10 @@ final class SchemaCollector {
     }
   }
 
-  /** ICU's first two levels of strength ignore case, unless the case level is switched on. */
+  /**
+   * Registers a collation if it is case-insensitive, and otherwise reports it as omitted. ICU
+   * strength levels 1 and 2 ignore case unless the case level option is on.
+   */
   private void createCollation(DumpName name, String options) {
     if (options.matches(".*deterministic ?= ?false.*")
         && options.matches(".*(?:ks-level[12]|colstrength=(?:primary|secondary)).*")
@@ -162,7 +170,8 @@ final class SchemaCollector {
         && !in.isAt("RENAME", "SET")) {
       sequence.readOptions(in, report);
     } else if (!in.contains("ATTACH", "PARTITION")) {
-      // What is attached here is the index of a partition, which the parent's index replaces.
+      // ALTER INDEX ... ATTACH PARTITION is not reported, because the parent table's index replaces
+      // the partition's index.
       leaveOut(statement);
     }
   }
@@ -185,7 +194,7 @@ final class SchemaCollector {
     }
   }
 
-  /** Dumps call functions to restore sequences, large objects and statistics. */
+  /** Handles a function call, with which dumps restore sequences, large objects and statistics. */
   private void call(DumpTokens in, DumpTokens statement) throws IOException, ImportException {
     String function = SqlNames.lower(in.name().name());
     DumpTokens arguments = in.group();
@@ -221,7 +230,10 @@ final class SchemaCollector {
     }
   }
 
-  /** Names a statement without its options, which may hold the password of another server. */
+  /**
+   * Reports a statement as omitted, without quoting its options, which may contain another server's
+   * password.
+   */
   private void leaveOut(DumpTokens statement) {
     report.leftOut(
         ImportReport.shortened(statement.until("OPTIONS", "CONNECTION", "TO", "=").toString()));

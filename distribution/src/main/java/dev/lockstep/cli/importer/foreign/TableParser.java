@@ -27,7 +27,7 @@ final class TableParser {
     return found;
   }
 
-  /** Reads a CREATE TABLE from the table's name on. */
+  /** Parses a CREATE TABLE, starting at the table name. */
   void create(DumpTokens in) throws ImportException {
     DumpTable table = new DumpTable(session.qualified(in.name()));
     if (in.skip("PARTITION", "OF")) {
@@ -70,7 +70,9 @@ final class TableParser {
     }
   }
 
-  /** Options that concern only the storage, such as ENGINE, need no translation. */
+  /**
+   * Parses the table options after the column list. Storage options, such as ENGINE, are ignored.
+   */
   private void readOptions(DumpTable table, DumpTokens in) throws ImportException {
     table.isPartitioned |= in.contains("PARTITION", "BY");
     if (in.contains("SYSTEM", "VERSIONING")) {
@@ -160,7 +162,7 @@ final class TableParser {
     DumpName tableName = session.qualified(in.name());
     DumpTable table = schema.findTable(tableName);
     if (table == null) {
-      // The index of a materialized view, for example.
+      // The index is not on a known table; it may belong to a materialized view.
       report.leftOut("index " + name + " of " + tableName);
     } else {
       addConstraint(table, isUnique ? Kind.UNIQUE_INDEX : Kind.INDEX, name, in);
@@ -174,7 +176,8 @@ final class TableParser {
     DumpName name = session.qualified(in.name());
     for (DumpTokens action : in.items()) {
       String description = "ALTER TABLE " + name + " " + action;
-      // With --clean, pg_dump begins by taking apart the tables that it then drops.
+      // With --clean, pg_dump first drops the constraints and defaults of tables that it is about
+      // to drop. Ignore those actions.
       boolean isCleanup =
           schema.find(name) == null
               && (action.contains("DROP", "CONSTRAINT") || action.contains("DROP", "DEFAULT"));
@@ -193,7 +196,10 @@ final class TableParser {
     }
   }
 
-  /** Dumps switch indexes and triggers off while they load rows. */
+  /**
+   * Whether an ALTER TABLE action only disables or enables indexes or triggers, as dumps do around
+   * loading rows.
+   */
   private static boolean isLoadingSwitch(DumpTokens action) {
     return action.skipAny("ENABLE", "DISABLE")
         && (action.skip("KEYS") || action.skip("TRIGGER", "ALL"));

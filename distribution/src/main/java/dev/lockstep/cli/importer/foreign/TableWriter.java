@@ -17,7 +17,7 @@ final class TableWriter {
   private final DumpContext context;
   private final DumpTable table;
 
-  /** What follows the type of each column. */
+  /** The clauses, such as NOT NULL and DEFAULT, that follow each column's type. */
   private final Map<DumpColumn, List<String>> clauses = new LinkedHashMap<>();
 
   private final List<String> constraints = new ArrayList<>();
@@ -60,7 +60,10 @@ final class TableWriter {
     return "CREATE TABLE " + table.quotedName() + " (\n  " + String.join(",\n  ", elements) + ")";
   }
 
-  /** Statements that make the identity number the dump's own rows from its declared start. */
+  /**
+   * Returns the statements that set the AUTOINCREMENT counter to its declared start value before
+   * the dump's rows are inserted.
+   */
   List<String> startIdentity() {
     return table.columns().stream()
         .filter(column -> isIdentity(column) && column.counterBeforeRows > 0)
@@ -102,7 +105,8 @@ final class TableWriter {
       context.report().changed(column.type.caveat(), table.nameOf(column));
     }
     if (column.collation.equals("NOCASE")) {
-      // In MySQL nearly all text columns are case-insensitive, so the tables stand for them.
+      // In MySQL nearly all text columns are case-insensitive, so report the table instead of each
+      // column.
       context
           .report()
           .changed(
@@ -134,7 +138,8 @@ final class TableWriter {
     String expression = ExpressionTranslator.translate(column.generatedAs, table, context);
     if (expression != null) {
       String clause = "AS (" + column.type.rounded(expression, context.target()) + ")";
-      // The standard mode allows some expressions only in stored columns.
+      // Fall back to STORED, because the standard SQL mode allows some expressions only in stored
+      // generated columns.
       for (String storage : column.isStored ? List.of(" STORED") : List.of("", " STORED")) {
         if (probe.acceptsGenerated(table, column.type, clause + storage)) {
           column.isComputed = true;

@@ -28,8 +28,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Translates the literals of a dump. Only the column's type says what a literal is: both databases
- * write bytes, bits and dates as strings, and COPY writes numbers so, too.
+ * Translates the literals of a dump according to their column's type. The type is needed because
+ * PostgreSQL and MySQL write bytes, bits and dates as strings, and COPY also writes numbers as
+ * strings.
  */
 final class ValueTranslator {
   private static final Pattern NUMBER =
@@ -41,7 +42,7 @@ final class ValueTranslator {
   private static final Set<String> TRUE = Set.of("t", "true", "y", "yes", "on");
   private static final Set<String> FALSE = Set.of("f", "false", "n", "no", "off");
 
-  /** The work of parsing a number grows with the square of its length. */
+  /** The maximum length of a number to parse, because parsing takes quadratic time. */
   private static final int NUMBER_CHARS_MAX = 1_000;
 
   private final DumpContext context;
@@ -50,7 +51,10 @@ final class ValueTranslator {
   private final ImportReport report;
 
   /**
-   * @param byteCharset turns a string of the file back into the bytes that it stands for
+   * Creates a translator.
+   *
+   * @param byteCharset the charset for converting a string literal from the file back into binary
+   *     data
    */
   ValueTranslator(
       DumpContext context, DumpSession session, Charset byteCharset, ImportReport report) {
@@ -60,7 +64,9 @@ final class ValueTranslator {
     this.report = report;
   }
 
-  /** A literal of a definition as SQL, or null if its value cannot be kept. */
+  /**
+   * Translates a literal in a DDL statement to SQL. Returns null if the value cannot be preserved.
+   */
   static String constant(DumpToken literal, DumpType type, DumpContext context) {
     if (type.kind().isTemporal() && literal.text().matches("(?i)now|today")) {
       return null;
@@ -77,7 +83,10 @@ final class ValueTranslator {
     }
   }
 
-  /** The literal of which a value consists, without a cast. Null if the value is an expression. */
+  /**
+   * Returns the value as a single literal token, dropping any cast, or null if the value is a more
+   * complex expression.
+   */
   static DumpToken literalOf(DumpTokens value) {
     DumpTokens in = value.copy();
     DumpToken token = in.take();
@@ -97,9 +106,9 @@ final class ValueTranslator {
   }
 
   /**
-   * A literal as SQL. If the value changes, the loss is reported.
+   * Translates a literal to SQL, and reports data loss if the value changes.
    *
-   * @param column what the report calls the column
+   * @param column the column name to use in the report
    */
   String translate(DumpToken literal, DumpType type, String column) throws ImportException {
     if (literal.is("NULL")) {
@@ -152,7 +161,10 @@ final class ValueTranslator {
     return number;
   }
 
-  /** Bytes for a text column become text, if they are UTF-8. */
+  /**
+   * Returns the bytes as a string if the column has a text type and the bytes are valid UTF-8;
+   * otherwise returns them unchanged.
+   */
   private static Object textOrBytes(byte[] bytes, DumpType type) {
     if (type.standardType().kind() != ColumnType.Kind.TEXT) {
       return bytes;
@@ -198,7 +210,8 @@ final class ValueTranslator {
     return switch (literal.type()) {
       case BITS -> new BigInteger(text, 2);
       case BYTES -> new BigInteger(text, 16);
-      // If the dump has only rows, a control character is the only sign of a BIT column.
+      // A data-only dump has no column types, so a leading control character is the only hint that
+      // a string is a BIT value.
       case STRING ->
           type.notation() == Notation.BITS || context.isMySql() && text.charAt(0) < ' '
               ? new BigInteger(1, text.getBytes(byteCharset))

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The result of a dry run over an SQL file: which existing tables it touches. The dry run refuses a
- * file that is cut off or creates an existing name, before anything is executed.
+ * The result of a dry run over an SQL file, such as which existing tables the file uses. Before
+ * anything is executed, the dry run rejects a file that is truncated or creates an object that
+ * already exists.
  */
 final class DumpPlan {
   /** How much of a statement is examined, since an INSERT can be very long. */
@@ -41,29 +42,38 @@ final class DumpPlan {
   private boolean hasTriggers;
   private boolean computesValues;
 
-  /** False for a foreign dump, whose expressions are already translated for SQLite's rules. */
+  /**
+   * Whether to scan inserted values for expressions. False for a PostgreSQL or MySQL dump, whose
+   * expressions are already translated to SQLite's semantics.
+   */
   private boolean examinesValues;
 
-  /** Whether the file itself says if foreign keys are enforced. */
+  /** Whether the file contains its own {@code PRAGMA foreign_keys}. */
   private boolean choosesForeignKeys;
 
-  /** Where a transaction begins that has no end yet; null if none does. */
+  /** The file position of the open transaction's BEGIN, or null if no transaction is open. */
   private SourcePlace begin;
 
-  /** Where the last transaction is rolled back; null if it is not. */
+  /**
+   * The file position of the ROLLBACK that ended the last transaction, or null if that transaction
+   * was not rolled back.
+   */
   private SourcePlace rollback;
 
-  /** Where a virtual table is written into SQLite's schema; null if none is. */
+  /**
+   * The file position of a direct write to {@code sqlite_schema}, which dumps use to create virtual
+   * tables; null if there is no such write.
+   */
   private SourcePlace schemaChange;
 
   private DumpPlan() {}
 
   /**
-   * Reads a whole file.
+   * Scans a whole SQL file without executing it.
    *
-   * @param fromLine the first line whose statement counts
-   * @param present the names of all tables, indexes, views and triggers that the database has, in
-   *     lower case, with the tables to which they belong
+   * @param fromLine statements before this line are ignored
+   * @param present maps the lower-case name of each existing table, index, view and trigger to its
+   *     table
    */
   static DumpPlan of(DumpFile file, long fromLine, Map<String, String> present)
       throws IOException, ImportException {
@@ -187,7 +197,10 @@ final class DumpPlan {
     }
   }
 
-  /** Whether a statement has more than the literals, signs and escapes that dumps write. */
+  /**
+   * Whether a statement's values contain expressions other than the literals, minus signs and
+   * string-escaping functions of an ordinary dump.
+   */
   private static boolean hasExpressions(String sql) {
     List<SqlToken> tokens = SqlTokens.of(sql);
     boolean isInValues = false;
@@ -247,7 +260,8 @@ final class DumpPlan {
         use(words.name());
       }
       case "VIEW" -> {}
-      // Users and their rights, for example.
+      // Other objects, such as users, can only be created in the cluster, not in a local SQLite
+      // database.
       default -> needsCluster = true;
     }
   }

@@ -11,8 +11,9 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Splits an SQL file in SQLite's dialect into statements, with one of them in memory at a time. A
- * semicolon ends a statement, but CREATE TRIGGER ends only at {@code END;}. For one thread.
+ * Splits an SQL file in SQLite's dialect into statements, holding one statement in memory at a
+ * time. A semicolon ends a statement, but CREATE TRIGGER ends only at {@code END;}. Not
+ * thread-safe.
  */
 final class DumpReader implements StatementSource {
   private static final Pattern TRIGGER =
@@ -91,7 +92,10 @@ final class DumpReader implements StatementSource {
     }
   }
 
-  /** Reads to the closing quote. A doubled quote counts as two strings, with the same result. */
+  /**
+   * Copies input up to and including the closing quote. A doubled quote needs no special handling:
+   * reading it as two adjacent strings copies the same characters.
+   */
   private void quoted(StringBuilder text, char end) throws IOException, ImportException {
     int before = 0;
     while (in.ahead() >= 0) {

@@ -54,7 +54,7 @@ final class DumpWords {
     return false;
   }
 
-  /** Takes a name, and drops its schema. */
+  /** Consumes a name and returns it without its schema qualifier. */
   String name() {
     while (next + 2 < tokens.size() && tokens.get(next + 1).isSymbol(sql, '.')) {
       next += 2;

@@ -18,8 +18,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A temporary local database in which an SQL file is executed before anything is sent. So errors
- * show early, and statements that write SQLite's internal tables work.
+ * A temporary local database in which an SQL file is executed before anything is sent to the
+ * cluster. Running locally reveals errors early, and supports statements that write SQLite's
+ * internal tables.
  */
 final class ScratchDatabase implements AutoCloseable {
 
@@ -92,8 +93,8 @@ final class ScratchDatabase implements AutoCloseable {
       SqlError error = SqlErrors.classify(e).error();
       List<String> translation =
           error.sqlState().startsWith("42") ? StandardSql.translate(sql, error, connection) : null;
-      // A translation into several statements may edit sqlite_schema, and so interfere with the
-      // dump.
+      // Accept only a single-statement translation. A translation into several statements may edit
+      // sqlite_schema, which would interfere with the dump.
       if (translation == null || translation.size() > 1 || translation.get(0).equals(sql)) {
         throw e;
       }

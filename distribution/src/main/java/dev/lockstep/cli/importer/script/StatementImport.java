@@ -32,14 +32,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Imports an SQL file. A file that only creates new tables takes effect as a whole or not at all.
- * Other files run statement by statement, without their transactions, which could exceed the size
- * of a log entry.
+ * Imports an SQL file. A file that only creates and fills new tables is imported atomically. Other
+ * files run statement by statement, ignoring BEGIN and COMMIT, because a whole transaction could
+ * exceed the maximum size of a Raft log entry.
  */
 public final class StatementImport implements Import {
   private static final int FLAGS = Pattern.CASE_INSENSITIVE | Pattern.DOTALL;
 
-  /** Transaction control, statistics and the reset of all counters, which are not executed. */
+  /**
+   * Matches the statements to skip: transaction control, planner statistics, and the reset of all
+   * AUTOINCREMENT counters.
+   */
   private static final Pattern SKIPPED =
       Pattern.compile(
           "(?:BEGIN|COMMIT|END|ROLLBACK)\\b[A-Z ]*"
@@ -117,8 +120,8 @@ public final class StatementImport implements Import {
     if (!options.acceptDataLoss()) {
       report.refuseLosses(file.toString());
     }
-    // The scratch database computes by SQLite's rules. In the standard mode, the target has to
-    // compute the rows and judge the checks.
+    // The local scratch database uses SQLite's semantics. In the standard SQL mode, expressions and
+    // CHECK constraints must be evaluated by the target database instead.
     boolean isStandardMode = TargetSettings.of(connection).isStandardMode();
     if (plan.isNew() && !(isStandardMode && plan.computesRows())) {
       try (ScratchDatabase scratch = new ScratchDatabase()) {
@@ -181,7 +184,10 @@ public final class StatementImport implements Import {
     return batch.done() + " statements were executed";
   }
 
-  /** Adapts a statement of sqlite3's dump to a database that has other tables and counters. */
+  /**
+   * Returns the statements to run in place of a statement from a sqlite3 dump, so that the target
+   * database's existing tables and AUTOINCREMENT counters are preserved.
+   */
   private static List<String> translated(String sql) {
     if (SKIPPED.matcher(sql).matches()) {
       return List.of();
@@ -214,7 +220,10 @@ public final class StatementImport implements Import {
     return FirstColumn.of(connection, "PRAGMA foreign_keys").equals(List.of("0"));
   }
 
-  /** Describes the foreign key violations around the changed tables; empty if there are none. */
+  /**
+   * Describes violations of foreign keys from or to the changed tables. Returns an empty string if
+   * there are no violations.
+   */
   private static String dangling(Connection connection, Set<String> changed) throws SQLException {
     Set<String> checked = new LinkedHashSet<>();
     for (String table : changed) {

@@ -46,7 +46,7 @@ public final class DanglingRows {
     return sentences;
   }
 
-  /** The error for a source with violations. */
+  /** Returns the exception that rejects an import source because it violates foreign keys. */
   static ImportException refused(String source, List<String> sentences) {
     return new ImportException(
         source

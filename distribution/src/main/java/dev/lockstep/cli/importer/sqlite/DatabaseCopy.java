@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Copies a SQLite database into a cluster that has none of its tables, as a whole or not at all.
- * Foreign keys are off during the copy, so rows may come in any order.
+ * Atomically copies a SQLite database into a cluster in which the copied tables do not exist yet.
+ * Foreign keys are disabled during the copy, so rows may come in any order.
  */
 public final class DatabaseCopy {
   private static final String DEFINITIONS =
@@ -45,9 +45,11 @@ public final class DatabaseCopy {
   private final List<Definition> definitions = new ArrayList<>();
 
   /**
-   * @param source must show the same content throughout the copy
-   * @param sourceName what messages call the source
-   * @param report receives the values that the standard mode cannot keep
+   * Reads the source database's schema.
+   *
+   * @param source a connection whose view of the data must not change during the copy
+   * @param sourceName the name of the source in messages
+   * @param report records values that the standard SQL mode would round or reject
    */
   public DatabaseCopy(
       Connection source, String sourceName, ImportOptions options, ImportReport report)
@@ -104,7 +106,11 @@ public final class DatabaseCopy {
     }
   }
 
-  /** Creating the marker would switch the target for good, which only its user may decide. */
+  /**
+   * Fails if the source is in the standard SQL mode and the target is not. The view that marks the
+   * mode is never copied, because creating it would switch the target permanently, which only the
+   * user may decide.
+   */
   private void checkMode(Connection target) throws SQLException, ImportException {
     if (definitions.removeIf(definition -> definition.name().equals(SqlMode.MARKER_VIEW))
         && !TargetSettings.of(target).isStandardMode()) {
@@ -128,7 +134,8 @@ public final class DatabaseCopy {
     }
     if (!options.acceptDanglingRows()) {
       try (Statement statement = source.createStatement()) {
-        // References to tables of the cluster are checked there, after the copy.
+        // Check only foreign keys within the source. References to existing tables are checked in
+        // the cluster after the copy.
         List<String> dangling =
             DanglingRows.in(
                 statement,
@@ -149,7 +156,7 @@ public final class DatabaseCopy {
     for (Definition table : definitions.stream().filter(Definition::hasRows).toList()) {
       try (SourceRows rows = rows(table, target)) {
         while (rows.next() != null) {
-          // Reading a row reports its losses.
+          // As a side effect, next() records any data loss in the report.
         }
       }
     }
@@ -174,7 +181,10 @@ public final class DatabaseCopy {
     return present;
   }
 
-  /** Refuses names that exist already, and tries all definitions in a transaction. */
+  /**
+   * Fails if the target already has an object with an imported name, then tests all CREATE
+   * statements in a transaction that is rolled back.
+   */
   private void checkTarget(Connection target) throws SQLException, ImportException {
     Map<String, String> present = present(target);
     for (Definition definition : definitions) {
@@ -223,7 +233,8 @@ public final class DatabaseCopy {
     for (Definition table : tables) {
       staged.create(table);
     }
-    // Foreign keys may refer to columns that are unique by an index.
+    // Create unique indexes before copying rows, because foreign keys may reference the indexed
+    // columns.
     for (Definition index : definitions) {
       if (index.isUniqueIndex()) {
         staged.create(index);

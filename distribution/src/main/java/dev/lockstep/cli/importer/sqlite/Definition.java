@@ -25,7 +25,10 @@ record Definition(String type, String name, String table, String sql) {
   private static final Set<String> MIRRORS =
       Set.of("fts5vocab", "fts4aux", "fts3tokenize", "dbstat");
 
-  /** Puts each view after the tables and views that it names, as the standard mode requires. */
+  /**
+   * Sorts schema objects so that each view follows the tables and views that it references, as the
+   * standard SQL mode requires. Triggers come last.
+   */
   static void sortForCreation(List<Definition> definitions) {
     Map<String, Definition> unplaced = new LinkedHashMap<>();
     List<Definition> sorted = new ArrayList<>();
@@ -64,7 +67,10 @@ record Definition(String type, String name, String table, String sql) {
     return type.equals("index");
   }
 
-  /** The module of a virtual table, in lower case; empty if it is none. */
+  /**
+   * Returns the lower-case module name of a virtual table, or an empty string for any other schema
+   * object.
+   */
   private String module() {
     List<SqlToken> tokens = SqlTokens.of(sql);
     if (!isTable() || !tokens.get(1).isWord(sql, "VIRTUAL")) {
@@ -77,12 +83,15 @@ record Definition(String type, String name, String table, String sql) {
     return SqlNames.lower(tokens.get(using + 1).unquoted(sql));
   }
 
-  /** Whether it is a full-text table. */
+  /** Whether this schema object is a full-text search table. */
   boolean isSearch() {
     return SEARCHES.contains(module());
   }
 
-  /** Whether it is a table that has rows of its own. */
+  /**
+   * Whether this schema object is a table that stores its own rows, rather than deriving them from
+   * another table.
+   */
   boolean hasRows() {
     return isTable() && !MIRRORS.contains(module()) && !(isSearch() && content() != null);
   }
@@ -109,9 +118,10 @@ record Definition(String type, String name, String table, String sql) {
   }
 
   /**
-   * The SQL of this table or index, with the temporary names of the staged tables.
+   * Returns the CREATE statement of this table or index, with table names replaced by the temporary
+   * names used during the import.
    *
-   * @param names the temporary names, by the final names in lower case
+   * @param names maps lower-case table names to temporary names
    */
   String with(Map<String, String> names) {
     List<SqlToken> tokens = SqlTokens.of(sql);

@@ -15,14 +15,20 @@ import java.util.List;
 
 /** Reads the rows of one table of a SQLite database, with the values that the target will store. */
 final class SourceRows implements AutoCloseable {
-  /** Whether no column is the rowid. It is copied anyway: full-text tables may refer to it. */
+  /**
+   * A query that returns a row if the table has a rowid but no column that aliases it. Such a rowid
+   * is copied too, because full-text tables may refer to it.
+   */
   private static final String HAS_PLAIN_ROWID =
       "SELECT 1 FROM pragma_table_list(?1) WHERE schema = 'main' AND type = 'table' AND wr = 0"
           + " AND NOT EXISTS (SELECT 1 FROM pragma_table_xinfo(?1) WHERE lower(name) = 'rowid')"
           + " AND (NOT EXISTS (SELECT 1 FROM pragma_table_info(?1) WHERE pk > 0)"
           + " OR EXISTS (SELECT 1 FROM pragma_index_list(?1) WHERE origin = 'pk'))";
 
-  /** Omits generated columns, which the target computes anew. */
+  /**
+   * Selects the names of the columns to copy. Generated columns are omitted, because the target
+   * recomputes them.
+   */
   private static final String COLUMNS =
       "SELECT name FROM pragma_table_xinfo(?1) WHERE hidden = 0 ORDER BY cid";
 
@@ -35,7 +41,9 @@ final class SourceRows implements AutoCloseable {
   private long count;
 
   /**
-   * @param sourceName what messages call the database
+   * Starts reading the table.
+   *
+   * @param sourceName the name of the source database in messages
    */
   SourceRows(
       Connection source,
@@ -80,7 +88,9 @@ final class SourceRows implements AutoCloseable {
     return values;
   }
 
-  /** The place of the last row, whose number stands for the line. */
+  /**
+   * Returns the position of the most recently read row, using the row number as the line number.
+   */
   SourcePlace place() {
     return new SourcePlace(origin, count, 1);
   }

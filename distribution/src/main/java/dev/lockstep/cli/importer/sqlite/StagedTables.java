@@ -19,8 +19,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Holds imported tables under temporary names, and renames all of them in one transaction. So
- * clients never see a partial import. For one thread and one import.
+ * Holds imported tables under temporary names and renames them all in one transaction, so that
+ * clients never see a partial import. Each instance serves one import and is not thread-safe.
  */
 final class StagedTables implements AutoCloseable {
   static final String PREFIX = "lockstep_import_";
@@ -47,14 +47,16 @@ final class StagedTables implements AutoCloseable {
   private final String id =
       PREFIX + UUID.randomUUID().toString().replace("-", "").substring(0, ID_CHARS);
 
-  /** The temporary names, by the final names in lower case. */
+  /** Maps each table's final name, in lower case, to its temporary name. */
   private final Map<String, String> names = new HashMap<>();
 
-  /** The final names of the tables that are staged. */
+  /** The final names of the tables that currently exist under temporary names. */
   private final List<String> made = new ArrayList<>();
 
   /**
-   * @param tables the final names
+   * Acquires this import's lock and drops the tables left by killed imports.
+   *
+   * @param tables the final names of the tables to import
    */
   StagedTables(Connection connection, List<String> tables) throws SQLException {
     this.connection = connection;
@@ -110,7 +112,7 @@ final class StagedTables implements AutoCloseable {
     return names.get(SqlNames.lower(table));
   }
 
-  /** Renames the tables and runs the final work, in one transaction. */
+  /** Gives the tables their final names and runs {@code end}, in one transaction. */
   void finish(End end) throws SQLException, ImportException {
     Set<String> inTheWay = new LinkedHashSet<>();
     int tries = 1;
@@ -151,7 +153,7 @@ final class StagedTables implements AutoCloseable {
       end.run(statement);
       connection.commit();
     } catch (SQLException | ImportException | RuntimeException e) {
-      // Switching to autocommit would commit the open transaction.
+      // Roll back first, because enabling autocommit would commit the open transaction.
       connection.rollback();
       connection.setAutoCommit(true);
       throw e;
@@ -184,7 +186,7 @@ final class StagedTables implements AutoCloseable {
 
   /** Drops the staged tables, and returns an error that says what state the database is in. */
   ImportException takenBack(Exception failure) {
-    // The cleanup must also run after Ctrl-C.
+    // Clear the interrupt flag temporarily, so that the cleanup also works after Ctrl-C.
     boolean interrupted = Thread.interrupted();
     try {
       drop(made.stream().map(this::name).toList());

@@ -9,7 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** Reads values of a SQLite file. Old programs stored texts there that are not in UTF-8. */
+/**
+ * Reads column values from a SQLite file, including strings that old programs stored in an encoding
+ * other than UTF-8.
+ */
 final class StoredText {
   /** The replacement character, which a decoder puts in place of invalid bytes. */
   private static final char LOST = '\uFFFD';
@@ -24,9 +27,9 @@ final class StoredText {
   }
 
   /**
-   * The value of a column.
+   * Returns a column's value, decoding a string with the fallback charset if it is not valid UTF-8.
    *
-   * @throws ImportException if a text is valid in neither encoding
+   * @throws ImportException if a string is valid in neither encoding
    */
   Object value(ResultSet row, int column, SourcePlace place) throws SQLException, ImportException {
     Object value = row.getObject(column);

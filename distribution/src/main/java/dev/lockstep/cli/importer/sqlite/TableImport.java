@@ -9,7 +9,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 
-/** Copies everything in a SQLite file into a database that has none of its tables. */
+/** Imports a whole SQLite file into a database in which the file's tables do not exist yet. */
 public final class TableImport implements Import {
   private final Path file;
   private final ImportOptions options;

@@ -16,7 +16,10 @@ final class ClockReport {
    */
   private static final long ALONE_MILLIS_MAX = 300_000;
 
-  /** Database time that is ahead by less needs no reset, since real time soon catches up. */
+  /**
+   * If the database's time is ahead by no more than this, the report advises waiting for real time
+   * to catch up instead of resetting the clock.
+   */
   private static final long WAIT_MILLIS_MAX = 300_000;
 
   private ClockReport() {}

@@ -25,10 +25,10 @@ public record ClusterReport(List<Member> members) {
   private static final long ARCHIVE_LAG_MILLIS_MAX = 60_000;
 
   /**
-   * A member and its answer.
+   * A cluster member and its status response.
    *
-   * @param values its status by name; empty if it did not answer
-   * @param failure why there is none, else the empty text
+   * @param values the status values by name; empty if the member did not respond
+   * @param failure why the status is unavailable, or an empty string on success
    */
   public record Member(String id, String address, Map<String, String> values, String failure) {
     public boolean answers() {
@@ -88,7 +88,8 @@ public record ClusterReport(List<Member> members) {
       joining.put(
           member.substring(0, member.indexOf('=')), member.substring(member.indexOf('=') + 1));
     }
-    // The leader names only those that have answered its last question in time.
+    // Also add non-voters that report a snapshot download themselves. The leader lists only the
+    // joining members that answered its last poll in time.
     List<Member> voters = voters();
     for (Member member : members) {
       long expected = member.number("snapshot.expectedBytes");
@@ -222,7 +223,8 @@ public record ClusterReport(List<Member> members) {
   private void problemsOf(Member member, List<String> problems) {
     String id = member.id();
     if (!member.answers() && joins(member)) {
-      // The member has no users yet, so it cannot authenticate this request.
+      // Not a problem: a joining member has not received the user accounts yet, so it cannot
+      // authenticate the status request.
       return;
     }
     if (!member.text(RUNS).isEmpty()) {

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Converts a stopped node's log back for the previous version, to undo an upgrade. */
+/** Converts a stopped node's Raft log to the previous release's format, to undo an upgrade. */
 @Command(
     name = "downgrade",
     description = {

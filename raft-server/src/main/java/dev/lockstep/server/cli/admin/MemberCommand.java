@@ -32,7 +32,10 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** Shows and changes who belongs to a cluster, by way of any of its nodes. */
+/**
+ * The {@code lockstep member} command, which lists and changes a cluster's members through any
+ * node.
+ */
 @Command(
     name = "member",
     description =
@@ -64,7 +67,10 @@ public final class MemberCommand implements Runnable {
 
   private PeerLogin login;
 
-  /** How long a leader is waited for: longer after a change, which may have caused an election. */
+  /**
+   * The timeout for finding a leader. It is raised after a membership change, which may trigger an
+   * election.
+   */
   private long leaderNanos = ELECTION_NANOS;
 
   @Override

@@ -41,16 +41,20 @@ public final class NewNodeFlags {
     return data != null || cluster != null || id != null || address != null;
   }
 
-  /** The directory in which the data directory is or will be; null if there is none. */
+  /**
+   * Returns the parent of the data directory, or null if {@code --data} was not given or has no
+   * parent.
+   */
   public Path besideData() {
     return data == null ? null : data.toAbsolutePath().getParent();
   }
 
   /**
-   * The node's configuration.
+   * Builds the new node's configuration from the options.
    *
-   * @param formerDatabase the name that the database has if the options give none
-   * @throws IllegalArgumentException if an option is missing or wrong; the message names it
+   * @param formerDatabase the database name to use if {@code --database} is not given
+   * @throws IllegalArgumentException if an option is missing or invalid; the message names the
+   *     option
    */
   public NodeConfig config(String formerDatabase) {
     require("--data", data);

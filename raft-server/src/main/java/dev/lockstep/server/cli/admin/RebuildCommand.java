@@ -12,7 +12,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Marks a stopped node's state to be rebuilt from another node. */
+/**
+ * Marks a stopped node so that its next start replaces its database with a copy from another node.
+ */
 @Command(
     name = "rebuild",
     description =

@@ -15,7 +15,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Sets the database time back to the nodes' time. */
+/**
+ * Resets the database's clock, which otherwise never moves backwards, to the nodes' system time.
+ */
 @Command(
     name = "reset-clock",
     description = {

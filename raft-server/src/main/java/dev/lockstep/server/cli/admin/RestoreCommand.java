@@ -148,7 +148,8 @@ public final class RestoreCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the download directory: beside the data directory if writable, else the temporary one.
+   * Returns the directory for downloads: the data directory's parent if writable, otherwise the
+   * system's temporary directory.
    */
   private Path room() {
     Path parent = node.isGiven() ? node.besideData() : null;
@@ -196,8 +197,8 @@ public final class RestoreCommand implements Callable<Integer> {
     progress.at("writing the node's data directory", "");
     try {
       NewCluster.create(config, target -> Files.copy(backup.file(), target));
-      // Report the backup's index. A plain file's new log starts at 1, which would suggest data
-      // loss.
+      // Report the log index at which the backup was taken. After restoring a plain SQLite file,
+      // the new log starts at index 1, which would look like data loss.
       return made(config, backup.manifest().state());
     } catch (NewerFormatException e) {
       throw new BackupException(

@@ -113,7 +113,7 @@ public final class StatusCommand implements Callable<Integer> {
       return values.getOrDefault("fault", "").isEmpty() ? ExitCodes.OK : ExitCodes.FAILED;
     }
     List<Topology.Member> members = first.members();
-    // An open connection would be counted as a client.
+    // Close this connection first, so that it does not appear in the node's reported client count.
     first.close();
     ClusterReport report = report(members);
     if (json) {

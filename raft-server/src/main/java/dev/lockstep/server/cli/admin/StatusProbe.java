@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Asks one node for its status, and keeps the connection for the next time. For one thread at a
- * time.
- */
+/** Queries one node's status, reusing the connection between requests. Not thread-safe. */
 public final class StatusProbe implements AutoCloseable {
-  /** A slower answer says nothing exact about the node's clock. */
+  /**
+   * The maximum round-trip time at which a response is still used to estimate the node's clock
+   * offset.
+   */
   private static final long TRIP_MILLIS_MAX = 1_000;
 
   private final PeerLogin login;
@@ -28,7 +28,7 @@ public final class StatusProbe implements AutoCloseable {
   private final int port;
   private final int timeoutMillis;
 
-  /** Null before the first request, and after a failure. */
+  /** The connection to the node; null before the first request and after a failure. */
   private AdminClient.Opened opened;
 
   public StatusProbe(PeerLogin login, String host, int port, int timeoutMillis) {
@@ -56,7 +56,10 @@ public final class StatusProbe implements AutoCloseable {
     }
   }
 
-  /** The node's part of a report: its status, or why it gave none. */
+  /**
+   * Returns the node's entry for a cluster report: its status, or the reason why the status is
+   * unavailable.
+   */
   public ClusterReport.Member report(String id) {
     String address = Addresses.text(host, port);
     try {
@@ -65,7 +68,7 @@ public final class StatusProbe implements AutoCloseable {
       long tripMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
       NodeAnswer answer =
           new NodeAnswer(values, System.currentTimeMillis() - tripMillis / 2, tripMillis);
-      // Only administrators are told the clock.
+      // The clock value may be missing, because nodes report it only to administrators.
       if (tripMillis < TRIP_MILLIS_MAX && values.containsKey("clock.millis")) {
         values.put(ClockReport.OFFSET, String.valueOf(answer.clockAheadMillis()));
       }
@@ -83,7 +86,7 @@ public final class StatusProbe implements AutoCloseable {
       return "the connection was closed before the answer came; is this the port for clients?";
     }
     String message = String.valueOf(failure.getMessage());
-    // An IPv6 address may stand there without brackets.
+    // Try both address forms, because the message may contain an IPv6 address without brackets.
     for (String where : List.of(Addresses.text(host, port) + ": ", host + ":" + port + ": ")) {
       if (message.startsWith(where)) {
         return message.substring(where.length());
@@ -97,7 +100,7 @@ public final class StatusProbe implements AutoCloseable {
       if (new InetSocketAddress(host, port).isUnresolved()) {
         throw new IOException("unknown host");
       }
-      // The status needs no database's name.
+      // Pass an empty database name, because status requests do not need a database.
       opened = AdminClient.open(login, host, port, "", timeoutMillis);
     }
     return opened;
@@ -110,7 +113,7 @@ public final class StatusProbe implements AutoCloseable {
       try {
         opened.client().close();
       } catch (IOException e) {
-        // The socket is released nevertheless.
+        // Ignore the error: the socket is released even if close() fails.
       }
       opened = null;
     }

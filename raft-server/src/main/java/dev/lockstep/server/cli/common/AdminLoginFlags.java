@@ -48,9 +48,9 @@ public final class AdminLoginFlags {
   }
 
   /**
-   * Reads the password and certificate files.
+   * Loads the credentials from the password and certificate files.
    *
-   * @throws IOException if one cannot be used; the message names it
+   * @throws IOException if a file cannot be used; the message names the file
    */
   public PeerLogin open() throws IOException {
     SSLSocketFactory sockets = null;

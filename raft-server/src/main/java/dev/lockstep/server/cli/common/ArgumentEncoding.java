@@ -29,7 +29,7 @@ public final class ArgumentEncoding {
     return text.indexOf(UNKNOWN) >= 0;
   }
 
-  /** What is wrong with the arguments of this process; empty if nothing is. */
+  /** Returns an error message if an argument of this process was decoded with the wrong charset. */
   public static Optional<String> misread(String... args) {
     byte[] given = new byte[0];
     try {

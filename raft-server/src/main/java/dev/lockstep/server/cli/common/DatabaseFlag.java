@@ -29,8 +29,8 @@ public final class DatabaseFlag {
   private String ofEnvironment = "";
 
   /**
-   * Takes the default from the environment, so that commands in a node's container use its
-   * database.
+   * Sets the default of {@code --database} from {@code LOCKSTEP_DATABASE}, so that commands run in
+   * a node's container use that node's database.
    */
   public static void useEnvironment(CommandLine program, Map<String, String> environment) {
     String name = environment.getOrDefault(Settings.variable(NAME), "").strip();
@@ -43,7 +43,10 @@ public final class DatabaseFlag {
     }
   }
 
-  /** The name that was given, or else the one that a running node reports. */
+  /**
+   * Returns the database name from the option or the environment, or else asks a running node for
+   * the name.
+   */
   public String ofCluster(PeerLogin login, InetSocketAddress node, int timeoutMillis)
       throws IOException {
     if (!chosen().isEmpty()) {
@@ -63,7 +66,10 @@ public final class DatabaseFlag {
     }
   }
 
-  /** The name that was given, or else the one in a node's data directory. */
+  /**
+   * Returns the database name from the option or the environment, or else reads the name from a
+   * node's data directory.
+   */
   public String ofDirectory(Path data) throws NodeStartException {
     if (!chosen().isEmpty()) {
       return chosen();

@@ -9,21 +9,21 @@ public final class ExitCodes {
   /** A general failure, which the error message explains. */
   public static final int FAILED = 1;
 
-  /** Wrong options or values; picocli's own code. */
+  /** Invalid options or values. Picocli uses the same exit code for usage errors. */
   public static final int USAGE = 2;
 
   /** A port is in use, or the address is not this machine's. */
   public static final int ADDRESS_NOT_AVAILABLE = 3;
 
   /**
-   * The data directory is another node's, a removed one's, or in use; or it or the cluster is of a
-   * newer format.
+   * The data directory is in use or belongs to another or a removed node, or the directory or
+   * cluster uses a format newer than this release supports.
    */
   public static final int DATA_DIRECTORY = 4;
 
   /**
-   * The node's certificate or key cannot be used now: it has expired, is not valid yet because the
-   * clock is not set, or is being replaced. To be tried again.
+   * The node's certificate or key is currently unusable: it has expired, is not yet valid because
+   * the clock is not set, or is being replaced. The start should be retried later.
    */
   public static final int CERTIFICATE = 5;
 

@@ -3,10 +3,10 @@ package dev.lockstep.server.cli.common;
 import java.util.Map;
 
 /**
- * A node's status, with the time at which it was received.
+ * A node's status, with the time of the response.
  *
- * @param atMillis this machine's clock when the node answered, about
- * @param tripMillis how long it took, and so by how much {@code atMillis} may be wrong
+ * @param atMillis this machine's approximate time when the node responded
+ * @param tripMillis the round-trip time, which bounds the error of {@code atMillis}
  */
 public record NodeAnswer(Map<String, String> values, long atMillis, long tripMillis) {
   public String get(String name) {

@@ -7,7 +7,9 @@ final class OutOfRangeException extends IllegalArgumentException {
   private final String option;
 
   /**
-   * @param option as it is typed; the message begins with it
+   * Creates an exception.
+   *
+   * @param option the option name as typed on the command line, which starts the message
    */
   OutOfRangeException(String option, long number, String allowed) {
     super(option + " of " + number + ": " + allowed);

@@ -24,11 +24,7 @@ public final class ProgressLine {
     this.terminal = terminal;
   }
 
-  /**
-   * Reports progress in bytes.
-   *
-   * @param done bytes; with a total of 0 there is nothing to count
-   */
+  /** Reports progress in bytes. If {@code total} is 0, only the activity is shown. */
   public void bytes(String doing, long done, long total) {
     at(
         doing,

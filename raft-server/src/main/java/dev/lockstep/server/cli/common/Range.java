@@ -8,10 +8,10 @@ public final class Range {
   private Range() {}
 
   /**
-   * The number, if it is allowed.
+   * Returns the number after checking that it is between {@code min} and {@code max}, inclusive.
    *
-   * @param option as it is typed
-   * @throws OutOfRangeException if not
+   * @param option the option name as typed on the command line
+   * @throws OutOfRangeException if the number is out of range
    */
   public static long check(String option, long number, long min, long max) {
     if (number < min || number > max) {
@@ -25,7 +25,7 @@ public final class Range {
     return (int) check(option, (long) number, min, max);
   }
 
-  /** The number, if it is at least 1. */
+  /** Returns the number, or throws {@link OutOfRangeException} if it is less than 1. */
   public static long positive(String option, long number) {
     if (number < 1) {
       throw new OutOfRangeException(option, number, "at least 1 is needed");

@@ -31,7 +31,10 @@ public final class Settings implements IDefaultValueProvider {
 
   private static final String PREFIX = "LOCKSTEP_";
 
-  /** Ignored variables, which Kubernetes sets in every pod for services named lockstep…. */
+  /**
+   * Matches the environment variables that Kubernetes sets in every pod for services whose names
+   * start with "lockstep". These variables are ignored.
+   */
   private static final Pattern OF_KUBERNETES =
       Pattern.compile("LOCKSTEP_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT(_\\d+_\\w+)?)");
 
@@ -45,10 +48,11 @@ public final class Settings implements IDefaultValueProvider {
   }
 
   /**
-   * Reads the environment and, if the arguments or the environment name one, the file.
+   * Reads settings from the environment, and from the settings file if the arguments or the
+   * environment specify a file.
    *
-   * @param command the command whose options they are
-   * @throws ParameterException if there is something that is no option of the command
+   * @param command the command whose options are being set
+   * @throws ParameterException if a setting matches no option of the command
    */
   public static Settings read(
       CommandLine command, List<String> args, Map<String, String> environment) {
@@ -65,7 +69,10 @@ public final class Settings implements IDefaultValueProvider {
     return new Settings(all);
   }
 
-  /** Picocli asks for the values before it looks at the flags, so the file's name is found here. */
+  /**
+   * Returns the value of {@code --config}, or null. The arguments are scanned by hand, because
+   * picocli asks for default values before it parses them.
+   */
   private static String flag(List<String> args) {
     for (int i = 0; i < args.size(); i++) {
       if (args.get(i).startsWith(FLAG + "=")) {
@@ -154,13 +161,16 @@ public final class Settings implements IDefaultValueProvider {
     return settings(command).anyMatch(setting -> setting.longestName().equals(option));
   }
 
-  /** The options of a command that are settings: all but those for help. */
+  /** Returns the command's options that can be used as settings: all except help and version. */
   public static Stream<OptionSpec> settings(CommandLine command) {
     return command.getCommandSpec().options().stream()
         .filter(option -> !option.usageHelp() && !option.versionHelp());
   }
 
-  /** The variable of the environment for an option. */
+  /**
+   * Returns the name of an option's environment variable, such as {@code LOCKSTEP_DATA} for {@code
+   * --data}.
+   */
   static String variable(String option) {
     return PREFIX + option.substring(2).replace('-', '_').toUpperCase(Locale.ROOT);
   }
@@ -180,7 +190,10 @@ public final class Settings implements IDefaultValueProvider {
     return argument instanceof OptionSpec option ? byOption.get(option.longestName()) : null;
   }
 
-  /** Returns where a rejected value was set, or an empty string if by a flag or unknown. */
+  /**
+   * Returns the environment variable or file line that supplied a rejected value. Returns an empty
+   * string if the value came from the command line or its origin is unknown.
+   */
   public String origin(ParameterException refused) {
     ArgSpec argument = refused.getArgSpec();
     if (argument != null) {

@@ -14,20 +14,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads a file of settings: lines of {@code name = value}, empty ones, and comments that begin with
- * {@code #}. A value is everything behind the first {@code =}, without spaces around it; no
- * character in it has a meaning, so that paths of any system can be written as they are.
+ * Parses a settings file of {@code name = value} lines, blank lines, and comments that begin with
+ * {@code #}. A value is everything after the first {@code =}, trimmed. There is no quoting or
+ * escaping, so paths of any operating system can be written literally.
  */
 final class SettingsFile {
-  /** The size limit: over a hundred times a file with all settings and comments. */
+  /**
+   * The maximum file size, which is over a hundred times the size of a file with all settings and
+   * comments.
+   */
   static final int BYTES_MAX = 1 << 20;
 
   private SettingsFile() {}
 
   /**
-   * The settings by their names, in their order.
+   * Returns the file's settings by name, in file order.
    *
-   * @throws IOException if the file cannot be read, or a line is of another form; the message names
+   * @throws IOException if the file cannot be read or a line is malformed; the message names the
    *     file and line
    */
   static Map<String, Setting> read(Path file) throws IOException {

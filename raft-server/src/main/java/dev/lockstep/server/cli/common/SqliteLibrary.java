@@ -12,10 +12,12 @@ public final class SqliteLibrary {
   private SqliteLibrary() {}
 
   /**
-   * Sees to it that SQLite can be loaded, and has room for temporary files.
+   * Ensures that SQLite has usable directories for its native library and its temporary files.
    *
-   * @param own where the command writes anyway; used only if the usual directories cannot be
-   * @throws IOException if there is no place for the library; the message says what to do
+   * @param own a path that the command writes to anyway; the fallback if the usual directories are
+   *     unusable
+   * @throws IOException if the library cannot be loaded from any directory; the message suggests a
+   *     remedy
    */
   public static void require(Path own) throws IOException {
     Path existing = own.toAbsolutePath();

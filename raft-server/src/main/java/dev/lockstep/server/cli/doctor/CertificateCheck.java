@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 
-/** Looks at the certificates of nodes, in files and as a running node shows them. */
+/** Checks nodes' TLS certificates, both in files and as presented by running nodes. */
 final class CertificateCheck {
   private static final String SUBJECT = "certificate";
   private static final Set<PosixFilePermission> OF_OTHERS =
@@ -30,7 +30,7 @@ final class CertificateCheck {
   /**
    * Checks that the TLS files are usable, and when the certificate expires.
    *
-   * @param host where others reach the node; the empty text if that is not known
+   * @param host the node's advertised host name; empty if unknown
    */
   void files(TlsFiles files, String host) {
     try {
@@ -66,8 +66,8 @@ final class CertificateCheck {
   /**
    * Checks a certificate's expiry and host name.
    *
-   * @param subject whose it is
-   * @param host where clients reach the node that shows it; the empty text if that is not known
+   * @param subject the label for the printed findings, such as a node id
+   * @param host the host name that clients use for the node; empty if unknown
    */
   void shown(String subject, String host, X509Certificate certificate) {
     Instant end = certificate.getNotAfter().toInstant();

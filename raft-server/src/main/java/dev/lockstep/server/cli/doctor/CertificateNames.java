@@ -14,7 +14,10 @@ final class CertificateNames {
 
   private CertificateNames() {}
 
-  /** Names and addresses (RFC 2818, section 3.1); the subject's own name does not count. */
+  /**
+   * Returns the DNS names and IP addresses among the certificate's subject alternative names (RFC
+   * 2818, section 3.1). The subject's common name is ignored.
+   */
   static List<String> of(X509Certificate certificate) {
     try {
       return Optional.ofNullable(certificate.getSubjectAlternativeNames())

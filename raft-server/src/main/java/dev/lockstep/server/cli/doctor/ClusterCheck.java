@@ -7,7 +7,10 @@ import java.util.TreeMap;
 
 /** Checks a cluster by comparing the statuses of its nodes. */
 final class ClusterCheck {
-  /** The clock skew that shows in timestamps. {@link #CLOCK_BAD_MILLIS} ends sessions early. */
+  /**
+   * The clock skew that causes a warning, because it is noticeable in timestamps. A skew of {@link
+   * #CLOCK_BAD_MILLIS} makes sessions expire early.
+   */
   private static final long CLOCK_WARNING_MILLIS = 500;
 
   private static final long CLOCK_BAD_MILLIS = 10_000;
@@ -21,8 +24,10 @@ final class ClusterCheck {
   }
 
   /**
-   * @param members how many nodes there are
-   * @param answers of those that answered, by their ids
+   * Runs all cluster checks.
+   *
+   * @param members the number of nodes in the cluster
+   * @param answers the statuses of the responding nodes, by node id
    */
   void run(int members, Map<String, NodeAnswer> answers) {
     if (answers.isEmpty()) {

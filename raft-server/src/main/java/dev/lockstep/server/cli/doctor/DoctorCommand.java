@@ -79,7 +79,7 @@ public final class DoctorCommand implements Callable<Integer> {
   @Mixin private AdminLoginFlags login;
   private PeerLogin opened;
 
-  /** Null without {@code --config}. */
+  /** The node settings read from the {@code --config} file; null if that option is not given. */
   private NodeSettings settings;
 
   /** The member list reported by the last node that was asked. */

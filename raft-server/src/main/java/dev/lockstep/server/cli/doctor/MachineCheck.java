@@ -106,7 +106,8 @@ final class MachineCheck {
     String room =
         String.format(
             Locale.ROOT, "%.1f of %.1f GiB are free", (double) free / GIB, (double) total / GIB);
-    // A node refuses writes below a twentieth of the disk, or 256 MiB.
+    // A node rejects writes when free space falls below 5% of the disk or 256 MiB, whichever is
+    // smaller.
     if (free < Math.min(GIB / 4, total / 20)) {
       findings.bad("room", room, "make room: a node refuses writes here");
     } else if (free < GIB || free < total / 10) {
@@ -192,7 +193,10 @@ final class MachineCheck {
     }
   }
 
-  /** Whether an unused data directory may have this file, from ext4 or from a failed start. */
+  /**
+   * Whether a data directory that contains this file still counts as empty. Such files are created
+   * by ext4 or left by a failed start.
+   */
   private static boolean mayBeInEmptyOnes(String name) {
     return name.equals("lost+found") || name.startsWith("node.");
   }

@@ -18,15 +18,15 @@ import picocli.CommandLine;
 /**
  * The addresses, paths and secret files named in a node's settings file.
  *
- * @param data the data directory; null if the file names none
- * @param self where others reach the node; null if the file does not say
- * @param others the members that the file names beside it
- * @param bind where clients are accepted; the empty text for the member's own address
- * @param nodeBind where nodes are accepted, likewise
- * @param archive directory or URL of the archive; null for none
- * @param tls the node's certificate; null if the file does not name all three files
- * @param clusterSecret file with the cluster's secret; null for none
- * @param adminPassword file with the administrator's password; null for none
+ * @param data the data directory; null if not set
+ * @param self the node's advertised address; null if not set
+ * @param others the other members listed in the file
+ * @param bind the listen address for clients; empty to use the advertised address
+ * @param nodeBind the listen address for other nodes; empty to use the advertised address
+ * @param archive the directory or URL of the archive; null if not set
+ * @param tls the certificate, key and CA files; null unless all three are set
+ * @param clusterSecret the file with the cluster's secret; null if not set
+ * @param adminPassword the file with the administrator's password; null if not set
  */
 record NodeSettings(
     Path data,
@@ -40,10 +40,12 @@ record NodeSettings(
     Path adminPassword) {
 
   /**
-   * Reads a settings file. Ignores the environment, which may differ from the node's.
+   * Reads a settings file. Ignores environment variables, because the node may run with a different
+   * environment.
    *
-   * @param start the command whose settings they are
-   * @throws CommandLine.ParameterException if the file cannot be read, or has what is not a setting
+   * @param start the {@code start} command, which defines the valid settings
+   * @throws CommandLine.ParameterException if the file cannot be read or contains an unknown
+   *     setting
    */
   static NodeSettings read(CommandLine start, Path file) {
     Settings settings = Settings.read(start, List.of(Settings.FLAG, file.toString()), Map.of());
@@ -85,12 +87,17 @@ record NodeSettings(
         .map(Member::parse);
   }
 
-  /** Where others reach the node; the empty text if the file does not say. */
+  /**
+   * Returns the node's advertised host name, or an empty string if the settings file does not
+   * specify it.
+   */
   String host() {
     return self == null ? "" : self.host();
   }
 
-  /** Files that nobody else may read. */
+  /**
+   * Returns the private key, secret and password files, which other users must not be able to read.
+   */
   List<Path> secrets() {
     return Stream.of(tls == null ? null : tls.key(), clusterSecret, adminPassword)
         .filter(Objects::nonNull)

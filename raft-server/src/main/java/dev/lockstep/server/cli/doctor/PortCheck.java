@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Looks whether the nodes of a cluster can be reached: from here, and by each other. */
+/** Checks that a cluster's nodes are reachable from this machine and from each other. */
 final class PortCheck {
   private final Findings findings;
   private final Map<String, String> reports;
@@ -19,8 +19,10 @@ final class PortCheck {
   private final Set<String> gone;
 
   /**
-   * @param silent the nodes that do not answer, and of which that is told
-   * @param reports by the node, the lines that {@link PeerPorts} has written there
+   * Creates the check.
+   *
+   * @param silent the ids of the nodes already reported as not responding
+   * @param reports each node's reachability report from {@link PeerPorts}, by node id
    */
   PortCheck(Findings findings, Set<String> silent, Map<String, String> reports) {
     this.findings = findings;

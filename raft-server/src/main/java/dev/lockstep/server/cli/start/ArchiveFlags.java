@@ -38,7 +38,9 @@ final class ArchiveFlags {
   private int keep;
 
   /**
-   * @throws IllegalArgumentException if a value is not allowed; the message names it
+   * Returns the validated archive options.
+   *
+   * @throws IllegalArgumentException if a value is invalid; the message names the option
    */
   ArchiveOptions options() {
     if (keep < 1) {

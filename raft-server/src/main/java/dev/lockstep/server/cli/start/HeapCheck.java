@@ -5,19 +5,26 @@ import dev.lockstep.server.request.ProcessMemory;
 import java.util.Optional;
 
 /**
- * Whether the heap leaves room for the rest of a node, for {@code doctor} and for the start.
+ * Checks that the maximum heap leaves enough memory for a node's off-heap needs. Used by {@code
+ * lockstep doctor} and at startup.
  *
- * @param heapBytes up to which the heap may grow
- * @param limitBytes beyond which the process is killed
+ * @param heapBytes the maximum heap size
+ * @param limitBytes the memory limit above which the process is killed
  */
 public record HeapCheck(long heapBytes, long limitBytes) {
-  /** The maximum heap that some collectors report for {@code -Xmx256m}. */
+  /**
+   * The smallest heap that causes no warning. Some garbage collectors report only this much for
+   * {@code -Xmx256m}.
+   */
   private static final long HEAP_BYTES_MIN = 240L << 20;
 
   private static final String SMALLER =
       "give the node more memory, or a smaller heap: JAVA_OPTS=-XX:MaxRAMPercentage=40";
 
-  /** Empty if this JVM does not tell its limit. */
+  /**
+   * Returns the check for this process, or empty if the JVM cannot report the process's memory
+   * limit.
+   */
   public static Optional<HeapCheck> ofThisProcess() {
     try {
       return Optional.of(new HeapCheck(Runtime.getRuntime().maxMemory(), ProcessMemory.limit()));
@@ -27,7 +34,8 @@ public record HeapCheck(long heapBytes, long limitBytes) {
   }
 
   /**
-   * Reports on the heap size. Under load, Netty and SQLite need as much memory again outside it.
+   * Reports whether the heap size is suitable. Under load, Netty and SQLite need as much off-heap
+   * memory as the heap itself.
    */
   public void report(Findings findings) {
     if (exceedsLimit()) {

@@ -6,7 +6,10 @@ import dev.lockstep.server.node.NodeLimits;
 import dev.lockstep.server.node.WorkLimits;
 import picocli.CommandLine.Option;
 
-/** Limits for clients. A description names the SQLSTATE that a request beyond the limit gets. */
+/**
+ * The options that limit clients' resource use. The code in parentheses in an option's description
+ * is the SQLSTATE returned when that limit is exceeded.
+ */
 final class LimitFlags {
   private static final int KIB = 1 << 10;
   private static final long MIB = 1 << 20;
@@ -126,7 +129,9 @@ final class LimitFlags {
   private boolean slowStatementParameters;
 
   /**
-   * @throws IllegalArgumentException if a value is not allowed; the message names it
+   * Returns the validated limits.
+   *
+   * @throws IllegalArgumentException if a value is out of range; the message names the option
    */
   NodeLimits limits() {
     return new NodeLimits(

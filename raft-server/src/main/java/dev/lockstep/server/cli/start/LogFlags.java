@@ -4,9 +4,9 @@ import dev.lockstep.server.metrics.RecentOutput;
 import java.util.Locale;
 import picocli.CommandLine.Option;
 
-/** How a node writes its log, to standard error. */
+/** The options for a node's diagnostic logging, which goes to standard error. */
 final class LogFlags {
-  /** Read by {@code logback.xml}: the name of the appender. */
+  /** The system property that tells {@code logback.xml} which appender to use. */
   private static final String APPENDER_PROPERTY = "lockstep.log";
 
   /** The format of log lines. */

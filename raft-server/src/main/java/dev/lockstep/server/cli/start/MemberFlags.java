@@ -74,11 +74,14 @@ final class MemberFlags {
   private String database;
 
   /**
-   * The node, with default settings.
+   * Returns a configuration with the node's identity and members, and defaults for all other
+   * settings.
    *
-   * @param login how the node makes itself known to the others
-   * @throws IllegalArgumentException if an option is missing or wrong; the message names it
-   * @throws NodeStartException if the data directory cannot be read, or no node to join answers
+   * @param login the credentials with which this node authenticates to other nodes
+   * @throws IllegalArgumentException if an option is missing or invalid; the message names the
+   *     option
+   * @throws NodeStartException if the data directory cannot be read, or no {@code --join} node
+   *     responds
    */
   NodeConfig node(CommandLine commandLine, Path data, PeerLogin login) throws NodeStartException {
     int ways = (bootstrap ? 1 : 0) + (join.isEmpty() ? 0 : 1) + (members.isEmpty() ? 0 : 1);

@@ -11,7 +11,7 @@ import java.net.BindException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Where the node shows its metrics and its health. */
+/** The options for the HTTP port that serves the node's metrics and health checks. */
 final class MonitorFlags {
   private static final int PORT_MAX = 65_535;
 
@@ -34,10 +34,11 @@ final class MonitorFlags {
   private String bind;
 
   /**
-   * Opens the port, if there is to be one.
+   * Opens the monitoring port, unless {@code --http-port} is 0.
    *
-   * @throws IllegalArgumentException if it is no port; the message names the option
-   * @throws NodeStartException if it cannot be had
+   * @throws IllegalArgumentException if the port number is out of range; the message names the
+   *     option
+   * @throws NodeStartException if the port cannot be bound
    */
   Opening open(Optional<MetricsCollector> metrics) throws NodeStartException {
     if (Range.check("--http-port", port, 0, PORT_MAX) == 0) {
@@ -64,7 +65,10 @@ final class MonitorFlags {
       this.metrics = metrics;
     }
 
-    /** The node has started; the port stays open as long as the process. */
+    /**
+     * Starts serving the started node's metrics and health. The port then stays open until the
+     * process exits.
+     */
     void serve(LockstepNode node) {
       served = true;
       metrics.ifPresent(found -> found.of(() -> node.status().values()));

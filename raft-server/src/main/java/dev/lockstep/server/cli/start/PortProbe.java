@@ -15,7 +15,9 @@ public final class PortProbe {
   private PortProbe() {}
 
   /**
-   * @throws NodeStartException if a port cannot be had; the message says which
+   * Checks that the node's Raft port and client port are free.
+   *
+   * @throws NodeStartException if a port cannot be bound; the message names the port
    */
   public static void check(NodeConfig config) throws NodeStartException {
     NodeConfig.Member self = config.self();

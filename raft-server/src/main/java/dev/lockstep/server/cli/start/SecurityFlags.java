@@ -62,15 +62,17 @@ final class SecurityFlags {
     return insecure;
   }
 
-  /** The files that {@link #open} has read; empty without TLS. */
+  /**
+   * Returns the paths of the TLS certificate, key and CA files, or empty if TLS is not configured.
+   */
   Optional<TlsFiles> tlsFiles() {
     return Optional.ofNullable(certificate).map(given -> new TlsFiles(given, key, authority));
   }
 
   /**
-   * Rejects settings that would expose the node by accident.
+   * Rejects settings that would accidentally allow unauthenticated access to the node.
    *
-   * @throws IllegalArgumentException if so; the message says what to do
+   * @throws IllegalArgumentException if the settings are unsafe; the message suggests a remedy
    */
   void check(NodeConfig config) {
     NodeSecurity security = config.security();
@@ -112,8 +114,8 @@ final class SecurityFlags {
   /**
    * Reads the certificate and secret files.
    *
-   * @throws IllegalArgumentException if one is missing or cannot be used; the message names it
-   * @throws TlsException if the certificate cannot be used now, which may mend itself
+   * @throws IllegalArgumentException if a file is missing or unusable; the message names the file
+   * @throws TlsException if the certificate is currently unusable, which may be temporary
    */
   NodeSecurity open() throws TlsException {
     try {
@@ -121,7 +123,8 @@ final class SecurityFlags {
       if (any && (certificate == null || key == null || authority == null)) {
         throw new IllegalArgumentException("TLS needs all of --tls-cert, --tls-key and --tls-ca");
       }
-      // Repeated renegotiation would keep the node busy. The JDK reads this when its TLS is loaded.
+      // Reject client-initiated TLS renegotiation, which could be repeated to overload the node.
+      // The JDK reads this property when its TLS classes load.
       System.getProperties().putIfAbsent("jdk.tls.rejectClientInitiatedRenegotiation", "true");
       return new NodeSecurity(
           any ? NodeTls.open(new TlsFiles(certificate, key, authority)) : null,

@@ -89,7 +89,7 @@ public final class SettingsCommand implements Callable<Integer> {
     return option.longestName().substring(2);
   }
 
-  /** The default; the empty text if there is none. */
+  /** Returns an option's default value, or an empty string if the option has no default. */
   private static String value(OptionSpec option) {
     String value = option.defaultValue();
     if (value == null) {

@@ -54,7 +54,10 @@ public final class StartCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  /** Declared only for help and validation: {@code Settings} reads it before options are parsed. */
+  /**
+   * The settings file. This field exists only for help and validation; {@code Settings} reads the
+   * file before options are parsed.
+   */
   @SuppressWarnings("UnusedVariable")
   @Option(
       names = "--config",
@@ -205,7 +208,10 @@ public final class StartCommand implements Callable<Integer> {
     return ExitCodes.FAILED;
   }
 
-  /** The web port closes first, because its running requests may need the node. */
+  /**
+   * Registers a shutdown hook that closes the web port and then stops the node. The order matters,
+   * because running HTTP requests may need the node.
+   */
   private static void stopAtExit(Optional<WebProvider.OpenPort> webPort, LockstepNode node) {
     Runnable stop =
         () -> {

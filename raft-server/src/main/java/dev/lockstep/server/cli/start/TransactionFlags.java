@@ -6,7 +6,7 @@ import dev.lockstep.server.execute.TransactionLimits;
 import dev.lockstep.server.transaction.TransactionOptions;
 import picocli.CommandLine.Option;
 
-/** How the node runs transactions while it leads. */
+/** The options for transaction timeouts and limits, which apply while this node is the leader. */
 final class TransactionFlags {
   private static final long KIB = 1 << 10;
 
@@ -105,7 +105,9 @@ final class TransactionFlags {
   private long proposedKibMax;
 
   /**
-   * @throws IllegalArgumentException if a value is not allowed; the message names it
+   * Returns the validated transaction options.
+   *
+   * @throws IllegalArgumentException if a value is out of range; the message names the option
    */
   TransactionOptions options() {
     return new TransactionOptions(

@@ -16,7 +16,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs a web port without a node, until the process is told to end. */
+/**
+ * The {@code lockstep web} command, which runs a standalone HTTP server for a cluster until the
+ * process is terminated.
+ */
 @Command(
     name = "web",
     description = "Serves the console and SQL over HTTP, and outlives the loss of any node.",

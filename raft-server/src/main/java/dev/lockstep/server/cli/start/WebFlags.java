@@ -69,10 +69,10 @@ final class WebFlags {
   private String origins;
 
   /**
-   * Opens the port of a node. The node's certificate is shown to HTTP clients only: towards the
-   * cluster, the port has nothing but its callers' passwords.
+   * Opens the web port inside a node's process. The node's certificate is presented only to HTTP
+   * clients; the web port authenticates to the cluster solely with its callers' passwords.
    *
-   * @throws IllegalArgumentException if the options do not fit together
+   * @throws IllegalArgumentException if the options are inconsistent
    */
   WebProvider.OpenPort openInNode(int port, NodeConfig node, SecurityFlags security)
       throws NodeStartException, TlsException {
@@ -94,9 +94,9 @@ final class WebFlags {
   }
 
   /**
-   * Opens a port in a process without a node.
+   * Opens a standalone web port, in a process that runs no node.
    *
-   * @throws IllegalArgumentException if the options do not fit together
+   * @throws IllegalArgumentException if the options are inconsistent
    */
   WebProvider.OpenPort openAlone(int port, boolean insecure, List<String> nodes, Path authority)
       throws NodeStartException, TlsException {
@@ -108,7 +108,8 @@ final class WebFlags {
       throw new IllegalArgumentException(
           "TLS for the web port needs both --web-tls-cert and --web-tls-key");
     }
-    // Repeated renegotiation would keep the port busy. The JDK reads this when its TLS is loaded.
+    // Reject client-initiated TLS renegotiation, which could be repeated to overload the web port.
+    // The JDK reads this property when its TLS classes load.
     System.getProperties().putIfAbsent("jdk.tls.rejectClientInitiatedRenegotiation", "true");
     return certificate == null ? null : new HttpsCertificate(certificate, key);
   }
