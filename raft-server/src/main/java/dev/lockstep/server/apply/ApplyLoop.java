@@ -41,7 +41,10 @@ final class ApplyLoop {
     this.skipped = skipped;
   }
 
-  /** Applies the entries, and ends their proposals whatever happens. */
+  /**
+   * Applies the entries, and completes each entry's proposal with a result or a failure, even if
+   * applying throws.
+   */
   void apply(EntryBatch taken) {
     long begun = System.nanoTime();
     taken.committed(begun);

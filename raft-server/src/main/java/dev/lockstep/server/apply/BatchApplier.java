@@ -102,17 +102,23 @@ final class BatchApplier {
     return state;
   }
 
-  /** Whether each command stands alone, because a constraint may be checked at the commit only. */
+  /**
+   * Whether the schema has constraints that may be deferred until commit. If so, each command needs
+   * its own SQLite transaction.
+   */
   boolean defersConstraints() {
     return !deferringTables.isEmpty();
   }
 
-  /** Whether commands may be such that each must have a SQLite transaction of its own. */
+  /**
+   * Whether the schema has full-text tables. A command that writes to such a table needs its own
+   * SQLite transaction.
+   */
   boolean hasFullTextTables() {
     return fullTextWrites.isPossible();
   }
 
-  /** Index of the last entry that may have changed something, and that is stored. */
+  /** Returns the index of the last applied and stored entry that may have changed the database. */
   long lastChangeIndex() {
     return lastChangeIndex;
   }
@@ -139,7 +145,7 @@ final class BatchApplier {
     return settings;
   }
 
-  /** Who belongs to the cluster as of the last commit. */
+  /** Returns the cluster's members as of the last commit. */
   MemberList members() {
     return members;
   }
@@ -188,7 +194,7 @@ final class BatchApplier {
 
   private RuntimeException rolledBack(RuntimeException cause, List<PendingCommand> batch) {
     try {
-      // They may be applied again, when the disk has room.
+      // Reset the commands, because they may be applied again once the disk has free space.
       rollback(batch);
     } catch (SQLException e) {
       cause.addSuppressed(e);
@@ -207,12 +213,15 @@ final class BatchApplier {
   }
 
   /**
-   * @return false if the batch was rolled back because one command must now run alone
+   * Applies the commands, or a prefix of them, in one SQLite transaction.
+   *
+   * @return false if the transaction was rolled back because one command must be rerun alone
    */
   private boolean applyTogether(List<PendingCommand> commands) throws SQLException {
     AppliedState after;
     try {
-      // The SQLite transaction of an entry that is in place is open already.
+      // If the leader has already executed the entry, its SQLite transaction is still open and
+      // needs no BEGIN.
       after = commands.get(0).inPlace() != null ? attempt(commands) : null;
       while (after == null) {
         if (commands.get(0).isCounted()) {
@@ -323,9 +332,9 @@ final class BatchApplier {
   }
 
   /**
-   * Runs VACUUM before the transaction that records it. After a crash between the two it runs
-   * again: it only numbers rows that have no key of their own, by their order, so that a second
-   * time changes nothing.
+   * Runs VACUUM before the SQLite transaction that records the entry as applied. A crash in between
+   * makes VACUUM run again, which is harmless: it only renumbers rows without an explicit key, in
+   * order, so a second run changes nothing.
    */
   private void vacuum(PendingCommand pending) throws SQLException {
     ExecuteCommand command = (ExecuteCommand) pending.command();

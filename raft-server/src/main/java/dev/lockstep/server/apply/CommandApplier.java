@@ -39,17 +39,18 @@ import dev.lockstep.sql.error.SqlState;
 import java.sql.SQLException;
 
 /**
- * Applies one command inside the open SQLite transaction: the rules of sessions, the certification
- * of transactions. All it decides depends on the log alone.
+ * Applies one command inside the open SQLite transaction. Enforces the session rules, and checks
+ * that a transaction reproduces the results that its client saw. Every decision depends only on the
+ * log.
  */
 final class CommandApplier {
-  /** Bytes of the rows that an autocommit command returns. */
+  /** The maximum size in bytes of the rows that an autocommit command may return. */
   static final int RESULT_BYTES_MAX = 8 << 20;
 
-  /** Time after which an unused session is removed, by the commands' clock. */
+  /** The idle time after which a session is removed, measured by the timestamps in the log. */
   static final long SESSION_UNUSED_MILLIS_MAX = 86_400_000;
 
-  /** Unused sessions are looked for when the commands' clock enters another minute. */
+  /** The interval between scans for expired sessions, measured by the timestamps in the log. */
   private static final long EXPIRY_INTERVAL_MILLIS = 60_000;
 
   private static final int BUFFER_BYTES_KEPT = 1 << 20;
@@ -131,7 +132,7 @@ final class CommandApplier {
         TransactionCommand transaction = (TransactionCommand) command;
         yield write(pending, transaction.session(), transaction.sequence(), clock);
       }
-      // Their place in the log is all that counts; ContentSnapshots does the rest after the commit.
+      // These commands only mark a log position. ContentSnapshots acts on them after the commit.
       case CHECKPOINT, FIX_CONTENT -> Done.INSTANCE;
       case SET_MEMBERS -> {
         SetMembers set = (SetMembers) command;
@@ -236,12 +237,14 @@ final class CommandApplier {
         pending.outcome() != null ? pending.outcome() : run(pending, script, session, clock);
     result.encode(encoded);
     if (result instanceof LockBusy || result instanceof OverBudget) {
-      // It will be tried again, with the same sequence.
+      // Do not record the write in the session, because it will be retried with the same sequence
+      // number.
       sessions.update(session.used(clock));
       return result;
     }
     if (pending.command() instanceof ExecuteCommand execute && execute.operationsMax() > 0) {
-      // Sessions could not renew their leases during this write's trial run.
+      // Extend the leases of named locks: their sessions could not renew them while the leader's
+      // trial run of this write blocked the log.
       sessions.renewLockHolders(clockBefore, clock);
     }
     SessionValues values = result instanceof Failed ? session.values() : script.values();

@@ -21,7 +21,7 @@ final class CommitCounters {
     values.put("transactions.committedInPlace", inPlace.toString());
     values.put("transactions.certified", certified.toString());
     values.put("transactions.lostAtCommit", refused.toString());
-    // Replicas run every read. The key stays for programs that ask for it.
+    // Always 0, because replicas do not skip reads. The key is kept for tools that expect it.
     values.put("transactions.readsSkipped", "0");
   }
 }

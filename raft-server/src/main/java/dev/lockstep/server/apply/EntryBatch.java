@@ -107,7 +107,8 @@ final class EntryBatch {
 
   /** Completes the proposals up to this index, and hands over their results. */
   void end(long index) {
-    // Entries that were applied before come first, and can only have a proposal by mistake.
+    // Already-applied entries come first in the batch and were not decoded. They should never have
+    // a pending proposal.
     int skipped = entries.size() - commands.size();
     while (ended < entries.size() && entries.get(ended).index() <= index) {
       int position = ended++;
@@ -132,7 +133,7 @@ final class EntryBatch {
     }
   }
 
-  /** Ends the proposals that are not ended yet: what became of their commands is not known. */
+  /** Fails all proposals that have not completed yet. The outcome of their commands is unknown. */
   void fail(LogFailure failure) {
     while (ended < entries.size()) {
       Proposal proposal = entries.get(ended++).proposal();

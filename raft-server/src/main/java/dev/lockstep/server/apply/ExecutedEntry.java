@@ -4,11 +4,12 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.state.SessionValues;
 
 /**
- * A log entry that the leader has executed on the committed state, and left in the writer's open
- * SQLite transaction. If it is the next entry to be applied, the replica commits it in place.
+ * A log entry that the leader has already executed, in a SQLite transaction that is still open. If
+ * this entry is applied next, the replica commits that transaction instead of executing the entry
+ * again.
  *
- * @param before what its session's functions answered when it began
- * @param after what they answer now
+ * @param before the session's values, such as {@code last_insert_rowid()}, before the execution
+ * @param after the session's values after the execution
  */
 public record ExecutedEntry(
     byte[] entry, CommandResult result, SessionValues before, SessionValues after) {}

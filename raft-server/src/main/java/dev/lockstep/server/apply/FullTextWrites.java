@@ -6,10 +6,10 @@ import dev.lockstep.server.state.StateConnection;
 import java.sql.SQLException;
 
 /**
- * Finds the commands that may write tables of full-text search. These collect in memory what is
- * inserted and store it as one segment when the transaction ends, so that their shadow tables would
- * tell which commands shared a transaction. Each node decides by the schema at the command's place
- * in the log, so that all decide alike.
+ * Detects commands that may write to full-text tables, and therefore need their own SQLite
+ * transaction. Such a table buffers inserts and stores them as one segment at commit, so its stored
+ * data would otherwise depend on how a node batches commands. Detection uses the schema at the
+ * command's log position, so all nodes agree.
  */
 final class FullTextWrites {
   private final StateConnection connection;

@@ -18,7 +18,7 @@ import dev.lockstep.sql.error.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A committed entry on its way through a batch. */
+/** A committed log entry with its decoded command, and its progress while its batch is applied. */
 final class PendingCommand {
   private final CommittedEntry entry;
   private final Command command;
@@ -33,8 +33,10 @@ final class PendingCommand {
   }
 
   /**
-   * @throws ReplicaFault if the entry is not a command of this database that this node can read: it
-   *     would be the only one to skip it
+   * Decodes a committed log entry.
+   *
+   * @throws ReplicaFault if the entry is unreadable or belongs to another database; skipping it
+   *     would make this node diverge from the others
    */
   static PendingCommand decode(CommittedEntry entry, StateOptions options) {
     Command command;
@@ -71,7 +73,10 @@ final class PendingCommand {
     return command;
   }
 
-  /** What executing its statements gave in an earlier attempt, or null if they are to be run. */
+  /**
+   * Returns the result that an earlier attempt determined for this command, or null if its
+   * statements must be run.
+   */
   CommandResult outcome() {
     return outcome;
   }
@@ -89,7 +94,10 @@ final class PendingCommand {
             "an operator has skipped the write: it was not applied");
   }
 
-  /** The command's result, once its transaction is committed; to be asked for once. */
+  /**
+   * Returns the command's result and clears it. Call once, after the SQLite transaction has
+   * committed.
+   */
   CommandResult takeResult() {
     CommandResult taken = result;
     result = null;
@@ -121,7 +129,10 @@ final class PendingCommand {
     counted = true;
   }
 
-  /** Whether the content must be pinned after this command, which therefore commits alone. */
+  /**
+   * Whether a snapshot of the content must be kept right after this command, to compare replicas.
+   * Such a command gets its own SQLite transaction.
+   */
   boolean fixesContent() {
     return command instanceof Checkpoint || command instanceof FixContent;
   }
@@ -132,7 +143,10 @@ final class PendingCommand {
         && execute.statements().get(0).kind() == StatementCommand.Kind.VACUUM;
   }
 
-  /** Whether foreign keys are enforced while it runs. They are switched between transactions. */
+  /**
+   * Whether foreign keys are enforced for this command. The setting can change only between SQLite
+   * transactions.
+   */
   boolean enforcesForeignKeys() {
     if (command instanceof ExecuteCommand execute) {
       return execute.foreignKeys();
@@ -140,12 +154,18 @@ final class PendingCommand {
     return !(command instanceof TransactionCommand transaction) || transaction.foreignKeys();
   }
 
-  /** Whether it may change the schema, or how constraints are checked until the next commit. */
+  /**
+   * Whether the command may change the schema, or change how constraints are checked until the next
+   * commit.
+   */
   boolean containsDefinition() {
     return command instanceof RaiseFormat || ScriptContext.containsDefinition(statements());
   }
 
-  /** The statements that it runs, of all steps if it is a transaction. */
+  /**
+   * Returns the command's SQL statements. For a transaction, these are the statements of all its
+   * steps.
+   */
   List<StatementCommand> statements() {
     if (command instanceof ExecuteCommand execute) {
       return execute.statements();

@@ -63,7 +63,8 @@ public final class Replica implements StateMachine, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
   /**
-   * The crash limit for one entry, set high enough that operator kills do not reach it by chance.
+   * How many times the process may die while applying one entry before the replica stops retrying.
+   * High enough that an operator's kills do not reach it by chance.
    */
   private static final int DEATHS_MAX = 10;
 
@@ -79,7 +80,10 @@ public final class Replica implements StateMachine, AutoCloseable {
   private final TransferThrottle snapshotPace;
   private final SnapshotStatus snapshotStatus = new SnapshotStatus();
 
-  /** Entries that an operator has all nodes record as failed. */
+  /**
+   * The indexes of the log entries that an operator has marked to be skipped. Every node records
+   * them as failed without running them.
+   */
   private final Set<Long> skipped;
 
   private final ApplyingMark applying;
@@ -90,7 +94,10 @@ public final class Replica implements StateMachine, AutoCloseable {
   private final StateWriter writer;
   private final ApplyLoop loop;
 
-  /** Index of the last entry that the log gave, applied or not. Set by the log's thread alone. */
+  /**
+   * The index of the last entry delivered by the log, whether or not it was applied. Written only
+   * by the log's thread.
+   */
   private volatile long givenIndex;
 
   private Replica(StateOptions options, FileOperations disk, SessionLimits sessionLimits)
@@ -130,11 +137,11 @@ public final class Replica implements StateMachine, AutoCloseable {
   }
 
   /**
-   * Opens the state, or creates it.
+   * Opens the replica's database, creating it if necessary.
    *
-   * @throws StateDamagedException if SQLite cannot make sense of the file
-   * @throws StateException if it belongs to another cluster or database, is of a newer format, or
-   *     cannot be read
+   * @throws StateDamagedException if the database file is corrupt
+   * @throws StateException if the file belongs to another cluster or database, has a newer format,
+   *     or cannot be read
    */
   public static Replica open(StateOptions options) {
     return open(options, new FileOperations(), SessionLimits.DEFAULT);
@@ -152,12 +159,15 @@ public final class Replica implements StateMachine, AutoCloseable {
     }
   }
 
-  /** The content as it was at some entries of the log. */
+  /**
+   * Returns the snapshots of the database content that are kept at certain log indexes, to compare
+   * replicas.
+   */
   public ContentSnapshots contents() {
     return writer.contents();
   }
 
-  /** The digests of results after the latest commands. */
+  /** Returns the history of the running result digest over the most recently applied commands. */
   public ResultHistory history() {
     return writer.history();
   }
@@ -167,12 +177,12 @@ public final class Replica implements StateMachine, AutoCloseable {
     return writer.lastChangeIndex();
   }
 
-  /** How far this replica is, as of its last commit. */
+  /** Returns the index, term, clock and result digest of the last applied entry. */
   public AppliedState applied() {
     return writer.applied();
   }
 
-  /** Index and schema as of the last commit. */
+  /** Returns the applied log index and the schema version as of the last commit. */
   public StateVersion version() {
     return writer.version();
   }
@@ -187,7 +197,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     return appliedIndex();
   }
 
-  /** Who belongs to the cluster, as of the last commit. */
+  /** Returns the cluster's members as of the last commit. */
   public MemberList members() {
     return writer.members();
   }
@@ -229,17 +239,18 @@ public final class Replica implements StateMachine, AutoCloseable {
   }
 
   /**
-   * Waits for an entry to be applied and stored.
+   * Registers a callback for when the entry at the index has been applied and stored.
    *
-   * @param completion called once: with null by the applying thread, or by the caller if the entry
-   *     is applied already; with a failure of kind STOPPED when the replica closes or stops before
-   * @return gives the waiting up, without a call of the completion, if it has not been called
+   * @param completion called once. It receives null on success, on the apply thread or, if the
+   *     entry is already applied, on the calling thread. It receives a STOPPED failure if the
+   *     replica closes or stops first
+   * @return a handle that cancels the wait without calling the callback
    */
   public Waiting whenApplied(long index, ReplicatedLog.Completion completion) {
     return waiters.add(index, completion);
   }
 
-  /** What is known of a session; empty if it is not open. */
+  /** Returns the committed state of a session, or empty if the session is not open. */
   public Optional<SessionState> session(SessionId id) {
     Session session = sessions.committed(id);
     if (session == null) {
@@ -257,7 +268,10 @@ public final class Replica implements StateMachine, AutoCloseable {
             values.totalChanges()));
   }
 
-  /** The number of the session's last write; 0 before the first, -1 if it is not open. */
+  /**
+   * Returns the sequence number of the session's last write: 0 before its first write, or -1 if the
+   * session is not open.
+   */
   public long lastSequence(SessionId id) {
     Session session = sessions.committed(id);
     return session == null ? -1 : session.lastSequence();
@@ -274,7 +288,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     return session == null ? SessionValues.NONE : session.values();
   }
 
-  /** The file with the state, for read-only connections. */
+  /** Returns the path of the current SQLite database file, for opening read-only connections. */
   public Path currentFile() {
     return writer.currentFile();
   }
@@ -290,40 +304,43 @@ public final class Replica implements StateMachine, AutoCloseable {
     return skipped.stream().filter(skip -> skip > index).collect(Collectors.toSet());
   }
 
-  /** Why the replica applies nothing any more; empty while it does. */
+  /** Returns why the replica has stopped applying entries, or empty if it is running. */
   public Optional<String> fault() {
     return health.fault();
   }
 
-  /** Why the state is to be replaced; empty if it is not. */
+  /**
+   * Returns why this replica's data is known to be wrong and must be replaced, or empty if no
+   * replacement is needed.
+   */
   public Optional<String> condemnation() {
     return health.condemnation();
   }
 
   /**
-   * Says that the state of this replica is wrong, though its log is not: it has diverged, or its
-   * file is damaged. From now on the replica serves nothing, acknowledges nothing and applies
-   * nothing, while the member goes on taking part in the log; {@link ReplicaListener#condemned}
-   * tells whoever replaces the state. Only the first call counts.
+   * Marks this replica's data as wrong, because it has diverged or its file is damaged. The replica
+   * stops serving, acknowledging and applying, but its log is intact and the member keeps taking
+   * part in Raft. {@link ReplicaListener#condemned} requests a replacement of the data. Only the
+   * first call has an effect.
    */
   public void condemn(String reason) {
     health.condemn(reason);
   }
 
   /**
-   * As {@link #condemn}, but nobody is asked to replace the state: it is not known which replica is
-   * wrong, and a person decides. Ends with the process.
+   * Takes the replica out of service until the process restarts. Unlike {@link #condemn}, requests
+   * no replacement of the data, because an operator must first decide which replica is wrong.
    */
   public void suspend(String reason) {
     health.suspend(reason);
   }
 
   /**
-   * Copies the state as it is now into an empty directory, as a snapshot is, at the pace of
-   * snapshots. For any thread; other entries are applied meanwhile.
+   * Copies the current database into an empty directory, in snapshot format and at the rate limit
+   * for snapshots. Thread-safe; entries continue to be applied meanwhile.
    *
-   * @param wanted asked now and then; the copy fails when it is not wanted any more
-   * @throws DiskFullException if the disk has no room for it
+   * @param wanted polled periodically; false makes the copy fail
+   * @throws DiskFullException if the disk has too little space for the copy
    */
   public StateCopy copyState(Path target, BooleanSupplier wanted) throws IOException, SQLException {
     Files.createDirectories(target);
@@ -356,17 +373,22 @@ public final class Replica implements StateMachine, AutoCloseable {
     return givenIndex;
   }
 
-  /** How much room the database's disks have. */
+  /** Returns the monitor of the database's free disk space. */
   public DiskSpace room() {
     return room;
   }
 
-  /** Why entries that are committed cannot be applied at the moment: the disk is full. */
+  /**
+   * Returns the error message if a full disk currently prevents applying entries, otherwise empty.
+   */
   public Optional<String> diskFull() {
     return shortage.diskFull();
   }
 
-  /** Why entries that are committed are not applied at the moment: there is no memory for them. */
+  /**
+   * Returns the error message if a lack of memory currently prevents applying entries, otherwise
+   * empty.
+   */
   public Optional<String> noMemory() {
     return shortage.noMemory();
   }
@@ -386,7 +408,10 @@ public final class Replica implements StateMachine, AutoCloseable {
     return writer.isWalLong();
   }
 
-  /** The writing connection, for the leader's speculative work. */
+  /**
+   * Returns the write connection, on which the leader runs transactions and writes before proposing
+   * them.
+   */
   public WriterAccess access() {
     return access;
   }
@@ -460,7 +485,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     }
   }
 
-  /** Size of the database file; what is in its WAL alone is left out. */
+  /** Returns the size of the database file, excluding the WAL. */
   @Override
   public long stateBytes() {
     try {
@@ -471,7 +496,10 @@ public final class Replica implements StateMachine, AutoCloseable {
     }
   }
 
-  /** Size of the database, or somewhat more: with what was not copied from the WAL yet. */
+  /**
+   * Returns the combined size of the database file and its WAL, which may somewhat overstate the
+   * database's size.
+   */
   public long storedBytes() {
     return stateBytes() + walBytes();
   }
@@ -486,7 +514,7 @@ public final class Replica implements StateMachine, AutoCloseable {
     }
   }
 
-  /** Why the last snapshot of this replica could not be taken; empty if it was. */
+  /** Returns why the last attempt to take a snapshot failed, or empty if it did not fail. */
   public Optional<String> snapshotFailure() {
     return snapshotStatus.failure();
   }
@@ -510,7 +538,7 @@ public final class Replica implements StateMachine, AutoCloseable {
       throw new StateException("no snapshot is taken of a condemned state: " + health.distrust());
     }
     if (state.index() > givenIndex) {
-      // The log would take the snapshot for one of an earlier index.
+      // The database is ahead of the log, which would label the snapshot with too low an index.
       throw new StateException(
           "no snapshot is taken before the log has come to index "
               + state.index()
@@ -539,7 +567,8 @@ public final class Replica implements StateMachine, AutoCloseable {
   }
 
   /**
-   * Index of the last command that a snapshot's state holds; the log's own entries are left out.
+   * Returns the index of the last command included in a snapshot, not counting Raft's internal
+   * entries.
    */
   public static long lastCommandOf(Path snapshot) throws IOException {
     return SnapshotManifest.read(snapshot.resolve(SnapshotManifest.FILE)).state().index();
@@ -586,8 +615,9 @@ public final class Replica implements StateMachine, AutoCloseable {
   }
 
   /**
-   * A step of a transaction found that this node has a fault: it applies nothing any more, unless
-   * it was just short of memory. With the writer's lock held.
+   * Handles a node fault that occurred while running an open transaction. Reopens the database
+   * after a lack of memory, and otherwise takes the replica out of service. The caller must hold
+   * the write connection's lock.
    */
   private void stepFailed(ReplicaFault e) {
     if (e.isNoMemory()) {
@@ -602,12 +632,15 @@ public final class Replica implements StateMachine, AutoCloseable {
     }
   }
 
-  /** Handles a failed read. Corruption condemns the state, and an I/O error stops the replica. */
+  /**
+   * Handles a failed read. Corruption marks the replica's data for replacement, and an I/O error
+   * stops the replica.
+   */
   public void readFailed(SQLException e) {
     health.readFailed(e);
   }
 
-  /** Releases all who wait, closes the file. Idempotent. */
+  /** Fails all callers that wait for an entry, and closes the database file. Idempotent. */
   @Override
   public void close() {
     if (health.isClosed()) {

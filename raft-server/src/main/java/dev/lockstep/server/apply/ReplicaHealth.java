@@ -21,10 +21,12 @@ final class ReplicaHealth {
 
   private volatile String fault;
 
-  /** Why the state is not to be trusted; null while it is. */
+  /** Why the replica's data is considered wrong, or null while the data is trusted. */
   private volatile String condemnation;
 
-  /** Whether nobody replaces the state although it is condemned. */
+  /**
+   * Whether the distrusted data is left for an operator instead of being replaced automatically.
+   */
   private volatile boolean suspended;
 
   private volatile boolean closed;
@@ -35,7 +37,10 @@ final class ReplicaHealth {
     this.listeners = listeners;
   }
 
-  /** Why the state is not trusted, whether it is going to be replaced or not; null if it is. */
+  /**
+   * Returns why the replica's data is not trusted, whether or not a replacement was requested.
+   * Returns null if the data is trusted.
+   */
   String distrust() {
     return condemnation;
   }
@@ -44,7 +49,7 @@ final class ReplicaHealth {
     return closed;
   }
 
-  /** Throws if nothing may be applied. */
+  /** Throws if the replica has stopped or is closed. */
   void checkRunning() {
     if (fault != null || closed) {
       throw new ReplicaFault(fault != null ? fault : "the replica is closed");
@@ -107,7 +112,10 @@ final class ReplicaHealth {
     stop("a checkpoint of the WAL failed: " + e.getMessage());
   }
 
-  /** Nothing is applied any more. Returns the first reason that was given. */
+  /**
+   * Stops the replica from applying entries and serving clients. Returns the reason given in the
+   * first call.
+   */
   String stop(String reason) {
     if (fault == null) {
       fault = reason;

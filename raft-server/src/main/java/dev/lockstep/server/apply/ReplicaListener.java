@@ -13,24 +13,29 @@ import java.util.Set;
  */
 public interface ReplicaListener {
   /**
-   * A snapshot replaced the file: connections to the former one show an old state and are to be
-   * closed; the former file itself stays on disk until the next start.
+   * Called when a snapshot has replaced the database file. Connections to the old file see stale
+   * data and should be closed. The old file stays on disk until the next start.
    */
   default void fileReplaced(Path file) {}
 
-  /** An entry is about to be applied: no reader sees its changes yet. May be told again. */
+  /**
+   * Called before an entry is applied, while no reader can see its changes. May be called more than
+   * once for the same entry.
+   */
   default void applying(CommittedEntry entry, Command command) {}
 
-  /** The replica answers no client any more. Called on any thread, perhaps several times. */
+  /**
+   * Called when the replica stops serving clients. May be called on any thread, and more than once.
+   */
   default void servingEnded(String reason) {}
 
   /** Called after a batch is applied and committed, with its size and duration. */
   default void applied(int entries, long nanos) {}
 
-  /** A command changed the schema. */
+  /** Called after a command has changed the schema. */
   default void schemaChanged(long schemaVersion) {}
 
-  /** Commands released named locks. */
+  /** Called after commands have released the given named locks. */
   default void locksReleased(Set<String> names) {}
 
   /** Called when the member list has changed. */
@@ -42,12 +47,12 @@ public interface ReplicaListener {
 
   default void leaderChanged(String leader, long term) {}
 
-  /** The replica applies nothing any more. */
+  /** Called when the replica has stopped applying entries. */
   default void stopped(String reason) {}
 
   /**
-   * The state was found to be wrong, see {@link Replica#condemn}. Called on the thread that found
-   * it.
+   * Called when the replica's data is found to be wrong and must be replaced, on the thread that
+   * detected the problem. See {@link Replica#condemn}.
    */
   default void condemned(String reason) {}
 }

@@ -25,10 +25,10 @@ final class ResourceShortage {
   private final LongSupplier nanoTime;
   private final long retryMillis;
 
-  /** Why committed entries cannot be applied at the moment, or null: their disk is full. */
+  /** The error message while a full disk prevents applying entries, otherwise null. */
   private volatile String diskFull;
 
-  /** Why committed entries are not applied at the moment, or null: there is no memory for them. */
+  /** The error message while a lack of memory prevents applying entries, otherwise null. */
   private volatile String noMemory;
 
   /** When the entry after {@link #noMemoryIndex} first failed for lack of memory. */
@@ -145,7 +145,7 @@ final class ResourceShortage {
     }
   }
 
-  /** Waits a little, unless the log closes. */
+  /** Sleeps for the retry interval. Throws {@link ApplyAbandoned} as soon as the log is closing. */
   private void pause() {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(retryMillis);
     boolean interrupted = false;

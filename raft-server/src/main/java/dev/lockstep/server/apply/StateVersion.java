@@ -1,9 +1,9 @@
 package dev.lockstep.server.apply;
 
 /**
- * A stored state of the replica.
+ * Identifies a committed state of the replica's database.
  *
- * @param index of the last command that is applied in it
+ * @param index the log index of the last applied command
  * @param schemaVersion SQLite's schema cookie in exactly that state
  */
 public record StateVersion(long index, int schemaVersion) {}

@@ -59,7 +59,10 @@ final class StateWriter {
   private volatile Users users = Users.NONE;
   private volatile DatabaseSettings settings;
 
-  /** Index of the last entry that was more than a checkpoint. */
+  /**
+   * The index of the last applied entry that may have changed the database. Checkpoint entries do
+   * not count.
+   */
   private volatile long lastChangeIndex;
 
   // The last values reported to listeners. Confined to the apply thread.
@@ -156,7 +159,10 @@ final class StateWriter {
     }
   }
 
-  /** Publishes the committed state. The index comes last, so that its readers see all the rest. */
+  /**
+   * Publishes the committed state to other threads. The applied index is written last, so a thread
+   * that sees the new index also sees the other new values.
+   */
   private void seeApplied() {
     users = applier.users();
     settings = applier.settings();
@@ -171,7 +177,10 @@ final class StateWriter {
     version = new StateVersion(applied.index(), (int) applier.schemaVersion());
   }
 
-  /** Called by the applier, after the commit of a command that wants the content as it is then. */
+  /**
+   * Captures the database content for a comparison between replicas. Called right after the commit
+   * of a command that requests this.
+   */
   private void fixContent(Command command, AppliedState state) {
     if (command instanceof Checkpoint checkpoint) {
       contents.checkpoint(currentFile, state, checkpoint);
@@ -213,7 +222,10 @@ final class StateWriter {
     }
   }
 
-  /** Rolls back the leader's speculative work, unless it is just what this entry does. */
+  /**
+   * Rolls back the leader's uncommitted work on the write connection, unless that work is exactly
+   * the next entry and can be committed as it is.
+   */
   private void takeOverWriter(PendingCommand next) throws SQLException {
     boolean commitMatters = applier.defersConstraints() || applier.hasFullTextTables();
     next.setInPlace(access.takeOver(commitMatters ? null : next.entry().command()));
@@ -262,7 +274,10 @@ final class StateWriter {
     readAgain();
   }
 
-  /** Reads the file if {@link #beginAnew} could not; false if there is still no memory for it. */
+  /**
+   * Reopens the database file if {@link #beginAnew} failed to do so. Returns false if memory is
+   * still too short.
+   */
   boolean readAgain() {
     access.lock().lockForApply();
     try {

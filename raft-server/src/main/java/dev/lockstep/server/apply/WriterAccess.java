@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The writing connection, which the applying thread lends to the leader's speculative work. Such
- * work may leave its SQLite transaction open; the next user rolls that back. Everything is guarded
- * by {@link #lock}, except where it says so.
+ * Shares the write connection between the apply thread and the transactions and trial runs that the
+ * leader executes before proposing them. A user may leave its SQLite transaction open; the next
+ * user rolls it back. All state is guarded by {@link #lock}, except where noted.
  */
 public final class WriterAccess {
   private static final Logger LOG = LoggerFactory.getLogger(WriterAccess.class);
@@ -29,7 +29,7 @@ public final class WriterAccess {
   /** The owner of the open SQLite transaction, or null. */
   private volatile Object user;
 
-  /** The entry that this transaction holds, once it is proposed; else null. */
+  /** The proposed log entry whose effects the open SQLite transaction contains, or null. */
   private ExecutedEntry executed;
 
   WriterAccess(DiskSpace room, Consumer<ReplicaFault> onFault) {
@@ -41,7 +41,7 @@ public final class WriterAccess {
     return lock;
   }
 
-  /** The committed schema. For any thread. */
+  /** Returns the version and trigger digest of the committed schema. Thread-safe. */
   public SchemaStamp schema() {
     return schema;
   }
@@ -50,7 +50,7 @@ public final class WriterAccess {
     schema = committed;
   }
 
-  /** Null when the replica is closed. */
+  /** Returns the write connection, or null if the replica is closed. */
   public StateConnection connection() {
     return connection;
   }
@@ -69,26 +69,34 @@ public final class WriterAccess {
   /** Begins a SQLite transaction on the committed state. */
   public void begin(Object newUser, boolean foreignKeys) throws SQLException {
     rollback();
-    // Set first: SQLite may say that a BEGIN was interrupted, and have carried it out.
+    // Record the user first, because SQLite may report BEGIN as interrupted even though it opened
+    // the transaction.
     user = newUser;
     connection.begin(foreignKeys);
   }
 
-  /** Whether nobody has used the writer since this user's {@link #begin}. For any thread. */
+  /**
+   * Whether the SQLite transaction that this user opened with {@link #begin} is still open.
+   * Thread-safe.
+   */
   public boolean isOpenFor(Object someUser) {
     return user == someUser;
   }
 
-  /** The open transaction holds exactly this entry, which is about to be proposed. */
+  /**
+   * Records that the open SQLite transaction contains exactly the effects of this entry, which is
+   * about to be proposed.
+   */
   public void keep(ExecutedEntry entry) {
     executed = entry;
   }
 
   /**
-   * Hands the open transaction to the applying thread if it holds this entry, else rolls it back.
+   * Hands the open SQLite transaction to the apply thread if it contains exactly the next entry's
+   * effects. Otherwise rolls the transaction back.
    *
-   * @param next the next entry of the log; null if nothing can be committed in place
-   * @return null if no transaction is open now
+   * @param next the next log entry, or null to force a rollback
+   * @return the already executed entry, or null if no transaction remains open
    */
   ExecutedEntry takeOver(byte[] next) throws SQLException {
     ExecutedEntry kept = executed;
@@ -100,7 +108,7 @@ public final class WriterAccess {
     return kept;
   }
 
-  /** Rolls back what is open, if anything is. */
+  /** Rolls back the open SQLite transaction, if any. */
   public void rollback() throws SQLException {
     executed = null;
     if (user != null) {
@@ -117,7 +125,10 @@ public final class WriterAccess {
     executed = null;
   }
 
-  /** As {@link #rollback}; false if that fails too, which is added to the fault. */
+  /**
+   * Rolls back after a fault. If the rollback also fails, adds its exception to {@code fault} as
+   * suppressed and returns false.
+   */
   public boolean rollbackAfter(RuntimeException fault) {
     try {
       rollback();
@@ -128,16 +139,22 @@ public final class WriterAccess {
     }
   }
 
-  /** Undoes what is open after a fault, and stops the replica unless it has only lacked room. */
+  /**
+   * Rolls back after a fault, and reports the fault to the replica. A full disk is not reported,
+   * and a lack of memory is reported only if the rollback failed.
+   */
   public void failed(ReplicaFault fault) {
     boolean undone = rollbackAfter(fault);
-    // A failed rollback may leave a partial step, which must not pass for a complete one.
+    // A failed rollback may leave a request half executed, which must not be mistaken for a
+    // complete execution.
     if (fault.isNoMemory() ? !undone : !fault.isDiskFull()) {
       onFault.accept(fault);
     }
   }
 
-  /** Stops the replica, because work on the writer cannot be ended. For any thread. */
+  /**
+   * Stops the replica because a statement on the write connection ignores interrupts. Thread-safe.
+   */
   public void giveUpHanging() {
     onFault.accept(new ReplicaFault(WriterLock.HANGS));
   }
@@ -158,7 +175,10 @@ public final class WriterAccess {
     }
   }
 
-  /** From now on the work may be interrupted. */
+  /**
+   * Registers the work that is about to run, so that other threads can interrupt it until {@link
+   * #finish}.
+   */
   public void start(WriterLock.Interruptible work) {
     runner.requestStop(false);
     lock.setRunning(work);
@@ -170,7 +190,7 @@ public final class WriterAccess {
     runner.requestStop(false);
   }
 
-  /** Makes the running work end; called by {@link WriterLock.Interruptible#interrupt}. */
+  /** Asks the running statement to stop. Called by {@link WriterLock.Interruptible#interrupt}. */
   public void interruptRunning() {
     runner.requestStop(true);
   }

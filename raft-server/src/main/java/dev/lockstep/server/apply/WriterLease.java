@@ -30,7 +30,7 @@ public final class WriterLease {
     }
   }
 
-  /** Ends it early. Idempotent; never blocks. */
+  /** Ends the lease early. Idempotent; never blocks. */
   public void end() {
     ended.countDown();
   }

@@ -33,7 +33,9 @@ public final class WriterLock {
   /** The latest lease, or null. Guarded by {@link #lock}. */
   private WriterLease reservation;
 
-  /** What the holder is running and others may interrupt; guarded by {@link #monitor}. */
+  /**
+   * The interruptible work that the lock holder is running, or null. Guarded by {@link #monitor}.
+   */
   private Interruptible running;
 
   /**
@@ -74,7 +76,7 @@ public final class WriterLock {
   /**
    * Acquires the lock for the apply thread. Preserves the interrupt status.
    *
-   * @throws ReplicaFault if what the holder runs cannot be ended
+   * @throws ReplicaFault if the current holder is stuck in a statement that ignores interrupts
    */
   public void lockForApply() {
     lockBeforeSteps();
@@ -117,7 +119,8 @@ public final class WriterLock {
     synchronized (monitor) {
       long now = System.nanoTime();
       long waited = now - waitsSinceNanos;
-      // Several waiters count as one.
+      // Count only the time since any waiter last checked, so that concurrent waits are not charged
+      // twice.
       long sinceLook = Math.min(waited, now - lookedNanos);
       lookedNanos = now;
       if (running != null && running.isOver(Math.min(waited, now - runningSinceNanos), sinceLook)) {
@@ -211,7 +214,7 @@ public final class WriterLock {
     return lock.isHeldByCurrentThread();
   }
 
-  /** Says what the holder is running from now on; null for nothing that may be interrupted. */
+  /** Registers the interruptible work that the lock holder is about to run, or null for none. */
   void setRunning(Interruptible work) {
     synchronized (monitor) {
       running = work;
@@ -239,8 +242,8 @@ public final class WriterLock {
   }
 
   /**
-   * Whether the holder goes on computing although it was told to end. Only the end of the process
-   * ends that.
+   * Whether the lock holder keeps using the CPU long after an interrupt. Only terminating the
+   * process can stop such work.
    */
   public boolean isHanging() {
     synchronized (monitor) {

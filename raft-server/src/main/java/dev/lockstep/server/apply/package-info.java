@@ -1,2 +1,2 @@
-/** The loop that applies the entries of the log to the state, and all that it needs. */
+/** Applies committed log entries to the replica's SQLite database. */
 package dev.lockstep.server.apply;

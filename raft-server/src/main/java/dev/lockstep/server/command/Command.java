@@ -6,8 +6,8 @@ import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 
 /**
- * An entry of a database's log. It begins with the version of its format, a byte for its type, and
- * the name of the database, so that an entry that went astray is noticed.
+ * An entry of a database's log. Its encoding begins with the format version, a type byte and the
+ * database name. The name lets a replica detect an entry meant for another database.
  */
 public sealed interface Command
     permits OpenSession,
@@ -22,12 +22,15 @@ public sealed interface Command
         SetClock {
 
   /**
-   * The newest format that this code reads. The cluster agrees on it when all members read it
-   * ({@link RaiseFormat}); until then nothing that needs it enters the log.
+   * The newest log format that this code can read. The cluster switches to a format once all
+   * members can read it ({@link RaiseFormat}); until then, no entry may use that format.
    */
   int FORMAT_VERSION = 3;
 
-  /** Bytes of an encoded command: whatever fits a frame of the client protocol fits an entry. */
+  /**
+   * The maximum size of an encoded command. It is large enough for any request that fits in a frame
+   * of the client protocol.
+   */
   int BYTES_MAX = Limits.FRAME_BYTES_MAX + (1 << 20);
 
   /** The maximum size of an encoded command for members that read only format 1. */
@@ -68,18 +71,19 @@ public sealed interface Command
   void encodeBody(WireWriter out);
 
   /**
-   * The bytes of the log entry.
+   * Encodes this command as a log entry.
    *
-   * @throws ProtocolException if they are more than {@link #BYTES_MAX}
+   * @throws ProtocolException if the entry would exceed {@link #BYTES_MAX}
    */
   default byte[] encode() {
     return encode(256);
   }
 
   /**
-   * As {@link #encode()}.
+   * Encodes this command like {@link #encode()}, with a presized buffer.
    *
-   * @param expectedBytes memory to begin with: a buffer that grows takes several times as much
+   * @param expectedBytes the initial buffer size; a buffer that has to grow needs several times as
+   *     much memory
    */
   default byte[] encode(int expectedBytes) {
     WireWriter out = new WireWriter(expectedBytes, BYTES_MAX);
@@ -100,9 +104,8 @@ public sealed interface Command
   }
 
   /**
-   * As {@link #decode(byte[])}.
-   *
-   * @param formatMax the newest format that is read
+   * Decodes a log entry like {@link #decode(byte[])}, but rejects formats newer than {@code
+   * formatMax}.
    */
   static Command decode(byte[] entry, int formatMax) {
     WireReader in = new WireReader(entry);
@@ -134,7 +137,7 @@ public sealed interface Command
     return command;
   }
 
-  /** The format that a log entry says it is of. */
+  /** Returns the format version in a log entry's first byte. */
   static int formatOf(byte[] entry) {
     return new WireReader(entry).readByte();
   }

@@ -11,18 +11,18 @@ import java.util.function.ObjLongConsumer;
  */
 public interface CommandProposal extends Proposal {
   /**
-   * The command's entry was committed and given to this member, which applies it next. Called on
-   * the thread that applies; must not block.
+   * Called on the apply thread when the command's entry is committed and about to be applied on
+   * this member. Must not block.
    *
-   * @param nanoTime the {@link System#nanoTime} of now
+   * @param nanoTime the current {@link System#nanoTime}
    */
   default void committed(long nanoTime) {}
 
   /**
-   * The command was applied and is stored on this member. Called on the thread that applies; must
+   * Called on the apply thread when the command has been applied and stored on this member. Must
    * not block.
    *
-   * @param index index of the command's entry
+   * @param index the log index of the command's entry
    */
   void applied(long index, CommandResult result);
 

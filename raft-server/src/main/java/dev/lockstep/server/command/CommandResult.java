@@ -25,7 +25,7 @@ public sealed interface CommandResult {
     }
   }
 
-  /** What the statements of a command or step did, one result for each. */
+  /** A successful execution, with one result per statement. */
   record Executed(List<StatementResult> results) implements CommandResult {
     public Executed {
       results = List.copyOf(results);
@@ -39,12 +39,12 @@ public sealed interface CommandResult {
   }
 
   /**
-   * Nothing of the command took effect.
+   * The result of a command that failed and had no effect.
    *
-   * @param cause what the client is told to do about it
+   * @param cause the category of the failure, which tells the client how to react
    * @param vendorCode SQLite's primary result code, or 0
-   * @param statement the failing statement, counted from 0
-   * @param row the failing row of parameters, counted from 0
+   * @param statement the zero-based index of the failing statement
+   * @param row the zero-based index of the failing parameter row
    */
   record Failed(
       Cause cause, String sqlState, int vendorCode, String message, int statement, int row)
@@ -100,10 +100,10 @@ public sealed interface CommandResult {
   }
 
   /**
-   * Another session has the named lock, and whoever proposed the command will try again. Nothing of
-   * the command took effect, and the session's sequence was not used up.
+   * The result of a command that needs a named lock held by another session. The command had no
+   * effect, and the leader will retry it under the same sequence number.
    *
-   * @param waitMillis how long the statement wants to wait in all
+   * @param waitMillis the statement's total timeout for the lock
    */
   record LockBusy(String name, long waitMillis) implements CommandResult {
     @Override
@@ -120,12 +120,12 @@ public sealed interface CommandResult {
   }
 
   /**
-   * The command may take more than the leader has allowed for, so the leader runs it first to find
-   * out. In format 2 it has exceeded its budget; from format 3 on, its {@link
-   * Command#triggerDigest} is outdated. Nothing of it took effect, and the session's sequence was
-   * not used up.
+   * The result of a command that may cost more than the leader estimated, and so needs a trial run
+   * on the leader. In log format 2, the command exceeded its operation budget; from format 3 on,
+   * its {@link Command#triggerDigest} is outdated. The command had no effect, and its sequence
+   * number can be reused.
    *
-   * @param operationsMax what it was allowed to take; 0 if it has not run
+   * @param operationsMax the exceeded budget, or 0 if the command did not run
    */
   record OverBudget(long operationsMax) implements CommandResult {
     @Override
@@ -137,11 +137,11 @@ public sealed interface CommandResult {
 
   /** Why a command took no effect. Codes never change and are never used again. */
   enum Cause {
-    /** A statement's own error. */
+    /** An SQL statement failed with an ordinary error. */
     STATEMENT(0, FailureKind.STATEMENT),
     /** The session is not known (any more). */
     SESSION_UNKNOWN(1, FailureKind.SESSION_UNKNOWN),
-    /** The session has sent a write with a larger sequence before. */
+    /** The session has already sent a write with a higher sequence number. */
     SEQUENCE_TOO_OLD(2, FailureKind.PROTOCOL),
     /** What the transaction read has changed. */
     TRANSACTION_LOST(3, FailureKind.TRANSACTION_LOST),
@@ -157,7 +157,7 @@ public sealed interface CommandResult {
       this.failureKind = failureKind;
     }
 
-    /** What the client is told. */
+    /** Returns the kind of failure that is reported to the client. */
     public FailureKind failureKind() {
       return failureKind;
     }

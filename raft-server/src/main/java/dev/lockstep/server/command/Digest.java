@@ -16,7 +16,7 @@ public record Digest(long high, long low) {
   /** The digest of a database to which nothing was applied. */
   public static final Digest ZERO = new Digest(0, 0);
 
-  // The seed is a part of the persisted format.
+  // The hash function. Its seed must not change, because digests are persisted.
   private static final HashFunction MURMUR = Hashing.murmur3_128(0);
 
   /** The digest of some bytes. */
@@ -24,7 +24,10 @@ public record Digest(long high, long low) {
     return ofHash(MURMUR.hashBytes(bytes, offset, length));
   }
 
-  /** The digest that follows this one when the entry with this index had this encoded result. */
+  /**
+   * Returns the next running digest: a hash of this digest, an entry's log index and that entry's
+   * encoded result.
+   */
   public Digest next(long index, byte[] result, int length) {
     return ofHash(
         MURMUR

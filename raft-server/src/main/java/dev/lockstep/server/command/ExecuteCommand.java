@@ -9,17 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Statements of an autocommit request: all of them take effect or none.
+ * The statements of an autocommit request, which are applied atomically.
  *
- * @param sequence the session's number of this write, more than 0
- * @param seed what the functions of chance are seeded with, together with the statement's number
- * @param primesSession whether a statement reads the values of its session ({@code
- *     last_insert_rowid()}, {@code changes()}, {@code total_changes()}); replicas set them in any
- *     case
- * @param waitsForLock whether the proposer goes on waiting if a named lock is held by another
- *     session: then the command has no effect, and its sequence is not used up
- * @param operationsMax operations of SQLite that it may take, because it took that many where it
- *     was tried; 0 for what every command may take
+ * @param sequence the positive number of this write within its session
+ * @param seed the seed for random functions, combined with each statement's number
+ * @param primesSession whether a statement reads session values ({@code last_insert_rowid()},
+ *     {@code changes()}, {@code total_changes()}); replicas set those values regardless
+ * @param waitsForLock whether the leader retries if another session holds a named lock; in that
+ *     case the command has no effect and its sequence number can be reused
+ * @param operationsMax the budget of SQLite operations, derived from the leader's trial run; 0 for
+ *     the default
  * @param foreignKeys whether foreign keys are enforced
  * @param triggerDigest see {@link Command#triggerDigest}
  */

@@ -6,12 +6,12 @@ import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.sql.function.RandomKey;
 
 /**
- * Says that all members read a newer format: from this entry on the log may hold what only that
- * format has. Written by the leader, which has asked each member of the list.
+ * Switches the cluster to a newer log format, which later entries may then use. The leader proposes
+ * this command after every member has confirmed that it reads the format.
  *
- * @param agreed the format from now on; a smaller one than before changes nothing
- * @param randomKey from which random numbers are drawn from now on, if there is no key yet; null
- *     for none. Made by the leader, from a secure source: {@link RandomKey#draw}.
+ * @param agreed the new format; ignored if lower than the current format
+ * @param randomKey the key for generating random numbers from now on, unless the database already
+ *     has a key; or null. The leader creates it securely with {@link RandomKey#draw}.
  */
 public record RaiseFormat(String database, int agreed, RandomKey randomKey) implements Command {
   /** The highest possible format, since an entry stores its format in one byte. */
@@ -25,8 +25,8 @@ public record RaiseFormat(String database, int agreed, RandomKey randomKey) impl
   }
 
   /**
-   * Whether a log entry raises the format: it may be of the new one, which is not agreed on before
-   * it is applied.
+   * Whether the encoded entry is a {@code RaiseFormat} command. Such an entry may itself use the
+   * new format, before the cluster has switched to that format.
    */
   public static boolean isEntry(byte[] entry) {
     WireReader in = new WireReader(entry);

@@ -4,8 +4,8 @@ import dev.lockstep.protocol.WireReader;
 import dev.lockstep.protocol.WireWriter;
 
 /**
- * Sets the clock of the replicas, which otherwise never goes back: for an operator, after a write
- * with a clock that was ahead.
+ * Sets the replicas' clock, which otherwise never moves back. An operator uses this command after a
+ * write was stamped with a time in the future.
  */
 public record SetClock(String database, long clockMillis) implements Command {
   /** The first log format with this command. */

@@ -15,14 +15,15 @@ import java.util.List;
  * A single SQL statement as replicas run it. It carries the leader's analysis, so that no replica
  * decides on its own.
  *
- * @param call the text and its rows of parameters
- * @param kind what it does
- * @param rows what the rows are that it returns
- * @param maxRows rows of its result at most, 0 for no limit
- * @param zone what {@code localtime} means; null for UTC
- * @param numbers of the first statement of a step: what {@code nextval()} hands out in the step
- * @param schemaDigest of the first statement of a command or step: the {@linkplain
- *     SqlMode#schemaDigest definitions} for which the statements were rewritten; else 0
+ * @param call the SQL string and its parameter rows
+ * @param kind the category of the statement
+ * @param rows the meaning of the returned rows
+ * @param maxRows the maximum number of returned rows, or 0 for no limit
+ * @param zone the time zone for {@code localtime}, or null for UTC
+ * @param numbers the reserved values that {@code nextval()} returns during a transaction step; set
+ *     only on the step's first statement
+ * @param schemaDigest the {@linkplain SqlMode#schemaDigest digest of the schema} for which the
+ *     statements were rewritten, or 0; set only on the first statement of a command or step
  */
 public record StatementCommand(
     StatementCall call,
@@ -32,7 +33,7 @@ public record StatementCommand(
     ZoneOffsets zone,
     List<NumberRange> numbers,
     int schemaDigest) {
-  /** The first format in which {@code localtime} can be another time than UTC. */
+  /** The first log format in which {@code localtime} can use a time zone other than UTC. */
   public static final int ZONE_FORMAT = 2;
 
   /** The first format with {@link Rows#ANY_SIZE}. */
@@ -46,7 +47,7 @@ public record StatementCommand(
 
   private static final int HAS_SCHEMA_DIGEST = 0x80;
 
-  /** What a statement does, as far as the replicas treat it differently. */
+  /** The categories of statements that replicas execute differently. */
   public enum Kind {
     /** A query, which has no update count. */
     QUERY(0),
@@ -54,7 +55,10 @@ public record StatementCommand(
     CHANGE(1),
     /** CREATE, ALTER, DROP, ANALYZE, REINDEX, a PRAGMA that writes: its update count is 0. */
     DEFINITION(2),
-    /** SAVEPOINT, RELEASE, ROLLBACK TO; only as the single statement of a step. */
+    /**
+     * SAVEPOINT, RELEASE or ROLLBACK TO. Allowed only in a transaction, as the sole statement of a
+     * request.
+     */
     SAVEPOINT(3),
     /** VACUUM: cannot run inside a transaction; only as the single statement of a command. */
     VACUUM(4);
@@ -69,13 +73,16 @@ public record StatementCommand(
 
   /** The meaning of the rows that a statement returns. */
   public enum Rows {
-    /** The statement returns none. */
+    /** The statement returns no rows. */
     NONE(0),
     /** The statement's own result, of SELECT, RETURNING or PRAGMA. */
     RESULT(1),
     /** Keys that the application asked for besides the update count. */
     GENERATED_KEYS(2),
-    /** As {@link #RESULT}, of a step: only their number and digest are kept in memory. */
+    /**
+     * Like {@link #RESULT}, but without a size limit: only the count and digest of the rows are
+     * kept in memory. Used only in transactions.
+     */
     ANY_SIZE(3);
 
     private static final Rows[] VALUES = values();
@@ -91,7 +98,7 @@ public record StatementCommand(
     this(call, kind, Rows.NONE, 0);
   }
 
-  /** A statement to which local time is UTC. */
+  /** Creates a statement whose local time zone is UTC. */
   public StatementCommand(StatementCall call, Kind kind, Rows rows, long maxRows) {
     this(call, kind, rows, maxRows, null);
   }
@@ -135,7 +142,7 @@ public record StatementCommand(
     return new StatementCommand(call, kind, rows, maxRows, zone, numbers, digest);
   }
 
-  /** The oldest format in which replicas can run it. */
+  /** Returns the oldest log format in which replicas can run this statement. */
   int format() {
     if (schemaDigest != 0) {
       return SqlMode.FORMAT;

@@ -18,7 +18,10 @@ final class FullTextSettings {
   private final SqliteWriter writer;
   private final VirtualTableWrites writes;
 
-  /** A search for each table; null if not known. */
+  /**
+   * One dummy search query per FTS5 table, which makes the table load its settings; null until
+   * computed.
+   */
   private List<String> searches;
 
   FullTextSettings(SqliteWriter writer) {

@@ -15,7 +15,7 @@ public final class NativeRows {
   private final DB database;
   private final long pointer;
 
-  /** Takes some rows, and returns how many. */
+  /** A callback that reads rows and returns how many it read. */
   public interface Reading {
     int read(NativeRows rows) throws SQLException;
   }

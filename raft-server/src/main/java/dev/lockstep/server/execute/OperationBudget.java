@@ -7,20 +7,23 @@ import dev.lockstep.server.command.TransactionCommand;
 import dev.lockstep.server.state.StateConnection;
 
 /**
- * How many of SQLite's operations a command of format 2 may take. The numbers are a part of that
- * format and never change.
+ * Limits the number of SQLite bytecode operations that a command may execute in log format 2. The
+ * limits are part of that format and never change.
  *
- * <p>The count differs between versions of SQLite, so from format 3 on no replica counts. The
- * leader runs a write first instead, unless its program is plainly short.
+ * <p>Counts differ between SQLite versions, so replicas do not count from format 3 on. Instead, the
+ * leader runs each write first, unless its bytecode is obviously short.
  *
- * <p>An INSERT by key takes some 30 operations, an UPDATE of a million rows 9 million; a second
- * runs 1 to 35 million. The count is exact to 1,000 operations.
+ * <p>An INSERT by key takes about 30 operations, and an UPDATE of a million rows about 9 million.
+ * SQLite executes 1 to 35 million per second. Counts are accurate to 1,000 operations.
  */
 public final class OperationBudget {
   /** The first log format with budgets. */
   public static final int FORMAT = 2;
 
-  /** The format from which on replicas apply every command to its end. */
+  /**
+   * The first log format in which replicas run every command to completion, without counting
+   * operations.
+   */
   public static final int UNCOUNTED_FORMAT = 3;
 
   /** The minimum budget of a command. */
@@ -35,7 +38,9 @@ public final class OperationBudget {
   /** The budget of a commit, as a multiple of the operations that its steps took. */
   private static final long SCRIPT_SPARE = 10;
 
-  /** The budget of a write, as a multiple of the operations that its trial took. */
+  /**
+   * The budget of a write, as a multiple of the operations that its trial run on the leader took.
+   */
   private static final long SPARE = 2;
 
   private OperationBudget() {}
@@ -46,14 +51,17 @@ public final class OperationBudget {
   }
 
   /**
-   * Returns the budget for a command, given its trial's operations. The margin allows for a
-   * slightly different state, but stops endless loops.
+   * Returns the budget for a write whose trial run on the leader took this many operations. The
+   * margin allows for slightly different data, but stops endless loops.
    */
   public static long afterTrial(long operations) {
     return SPARE * operations + LEAST;
   }
 
-  /** Returns the minimum budget after a trial, which may have been incomplete. */
+  /**
+   * Returns a lower bound for the budget of a write after its trial run on the leader, since that
+   * run may have been incomplete.
+   */
   public static long untried(ExecuteCommand command) {
     return 10 * ofFormat(command);
   }

@@ -11,13 +11,17 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Refuses to finish the rebuild of a table that has lost child rows. Scripts often defer foreign
- * keys where they should switch them off, but DROP TABLE runs ON DELETE actions all the same. The
- * DROP alone is allowed, since tools empty a schema in that way; renaming another table into its
- * place is not. One for each script; it decides alike on all replicas.
+ * Rejects a table rebuild (DROP TABLE, then renaming a new table into its place) that has lost
+ * child rows. Migration scripts often defer foreign keys instead of turning them off, but DROP
+ * TABLE still runs ON DELETE actions. The DROP alone is allowed, because tools empty a schema that
+ * way; only the rename is rejected. Each command or transaction has its own instance, which decides
+ * identically on all replicas.
  */
 final class RebuildGuard {
-  /** Entries of older log formats are applied as they always were. */
+  /**
+   * The first log format in which this check applies. Entries of older formats keep their original
+   * behavior.
+   */
   private static final int FORMAT = 2;
 
   private static final int NEVER = Integer.MAX_VALUE;
@@ -27,10 +31,13 @@ final class RebuildGuard {
   /** The number of the statement that has deferred foreign keys. */
   private int deferredAt = NEVER;
 
-  /** Tables whose DROP has changed rows of others, with the number of that statement. */
+  /**
+   * The dropped tables whose ON DELETE actions changed rows in other tables, each with the number
+   * of its DROP statement.
+   */
   private final Map<String, Integer> cascaded = new TreeMap<>();
 
-  /** The state before a definition. */
+  /** The state captured before a DDL statement runs, for comparison afterwards. */
   record Before(String sql, int statement, Set<String> missingParents) {}
 
   /** Captures the state before a DDL statement. Returns null if no {@link #check} is needed. */
@@ -49,7 +56,8 @@ final class RebuildGuard {
   /**
    * Checks a DDL statement after it has run.
    *
-   * @param totalChangesBefore SQLite's count after the session's values were set, which moves it
+   * @param totalChangesBefore SQLite's {@code total_changes()} before the statement. It must be
+   *     read after loading the session's values, because loading them changes the count
    */
   void check(StateConnection connection, Before before, long totalChangesBefore)
       throws SQLException, StatementRefused {
@@ -61,7 +69,8 @@ final class RebuildGuard {
       }
       return;
     }
-    // SQLite counts what the actions of foreign keys change only in the total.
+    // Rows changed by foreign key actions count in total_changes() but not in changes(), so a
+    // difference reveals such rows.
     long total = connection.writer().totalChanges() - totalChangesBefore;
     if (total > connection.writer().changes()) {
       for (String table : without(missingParents(connection), before.missingParents())) {
@@ -70,7 +79,10 @@ final class RebuildGuard {
     }
   }
 
-  /** Forgets the statements from this number on, which do not count or are run again. */
+  /**
+   * Forgets the statements from the given number on, because they were discarded or will be
+   * replayed.
+   */
   void forgetFrom(int statement) {
     cascaded.values().removeIf(number -> number >= statement);
     if (deferredAt >= statement) {

@@ -60,7 +60,10 @@ public final class RowEncoder {
             });
   }
 
-  /** ASCII needs no detour through a String, which replaces bytes that are not UTF-8. */
+  /**
+   * Writes a text value. ASCII is copied directly; other text is decoded to a String first, which
+   * replaces invalid UTF-8.
+   */
   private static void writeText(WireWriter out, byte[] nullIfEmpty) {
     byte[] text = nullIfEmpty == null ? new byte[0] : nullIfEmpty;
     if (isAscii(text)) {
@@ -87,7 +90,10 @@ public final class RowEncoder {
     Values.writeBlob(out, nullIfEmpty == null ? new byte[0] : nullIfEmpty);
   }
 
-  /** About how many bytes parameters have: an open statement keeps them until they are cleared. */
+  /**
+   * Returns the approximate size of the text and blob parameters. An open statement retains this
+   * memory until its parameters are cleared.
+   */
   public static long bytesOf(Object[] parameters) {
     long bytes = 0;
     for (Object value : parameters) {

@@ -4,7 +4,7 @@ import dev.lockstep.protocol.Column;
 import dev.lockstep.sql.error.SqlState;
 import java.util.List;
 
-/** Takes the rows of a result of any size, which are not kept in memory. */
+/** Receives the rows of a result that may be too large to keep in memory. */
 public interface RowSink {
   /** Discards the rows, for runs that only compare digests. */
   RowSink NOWHERE = () -> false;
@@ -27,7 +27,7 @@ public interface RowSink {
   /** Starts a result, and discards the rows of any earlier attempt. */
   default void begin(List<Column> columns) throws StatementRefused {}
 
-  /** Takes the encoded values of one row; the array stays the caller's. */
+  /** Receives the encoded values of one row. Must not keep a reference to the array. */
   default void add(byte[] row, int length) throws StatementRefused {}
 
   /** Called after the last row, while the statement can still be rolled back. */

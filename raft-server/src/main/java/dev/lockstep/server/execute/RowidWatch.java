@@ -35,10 +35,16 @@ final class RowidWatch {
   private long totalBefore;
   private long lastInsertRowid;
 
-  /** Whether the next execution appends to a table whose rowids are all far from the greatest. */
+  /**
+   * Whether the next execution appends to a table whose rowids are all far below the maximum
+   * possible rowid.
+   */
   private boolean farFromIt;
 
-  /** Whether rows were appended since {@link #lastInsertRowid} was read, which takes a query. */
+  /**
+   * Whether {@link #lastInsertRowid} is stale because rows were appended since. It is refreshed
+   * lazily, because reading it costs a query.
+   */
   private boolean behind;
 
   RowidWatch(
@@ -99,13 +105,13 @@ final class RowidWatch {
   }
 
   private boolean isHarmless(long changes, long total) {
-    // Otherwise a trigger or a foreign key has changed something.
+    // If total differs from changes, a trigger or foreign key action has changed further rows.
     return risk.insertTells()
         && total == changes
         && (!mayInsert || total == 0 || total == 1 && lastInsertRowid != GreatestRowid.VALUE);
   }
 
-  /** What {@code last_insert_rowid()} is for the session after the last execution. */
+  /** Returns the session's {@code last_insert_rowid()} after the last execution. */
   long lastInsertRowid() throws SQLException {
     return behind ? connection.lastInsertRowid() : lastInsertRowid;
   }

@@ -8,8 +8,9 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Refuses statements that were analysed before a definition which precedes them in the log. In the
- * standard mode their text depends on the types of columns. The driver sends them again.
+ * Rejects statements that were analyzed under a schema that an earlier log entry has since changed.
+ * In the standard SQL mode, the rewritten SQL depends on column types. The driver resends rejected
+ * statements.
  */
 final class SchemaGuard {
   private SchemaGuard() {}
@@ -17,7 +18,8 @@ final class SchemaGuard {
   static void check(StateConnection connection, List<StatementCommand> statements)
       throws SQLException, StatementRefused {
     int digest = statements.get(0).schemaDigest();
-    // A definition without a digest is older than the switch, and lacks the checks of its types.
+    // A CREATE or ALTER without a schema digest was analyzed before the switch to the standard
+    // mode, so it lacks that mode's type checks.
     boolean outdated =
         digest == 0
             ? createsOrAlters(statements) && SqlMode.isStandard(connection.writer().connection())

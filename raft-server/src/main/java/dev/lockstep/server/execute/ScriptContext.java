@@ -16,7 +16,7 @@ public final class ScriptContext {
   private int statementsRun;
   private SessionValues values;
 
-  /** Null until the first definition. */
+  /** The check for table rebuilds that lose rows; null until the first DDL statement. */
   private RebuildGuard rebuilds;
 
   public ScriptContext(long clockMillis, long seed, SessionValues values) {
@@ -26,7 +26,10 @@ public final class ScriptContext {
     this.values = values;
   }
 
-  /** Returns a copy for a query that must not affect the script. */
+  /**
+   * Returns a copy of this context, for a query that must not change the transaction's statement
+   * count or session values.
+   */
   public ScriptContext aside() {
     ScriptContext aside = new ScriptContext(clockMillis, seed, values);
     aside.statementsRun = statementsRun;
@@ -41,7 +44,7 @@ public final class ScriptContext {
     return seed;
   }
 
-  /** The number of the next execution of a statement, from 0; each is given out once. */
+  /** Returns the zero-based number of the next statement execution, and increments the counter. */
   int nextStatement() {
     return statementsRun++;
   }

@@ -32,9 +32,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Runs statements on the writing connection, inside a SQLite transaction that the caller has
- * opened: all of them take effect or none. The one place where commands, the steps of transactions
- * before their commit, and the same steps when they are certified are executed.
+ * Runs a list of statements atomically on the write connection, inside a SQLite transaction that
+ * the caller has opened. The same code runs autocommit commands, the requests of open transactions,
+ * and the replay of those requests when a commit is applied.
  */
 public final class ScriptRunner {
   /** An empty placeholder, used outside a run. */
@@ -61,11 +61,11 @@ public final class ScriptRunner {
   /**
    * Runs the statements of a command.
    *
-   * @param resultBytesMax bytes of returned rows at most
-   * @throws TransactionAbortedException if the open transaction cannot be used any more, but the
-   *     result is known
-   * @throws Interrupted if {@link #requestStop} came between
-   * @throws ReplicaFault if it failed for a reason that is this node's own
+   * @param resultBytesMax the maximum size of the returned rows
+   * @throws TransactionAbortedException if the open SQLite transaction has become unusable; the
+   *     exception carries the command's result
+   * @throws Interrupted if {@link #requestStop} stopped the run
+   * @throws ReplicaFault if the failure is specific to this node
    */
   public CommandResult runCommand(
       List<StatementCommand> list, ScriptContext script, int resultBytesMax)
@@ -74,7 +74,8 @@ public final class ScriptRunner {
     if (refusal != null) {
       return refusal;
     }
-    // SQLite undoes a single statement by itself, and a savepoint costs as much as a small one.
+    // Avoid a savepoint for a single statement: SQLite rolls a failed statement back itself, and a
+    // savepoint costs as much as a small statement.
     boolean savepoint =
         list.size() > 1
             || list.get(0).call().parameterRows().size() > 1
@@ -139,7 +140,10 @@ public final class ScriptRunner {
     statements.sendRowsTo(sink);
   }
 
-  /** Operations of SQLite that the last step took, whatever came of it. */
+  /**
+   * Returns the number of SQLite bytecode operations that the last step executed, whether or not it
+   * succeeded.
+   */
   public long stepOperations() {
     return stepOperations;
   }
@@ -180,7 +184,10 @@ public final class ScriptRunner {
         0);
   }
 
-  /** The result of a script that has come to the end of its budget. */
+  /**
+   * Returns the serialization failure for a transaction that has exceeded its budget of SQLite
+   * operations.
+   */
   public static Failed takesTooLong() {
     return new Failed(
         Cause.TRANSACTION_LOST,
@@ -242,7 +249,10 @@ public final class ScriptRunner {
   }
 
   /**
-   * @throws RowidDoubt if it is to be run again; all is undone
+   * Makes one attempt to run the statements atomically.
+   *
+   * @throws RowidDoubt if the statements were rolled back and must be rerun with checks for the
+   *     maximum rowid
    */
   private CommandResult runOnce(
       List<StatementCommand> list,
@@ -350,7 +360,8 @@ public final class ScriptRunner {
   }
 
   /**
-   * Refuses to leave the cluster without an administrator. Only the state at apply time can tell.
+   * Rejects a change of users that would leave the cluster without an administrator. The check must
+   * run at apply time, when the resulting set of users is known.
    */
   private void checkAdministrator(List<StatementCommand> list)
       throws SQLException, StatementRefused {
@@ -371,8 +382,8 @@ public final class ScriptRunner {
       case STATEMENT -> failed(withStateOfSequences(inAgreedFormat(failure.error(), e)), run);
       case INTERRUPTED -> throw new Interrupted();
       case DISK_FULL -> {
-        // SQLite says the same when an AUTOINCREMENT table has used up its last rowid, which is
-        // the statement's error on every node.
+        // SQLite also reports "disk full" when an AUTOINCREMENT table has run out of rowids. That
+        // case is an ordinary statement error, identical on every node.
         if (room.isLow() || !connection.schema().isSequenceUsedUp()) {
           throw e;
         }
@@ -395,7 +406,11 @@ public final class ScriptRunner {
         : error;
   }
 
-  /** Replicas of older formats do not decode the SQLSTATE in the message of a function. */
+  /**
+   * Returns the error as the cluster's log format requires it. Replicas of older formats do not
+   * decode the SQLSTATE embedded in a function's error message, so for those formats the message
+   * stays encoded.
+   */
   private SqlError inAgreedFormat(SqlError error, SQLException cause) {
     if (connection.hasAgreedOn(ValueFunctions.FORMAT)) {
       return error;
@@ -428,7 +443,10 @@ public final class ScriptRunner {
     }
   }
 
-  /** Undoes what has failed, or finds that SQLite has undone it; false if it cannot be. */
+  /**
+   * Rolls back the failed statements, or verifies that SQLite already has. Returns false if they
+   * cannot be undone without restarting the transaction.
+   */
   private boolean isUndone(boolean savepoint, StatementRunner.Run run) throws SQLException {
     if (savepoint) {
       boolean undone = connection.rollbackToSavepoint();
@@ -440,14 +458,14 @@ public final class ScriptRunner {
         && connection.inTransaction();
   }
 
-  /** The digest of what a client saw. */
+  /** Returns the digest of a result, by which a replay is compared with what the client saw. */
   public Digest digestOf(CommandResult result) {
     return digest.of(result);
   }
 
   /**
-   * Makes the run in progress end: its statement, if that takes long, or before the next one. For
-   * any thread.
+   * Sets or clears the request to stop the current run. A long statement is interrupted; otherwise
+   * the run stops before its next statement. Thread-safe.
    */
   public void requestStop(boolean requested) {
     connection.writer().requestStop(requested);

@@ -12,7 +12,10 @@ import org.sqlite.SQLiteErrorCode;
 public final class StatementRefused extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** SQLSTATE of rows that take too many bytes, and of nothing else that a statement does. */
+  /**
+   * The SQLSTATE for a result that is too large. No other error in a statement's execution uses
+   * this code.
+   */
   public static final String TOO_LARGE = SqlState.PROGRAM_LIMIT_EXCEEDED.code();
 
   private static final String ROWS_TAKE = "the returned rows take more than ";
@@ -31,7 +34,7 @@ public final class StatementRefused extends Exception {
     this.vendorCode = vendorCode;
   }
 
-  /** The statement has put a row with the greatest rowid into a table. */
+  /** Returns the error for a statement that stored a row with the maximum possible rowid. */
   static StatementRefused greatestRowid(String table) {
     return new StatementRefused(
         SqlState.SEQUENCE_LIMIT_EXCEEDED.code(),
@@ -110,7 +113,7 @@ public final class StatementRefused extends Exception {
     return sqlState;
   }
 
-  /** SQLite's code that fits best, or 0. */
+  /** Returns the closest matching SQLite result code, or 0. */
   int vendorCode() {
     return vendorCode;
   }

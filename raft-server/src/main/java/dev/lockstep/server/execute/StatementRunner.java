@@ -36,10 +36,16 @@ import java.util.function.LongToIntFunction;
 public final class StatementRunner {
   private static final int KNOWN_COLUMNS_MAX = 512;
 
-  /** Up to this value, setting changes() is as cheap as searching the schema for its use. */
+  /**
+   * The largest changes() value that is restored without first checking whether the schema calls
+   * changes(). Up to this value, restoring is as cheap as checking.
+   */
   private static final int FEW_CHANGES = 200;
 
-  /** Parameters from this size on are not left bound to a statement that stays open. */
+  /**
+   * Parameters larger than this are cleared after execution, so that a cached statement does not
+   * retain them.
+   */
   private static final int LARGE_BYTES = 16 << 10;
 
   /** The size limit for one row of an unlimited result. Part of the log format. */
@@ -61,7 +67,7 @@ public final class StatementRunner {
   /** Whether the schema may call a session function; null if not yet known. */
   private Boolean schemaUsesSession;
 
-  /** The columns of statements that return rows, by text; they change with the schema only. */
+  /** An LRU cache of result columns by SQL string. Entries stay valid until the schema changes. */
   private final Map<String, List<Column>> knownColumns =
       new LinkedHashMap<>(64, 0.75f, true) {
         private static final long serialVersionUID = 1L;
@@ -72,12 +78,12 @@ public final class StatementRunner {
         }
       };
 
-  /** For statements that only read. */
+  /** Creates a runner that executes only queries, on a read-only connection. */
   public StatementRunner(SqliteReader reader, SchemaAccess schema) {
     this(reader, schema, null, null, null);
   }
 
-  /** For all statements. */
+  /** Creates a runner that executes any statement, on the write connection. */
   public StatementRunner(SqliteWriter writer, SchemaAccess schema) {
     this(
         writer,
@@ -131,7 +137,7 @@ public final class StatementRunner {
       return Math.max(0, statement);
     }
 
-    /** Its row of parameters in progress, counted from 0. */
+    /** Returns the zero-based index of the parameter row being executed. */
     int row() {
       return row;
     }
@@ -141,12 +147,15 @@ public final class StatementRunner {
     return new Run(script, resultBytesMax, totalChanges, false);
   }
 
-  /** Begins a slower run with watch triggers, after a {@link RowidDoubt}. */
+  /**
+   * Begins a slower run in which temporary triggers detect any use of the maximum rowid. Used after
+   * a {@link RowidDoubt}.
+   */
   Run beginCarefully(ScriptContext script, int resultBytesMax, long totalChanges) {
     return new Run(script, resultBytesMax, totalChanges, true);
   }
 
-  /** Where the rows of {@link Rows#ANY_SIZE} go from now on. */
+  /** Sets the destination for the rows of {@link Rows#ANY_SIZE} results. */
   public void sendRowsTo(RowSink newSink) {
     sink = newSink;
   }
@@ -299,8 +308,8 @@ public final class StatementRunner {
   }
 
   /**
-   * Whether a statement that changes rows may be one that inserts: UPDATE and DELETE leave {@code
-   * last_insert_rowid()} as it is, also when their triggers insert.
+   * Whether a data-changing statement may be an insert, judged by its first letter. UPDATE and
+   * DELETE never change {@code last_insert_rowid()}, even if their triggers insert.
    */
   public static boolean mayInsert(String sql) {
     char first = sql.isEmpty() ? ' ' : sql.charAt(0);
@@ -317,7 +326,10 @@ public final class StatementRunner {
     }
   }
 
-  /** A RETURNING clause's statement has its whole effect only when all rows were read. */
+  /**
+   * Reads and discards the remaining rows. A statement with RETURNING takes full effect only once
+   * all its rows are read.
+   */
   private static void drain(PreparedStatement statement) throws SQLException {
     while (Stepping.next(statement)) {
       // Discard the rows.
@@ -376,7 +388,8 @@ public final class StatementRunner {
       try {
         for (boolean onRow = hasRow; onRow; onRow = Stepping.next(statement)) {
           if (command.maxRows() > 0 && count >= command.maxRows()) {
-            // Read on: a RETURNING clause's statement has its whole effect only at its end.
+            // A query can stop at maxRows. A write with RETURNING must be read to the end to take
+            // full effect.
             if (command.kind() == Kind.QUERY) {
               return;
             }

@@ -4,7 +4,7 @@ import dev.lockstep.protocol.WireWriter;
 import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.Digest;
 
-/** Makes the digest of what a client saw; keeps its buffer. For one thread at a time. */
+/** Computes the digest of a result that a client saw, reusing one buffer. Not thread-safe. */
 public final class StepDigest {
   private static final int BUFFER_BYTES_KEPT = 1 << 20;
 

@@ -4,10 +4,11 @@ import dev.lockstep.server.command.CommandResult;
 import dev.lockstep.server.command.Digest;
 
 /**
- * What a step of a transaction did.
+ * The outcome of a step (one request of a transaction).
  *
- * @param result {@link CommandResult.Executed} or {@link CommandResult.Failed} with cause STATEMENT
- * @param seen the digest that certifies it; null if the step was refused or cancelled, and so is
- *     not one of the script
+ * @param result {@link CommandResult.Executed}, or {@link CommandResult.Failed} with cause
+ *     STATEMENT
+ * @param seen the digest of the result, which replicas must reproduce at commit; null if the step
+ *     was rejected or cancelled and is therefore not recorded
  */
 public record StepResult(CommandResult result, Digest seen) {}

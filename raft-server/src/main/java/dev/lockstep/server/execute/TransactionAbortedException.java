@@ -3,9 +3,9 @@ package dev.lockstep.server.execute;
 import dev.lockstep.server.command.CommandResult;
 
 /**
- * A statement failed in a way that undid more than itself (OR ROLLBACK) or less (OR FAIL): the
- * SQLite transaction around it cannot be used any more. What came before must be done again without
- * the statement, whose result is known already.
+ * Signals that a failed statement left the enclosing SQLite transaction unusable, by rolling all of
+ * it back (OR ROLLBACK) or by keeping partial changes (OR FAIL). The earlier work must be redone
+ * without this statement, whose result the exception carries.
  */
 public final class TransactionAbortedException extends Exception {
   private static final long serialVersionUID = 1L;

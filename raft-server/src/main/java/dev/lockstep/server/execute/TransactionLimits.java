@@ -7,12 +7,13 @@ import dev.lockstep.server.command.TransactionCommand;
 /**
  * The limits of an open transaction on the leader.
  *
- * @param totalMillisMax time from its first request to its commit
- * @param idleMillisMax time between two requests of the client
- * @param turnMillisMax time that a request may wait for a lock
- * @param stepsMax requests
- * @param scriptBytesMax bytes of its encoded steps
- * @param resultBytesMax bytes of the rows that one request shows, at most {@link #RESULT_BYTES_MAX}
+ * @param totalMillisMax the maximum time from the first request to the commit
+ * @param idleMillisMax the maximum time between two requests
+ * @param turnMillisMax the maximum time that a request may wait for a lock
+ * @param stepsMax the maximum number of requests
+ * @param scriptBytesMax the maximum total size of the encoded requests
+ * @param resultBytesMax the maximum size of the rows that one request returns, at most {@link
+ *     #RESULT_BYTES_MAX}
  */
 public record TransactionLimits(
     long totalMillisMax,
@@ -26,7 +27,10 @@ public record TransactionLimits(
    */
   public static final int RESULT_BYTES_MAX = 15 << 20;
 
-  /** The largest script that can be resumed on a member that reads only format 1. */
+  /**
+   * The maximum encoded size of a transaction that can be resumed on a member that reads only log
+   * format 1.
+   */
   private static final int FORMAT_1_SCRIPT_BYTES_MAX = 12 << 20;
 
   public static final TransactionLimits DEFAULT =
@@ -46,8 +50,8 @@ public record TransactionLimits(
   }
 
   /**
-   * Whether a step has failed for these limits, which other nodes may not have: then it cannot be a
-   * part of the script.
+   * Whether the result is a failure caused by a lowered result size limit. Other nodes may not
+   * reproduce that failure, so the request must not be recorded in the transaction.
    */
   public boolean refuse(CommandResult result) {
     return resultBytesMax < RESULT_BYTES_MAX
@@ -55,7 +59,7 @@ public record TransactionLimits(
         && failed.sqlState().equals(StatementRefused.TOO_LARGE);
   }
 
-  /** These limits, as far as all members of a cluster with this log format can follow. */
+  /** Returns these limits, reduced to the transaction size that the given log format supports. */
   public TransactionLimits inFormat(int format) {
     int bytesMax =
         format > 1 ? scriptBytesMax : Math.min(scriptBytesMax, FORMAT_1_SCRIPT_BYTES_MAX);

@@ -12,11 +12,12 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Runs statements on the leader's writer with a lower limit on the size of values, so that they
- * fail before they take more memory than the node has. Replicas apply entries without that limit.
- * So such a run must not be committed in place, and its failure is no part of the log.
+ * Runs statements on the leader with a reduced limit on value size, so that they fail before
+ * exhausting the node's memory. Replicas apply entries without this limit and may get a different
+ * result. The leader must therefore neither commit such a run directly nor put its failure in the
+ * log.
  *
- * @param bytesMax of a text, blob or row
+ * @param bytesMax the maximum size of a text, blob or row
  */
 public record ValueLimit(int bytesMax) {
   public static final ValueLimit NONE = new ValueLimit(QueryMemory.VALUE_BYTES_MAX);
@@ -29,12 +30,12 @@ public record ValueLimit(int bytesMax) {
           "the statement may need more memory than this node has: compute fewer large values at"
               + " once, or give the nodes more memory");
 
-  /** A run of the statements. */
+  /** An action that executes the statements. */
   public interface Run {
     CommandResult get() throws TransactionAbortedException, Interrupted;
   }
 
-  /** Whether it is lower than the limit that every statement has. */
+  /** Whether this limit is lower than the default limit on value size. */
   public boolean isLower() {
     return bytesMax < NONE.bytesMax;
   }

@@ -5,7 +5,10 @@ import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Which texts may write a virtual table, under one schema; SQLite is asked once for each. */
+/**
+ * Determines whether an SQL statement may write to a virtual table, and caches the answers until
+ * the schema changes.
+ */
 public final class VirtualTableWrites {
   private static final int KNOWN_TEXTS_MAX = 1_024;
 
@@ -32,7 +35,8 @@ public final class VirtualTableWrites {
   /** Whether a statement or its triggers may write a virtual table. Does not run the statement. */
   public boolean mayBe(String sql) throws SQLException {
     if (!writer.enforcesForeignKeys()) {
-      // The program would lack the cascades, and the triggers that they fire.
+      // With foreign keys off, the statement's bytecode omits cascades and the triggers that they
+      // fire, so it cannot rule out a write.
       return true;
     }
     Boolean writes = known.get(sql);

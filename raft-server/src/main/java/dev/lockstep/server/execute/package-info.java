@@ -1,2 +1,2 @@
-/** Running the statements of commands and transactions, alike on all nodes. */
+/** Executes the statements of commands and transactions, with identical results on all nodes. */
 package dev.lockstep.server.execute;

@@ -1,8 +1,8 @@
 package dev.lockstep.server.lock;
 
-/** Makes the lock manager look at its waiters again after a while. */
+/** A timer with which the lock manager periodically rechecks its waiting requests. */
 public interface Alarm extends AutoCloseable {
-  /** Calls the task once, after the time; must not block. */
+  /** Schedules the task to run once after the given delay. Must not block. */
   void after(long nanos, Runnable task);
 
   @Override

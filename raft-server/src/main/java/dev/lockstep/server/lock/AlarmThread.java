@@ -7,7 +7,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The alarm of a real node: a thread that lives while locks are waited for. */
+/**
+ * The production {@link Alarm}. Its timer thread starts on demand, and exits when no lock request
+ * has waited for a while.
+ */
 public final class AlarmThread implements Alarm {
   private static final Logger LOG = LoggerFactory.getLogger(AlarmThread.class);
   private static final long THREAD_IDLE_SECONDS = 30;

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Learns from finished transactions which locks the next ones should take. All its numbers stand at
- * the top. Transactions that begin with the same SQL, literals aside, share a {@link Profile}.
+ * Learns from finished transactions which locks future transactions should take. Transactions that
+ * begin with the same SQL, ignoring literals, share a {@link Profile}.
  *
  * <ul>
  *   <li><b>Update locks.</b> A query takes one if its transaction has recently gone on to change
@@ -27,26 +27,35 @@ public final class ContentionPolicy {
   /** For how many transactions a profile remembers a write, or a read followed by a change. */
   static final int MEMORY = 256;
 
-  /** For how many transactions a new query takes update locks. */
+  /**
+   * The number of transactions in which a previously unseen query takes update locks as a
+   * precaution.
+   */
   static final int PROBATION = 16;
 
-  /** The number of commits without a lost deadlock after which a group's limit doubles. */
+  /**
+   * The number of transactions that must finish without a deadlock abort before a group's
+   * concurrency limit doubles.
+   */
   static final int CLEAN_COMMITS = 1_000;
 
   private static final int PROFILES_MAX = 1_024;
   private static final int SITES_MAX = 512;
 
   /**
-   * A table as one query of a profile reads it.
+   * A read site: the combination of a query and one table that it reads.
    *
-   * @param shape the {@link #shapeOf} the query
-   * @param table null if the query counts as reading the whole database
+   * @param shape the query's hash from {@link #shapeOf}
+   * @param table the table, or null if the query counts as reading the whole database
    */
   public record Site(int shape, String table) {}
 
   /** The learned behavior of the transactions that begin with the same SQL. */
   public static final class Profile {
-    /** For each site, in how many more transactions it takes update locks. */
+    /**
+     * For each query and table, the number of further transactions in which the query takes update
+     * locks.
+     */
     private final Map<Site, Integer> updateLocksLeft = new ConcurrentHashMap<>();
 
     private volatile int locksLeft = MEMORY;
@@ -71,7 +80,10 @@ public final class ContentionPolicy {
       return wrote;
     }
 
-    /** Whether a recent transaction has changed what it read at the site; false for a new site. */
+    /**
+     * Whether a recent transaction changed rows after reading them with this query from this table.
+     * False for a previously unseen query.
+     */
     public boolean hasRewritten(Site site) {
       return updateLocksLeft.getOrDefault(site, 0) > PROBATION;
     }
@@ -87,7 +99,10 @@ public final class ContentionPolicy {
       return recurring;
     }
 
-    /** Whether key ranges have once missed a dependency between the steps of such a transaction. */
+    /**
+     * Whether this profile's transactions must replay all their steps, because the key range
+     * analysis once missed a dependency between steps.
+     */
     public boolean needsFullReplay() {
       return needsFullReplay;
     }
@@ -97,7 +112,10 @@ public final class ContentionPolicy {
     }
   }
 
-  /** Admits transactions to a number of slots in turn, each of which is a lock. */
+  /**
+   * Limits concurrency by assigning transactions round-robin to a number of slots. Each slot is an
+   * exclusive lock.
+   */
   private static final class Gate {
     private final long id;
     private long admitted;
@@ -111,7 +129,10 @@ public final class ContentionPolicy {
     }
   }
 
-  /** Profiles whose transactions have lost deadlocks to each other. */
+  /**
+   * Profiles that share a concurrency limit, because their transactions were aborted in deadlocks
+   * with each other.
+   */
   private static final class Group {
     final Set<Profile> members = new HashSet<>();
     final Gate gate;
@@ -139,7 +160,7 @@ public final class ContentionPolicy {
 
   private long gates;
 
-  /** A hash of a text without its numbers and string literals. */
+  /** Returns a hash of the SQL that ignores numeric and string literals. */
   public static int shapeOf(String sql) {
     int hash = 0;
     boolean inString = false;
@@ -156,7 +177,10 @@ public final class ContentionPolicy {
     return hash;
   }
 
-  /** A transaction begins with this text. {@link #ended} must follow. */
+  /**
+   * Registers a transaction that begins with the given SQL, and returns its profile. The caller
+   * must call {@link #ended} later.
+   */
   public synchronized Profile began(String sql) {
     int shape = shapeOf(sql);
     Profile profile = profiles.get(shape);
@@ -170,7 +194,10 @@ public final class ContentionPolicy {
     return profile;
   }
 
-  /** The lock that a new transaction needs before its first step; null if it needs none. */
+  /**
+   * Returns the admission lock that a new transaction must take before its first statement, or null
+   * if the profile's concurrency is unlimited.
+   */
   public synchronized Lock admission(Profile profile) {
     int forecast = profile.forecast.limit();
     Group group = profile.group;
@@ -181,9 +208,11 @@ public final class ContentionPolicy {
   }
 
   /**
-   * Learns from a transaction, whether it has committed or not: else a retry would never learn.
+   * Updates a profile from a transaction's behavior. Aborted transactions count too, so that their
+   * retries take the right locks.
    *
-   * @param sites for each site of its queries, whether it has tried to change what it read there
+   * @param sites for each query and table, whether the transaction tried to change the rows that it
+   *     read
    */
   public synchronized void learn(Profile profile, boolean wrote, Map<Site, Boolean> sites) {
     if (wrote) {
@@ -202,12 +231,18 @@ public final class ContentionPolicy {
                     : Math.max(0, profile.updateLocksLeft.getOrDefault(site, PROBATION) - 1)));
   }
 
-  /** A transaction that is over has read these single rows, and then changed them. */
+  /**
+   * Updates the profile's deadlock forecast with the rows that a finished transaction read and then
+   * changed.
+   */
   public synchronized void learnRewritten(Profile profile, List<KeyRange> rows) {
     profile.forecast.learn(rows);
   }
 
-  /** A transaction is over. */
+  /**
+   * Records the end of a transaction, and relaxes its group's concurrency limit after enough
+   * transactions without a deadlock abort.
+   */
   public synchronized void ended(Profile profile) {
     profile.open--;
     Group group = profile.group;
@@ -220,7 +255,10 @@ public final class ContentionPolicy {
     }
   }
 
-  /** A transaction gets 40001 because it has given way to another in a deadlock. */
+  /**
+   * Records that a transaction was aborted after losing a deadlock. Puts both profiles into one
+   * group, and halves that group's concurrency.
+   */
   public synchronized void lostDeadlock(Profile loser, Profile winner) {
     Group group = loser.group != null ? loser.group : new Group(new Gate(++gates));
     for (Profile member :

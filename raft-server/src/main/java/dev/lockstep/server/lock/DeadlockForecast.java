@@ -19,7 +19,7 @@ final class DeadlockForecast {
   /** The result of {@link #limit} if deadlocks are too rare to limit anything. */
   static final int NO_LIMIT = Integer.MAX_VALUE;
 
-  /** The number of earlier transactions with which each one is compared. */
+  /** The number of earlier transactions with which each finished transaction is compared. */
   private static final int HISTORY = 128;
 
   private static final int ROWS_MAX = 32;
@@ -30,9 +30,11 @@ final class DeadlockForecast {
   private static final int PAIRS_MIN = 6;
 
   /**
-   * @param rows sorted hashes
-   * @param pairs how many earlier transactions it was compared with
-   * @param shared rows that it has in common with those, in all
+   * The rows that one finished transaction read and then changed.
+   *
+   * @param rows the sorted hashes of the rows
+   * @param pairs the number of earlier transactions with which it was compared
+   * @param shared the total number of rows in common with those transactions
    */
   private record Sample(int[] rows, int pairs, int shared) {}
 

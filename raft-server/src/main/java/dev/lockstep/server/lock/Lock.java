@@ -12,7 +12,7 @@ public record Lock(LockMode mode, KeyRange range, Object rowKey) {
     this(mode, range, null);
   }
 
-  /** Whether a request for this lock waits for the other one, if another owner has that. */
+  /** Whether a request for this lock must wait while another owner holds {@code held}. */
   boolean waitsFor(Lock held) {
     if (!mode.waitsFor(held.mode)) {
       return false;
@@ -20,7 +20,8 @@ public record Lock(LockMode mode, KeyRange range, Object rowKey) {
     if (held.mode == LockMode.ROW) {
       return rowKey.equals(held.rowKey) && range.table().equals(held.range.table());
     }
-    // Two reads by different keys could always mean the same row, but seldom do.
+    // Two update locks taken through different key columns could cover the same row. That is rare,
+    // so they are not treated as a conflict.
     boolean bothRead = mode == LockMode.UPDATE && held.mode == LockMode.UPDATE;
     return range.overlaps(held.range) && (!bothRead || range.isComparableWith(held.range));
   }

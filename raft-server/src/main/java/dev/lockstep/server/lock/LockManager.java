@@ -14,8 +14,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * Grants locks on key ranges to owners, of which it knows nothing else. Requests that have to wait
- * are served in the order of their arrival.
+ * Grants locks on key ranges. Waiting requests are served in arrival order.
  *
  * <p>Locks are advice: certification in the log decides whether a commit is right. So a lock that
  * is not {@linkplain LockMode#isPinned pinned} is revoked when its owner has been idle for too
@@ -29,18 +28,21 @@ public final class LockManager {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /**
-   * How long a request waits for a pinned lock before it must ask again, and how long it then keeps
-   * its place in the queue.
+   * How long a request waits for a pinned (irrevocable) row lock before its owner is told to retry.
+   * The request then keeps its queue position for the same time.
    */
   private static final long PINNED_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** The longest wait for the rows of an active owner, as a multiple of the long idle time. */
+  /**
+   * How long a request waits before it may revoke the range locks of an owner that pauses only
+   * briefly, as a multiple of the long idle timeout.
+   */
   private static final int ROW_WAIT_FACTOR = 4;
 
   /**
-   * What a request waits for.
+   * A description of a lock wait.
    *
-   * @param resource for people
+   * @param resource a human-readable name of the locked resource
    */
   public record Wait(long blockerId, LockMode mode, String resource, long sinceNanos) {}
 
@@ -72,9 +74,9 @@ public final class LockManager {
   }
 
   /**
-   * Asks for locks, in place of an earlier request of the owner.
+   * Requests locks, replacing any earlier request of the same owner.
    *
-   * @return null if they are granted; else the request, whose outcome may be known already
+   * @return null if the locks were granted, otherwise the request, which may already have completed
    */
   public synchronized LockRequest acquire(LockOwner owner, List<Lock> locks) {
     List<Lock> missing = new ArrayList<>(locks);
@@ -103,7 +105,10 @@ public final class LockManager {
     return request.outcome().getNow(null) == Outcome.GRANTED ? null : request;
   }
 
-  /** Grants locks without waiting. False, and grants none, if another owner has pinned one. */
+  /**
+   * Grants the locks without waiting, ignoring conflicts with revocable locks. Returns false and
+   * grants nothing if a row lock conflicts with another owner's.
+   */
   public synchronized boolean acquireAtOnce(LockOwner owner, List<Lock> locks) {
     for (Lock lock : locks) {
       if (lock.mode().isPinned() && table.conflict(owner, lock) != null) {
@@ -116,16 +121,16 @@ public final class LockManager {
     return true;
   }
 
-  /** The pinned locks that other owners have in a table. */
+  /** Returns the pinned (irrevocable) row locks that other owners hold in the table. */
   public synchronized List<Lock> pinnedByOthers(LockOwner owner, String tableName) {
     return table.pinnedByOthers(owner, tableName);
   }
 
   /**
-   * The owner stops working, and gives up a request that it is waiting for. Its locks may be
-   * revoked until it is {@linkplain LockOwner#setBusy busy} again.
+   * Marks the owner as idle, and withdraws its waiting request. The owner's locks may be revoked
+   * until it is {@linkplain LockOwner#setBusy busy} again.
    *
-   * @param patient whether it gets the long idle time
+   * @param patient whether the longer idle timeout applies
    */
   public void setIdle(LockOwner owner, BooleanSupplier patient) {
     owner.setIdle(nanoTime.getAsLong(), patient);
@@ -146,14 +151,20 @@ public final class LockManager {
     settle();
   }
 
-  /** Releases everything of an owner, which gets no lock from now on. Idempotent. */
+  /**
+   * Releases all of the owner's locks and withdraws its request. The owner is granted no further
+   * locks. Idempotent.
+   */
   public synchronized void close(LockOwner owner) {
     owner.closed = true;
     leaveQueue(owner, Outcome.WITHDRAWN);
     release(owner, mode -> true);
   }
 
-  /** Revokes the locks and ends the waits whose time is over. The alarm calls it. */
+  /**
+   * Revokes the locks of owners that have been idle too long, and ends timed-out waits. Called
+   * periodically by the {@link Alarm}.
+   */
   public synchronized void tick() {
     alarmSet = false;
     long now = nanoTime.getAsLong();
@@ -180,7 +191,9 @@ public final class LockManager {
     settle();
   }
 
-  /** Examines the waiters of all owners that have changed, in the order of their arrival. */
+  /**
+   * Rechecks, in arrival order, the requests whose blocker has released a lock or left the queue.
+   */
   private void settle() {
     for (LockOwner owner = changed.poll(); owner != null; owner = changed.poll()) {
       for (LockRequest request : queue.isEmpty() ? queue : List.copyOf(queue)) {
@@ -196,7 +209,10 @@ public final class LockManager {
     }
   }
 
-  /** Grants a request, or gives it an edge in the wait-for graph that closes no cycle. */
+  /**
+   * Grants the request if possible. Otherwise records its blocker in the wait-for graph, and
+   * resolves any resulting deadlock.
+   */
   private void examine(LockRequest request) {
     while (request.owner.request == request) {
       request.conflict = findConflict(request);
@@ -244,7 +260,8 @@ public final class LockManager {
       return false;
     }
     long now = nanoTime.getAsLong();
-    // Losing the writer costs its owner a replay only, and everybody who writes waits for it.
+    // Revoke the lock on the write connection sooner than other locks: it blocks all writers, and
+    // losing it only costs its owner a replay.
     boolean writer = conflict.other().mode() == LockMode.WRITER;
     boolean patient = !writer && shortIdleNanos > 0 && idleness.patient().getAsBoolean();
     return now - idleness.sinceNanos() >= (patient ? longIdleNanos : shortIdleNanos)
@@ -263,7 +280,10 @@ public final class LockManager {
     changed.add(blocker);
   }
 
-  /** The requests that wait for each other, beginning with this one; empty if there is no cycle. */
+  /**
+   * Returns the cycle of waiting requests that starts at {@code first}, or an empty list if there
+   * is none.
+   */
   private List<LockRequest> cycleFrom(LockRequest first) {
     List<LockRequest> path = new ArrayList<>();
     LockRequest next = first;
@@ -275,10 +295,11 @@ public final class LockManager {
   }
 
   /**
-   * Breaks the edge of a cycle that does the least harm, and of equal ones the edge to the youngest
-   * owner. Only if all edges are pinned does a request fail: the one that has closed the cycle.
+   * Resolves a deadlock by removing the least harmful wait from the cycle; on a tie, the wait for
+   * the youngest owner. If all waits are for irrevocable locks, fails the request that closed the
+   * cycle.
    *
-   * @return whether the first request is to be examined again
+   * @return whether the cycle's first request must be examined again
    */
   private boolean resolveDeadlock(List<LockRequest> cycle) {
     LockRequest winner =

@@ -2,23 +2,34 @@ package dev.lockstep.server.lock;
 
 /** What a lock is for. {@link #waitsFor} is the compatibility matrix, which is not symmetric. */
 public enum LockMode {
-  /** A query has read the range. */
+  /** Taken on a range that a query has read. */
   SHARED("read"),
-  /** A write has read the range, so it must not pass an uncommitted change. */
+  /**
+   * Taken on a range that a write statement has read. Unlike {@link #SHARED}, it waits for other
+   * transactions' uncommitted changes.
+   */
   STABLE("write"),
-  /** A query has read the range, and its transaction is expected to change it. */
+  /** Taken on a range that a query has read and that its transaction is expected to change. */
   UPDATE("update"),
-  /** An uncommitted change. Readers pass it, and see the committed rows. */
+  /**
+   * Taken on a range with an uncommitted change. Does not block plain readers, which see the
+   * committed rows.
+   */
   CHANGE("write"),
-  /** A change that is being committed. */
+  /** Taken on a changed range while its transaction commits. */
   COMMIT("commit"),
-  /** A row that FOR UPDATE has returned. */
+  /** Taken on a row that a FOR UPDATE query has returned. */
   ROW("row"),
-  /** A changed row, which counts as locked for FOR UPDATE. */
+  /**
+   * Taken on a changed row, so that other transactions' FOR UPDATE queries treat the row as locked.
+   */
   CHANGED_ROW("row"),
-  /** A long transaction keeps its steps on the writing connection. */
+  /** Taken by a long transaction to keep its uncommitted work on the shared write connection. */
   WRITER("writer"),
-  /** A short use of the writing connection. It is waited for, but not held. */
+  /**
+   * Requested for a short use of the write connection. The request waits for {@link #WRITER}, but
+   * leaves no lock behind once granted.
+   */
   WRITER_USE("writer"),
   /** A slot of {@linkplain ContentionPolicy admission control}. */
   ADMISSION("admission");
@@ -54,7 +65,10 @@ public enum LockMode {
     return this == ROW || this == CHANGED_ROW;
   }
 
-  /** Whether a client has seen the rows, so that it probably gets 40001 if the lock is revoked. */
+  /**
+   * Whether this mode protects rows that a client has seen. Revoking such a lock will probably
+   * cause a serialization failure.
+   */
   boolean guardsResult() {
     return this == SHARED || this == UPDATE;
   }

@@ -13,7 +13,7 @@ public final class LockOwner {
   /** The owner's queued request, or null. */
   LockRequest request;
 
-  /** Written by the owner's thread: since when it has been idle, or null while it works. */
+  /** When the owner became idle, or null while it is busy. Written by the owner's thread. */
   volatile Idleness idleness;
 
   private volatile boolean irrevocable;
@@ -25,7 +25,9 @@ public final class LockOwner {
   private volatile Object tag;
 
   /**
-   * @param patient whether its locks deserve the longer of the two idle times
+   * The start of an idle period.
+   *
+   * @param patient whether the longer idle timeout applies before the owner's locks are revoked
    */
   record Idleness(long sinceNanos, BooleanSupplier patient) {}
 
@@ -40,16 +42,20 @@ public final class LockOwner {
     return id;
   }
 
-  /** The owner works, so its locks are not revoked for idleness. For the owner's thread. */
+  /**
+   * Marks the owner as busy, so that its locks are not revoked for idleness. Call on the owner's
+   * thread.
+   */
   public void setBusy() {
     idleness = null;
     revoked = false;
   }
 
   /**
-   * The owner's locks may be revoked if it stays idle. For the owner's thread.
+   * Marks the owner as idle, so that its locks may be revoked after a timeout. Call on the owner's
+   * thread.
    *
-   * @param patient whether it gets the long idle time
+   * @param patient whether the longer idle timeout applies
    */
   public void setIdle(long nowNanos, BooleanSupplier patient) {
     idleness = new Idleness(nowNanos, patient);
@@ -64,12 +70,12 @@ public final class LockOwner {
     return irrevocable;
   }
 
-  /** Whether a lock was revoked since it last worked. For any thread. */
+  /** Whether any of this owner's locks was revoked since the last {@link #setBusy}. Thread-safe. */
   public boolean wasRevoked() {
     return revoked;
   }
 
-  /** The owner to which it has given way in a deadlock, or null. For any thread. */
+  /** Returns the owner to which this owner lost locks in a deadlock, or null. Thread-safe. */
   public LockOwner yieldedTo() {
     return yieldedTo;
   }

@@ -10,7 +10,7 @@ public final class LockRequest {
   /** How a wait has ended. */
   public enum Outcome {
     GRANTED,
-    /** It is part of a cycle of pinned locks. */
+    /** The request failed, because it closed a wait cycle in which no lock can be revoked. */
     DEADLOCK,
     /** The row is still locked. The request keeps its place if the owner asks again soon. */
     ASK_AGAIN,
@@ -34,10 +34,16 @@ public final class LockRequest {
   final List<Lock> locks;
   final long sinceNanos;
 
-  /** The owners whose earlier requests it may pass, to resolve a deadlock. */
+  /**
+   * The owners whose earlier requests this request may overtake in the queue, to resolve a
+   * deadlock.
+   */
   final Set<LockOwner> passed = new HashSet<>(0);
 
-  /** The request's edge in the wait-for graph; null while the owner is away to ask again. */
+  /**
+   * The conflict that blocks this request, which is its edge in the wait-for graph. Null between
+   * {@link Outcome#ASK_AGAIN} and the owner's retry.
+   */
   Conflict conflict;
 
   private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
@@ -48,15 +54,22 @@ public final class LockRequest {
     this.sinceNanos = sinceNanos;
   }
 
-  /** Completed with the lock manager's monitor held, so it must have no callbacks that block. */
+  /**
+   * Returns the future outcome of the wait. The future is completed under the lock manager's
+   * monitor, so its callbacks must not block.
+   */
   public CompletableFuture<Outcome> outcome() {
     return outcome;
   }
 
-  /** A conflict of one of its locks with those of an earlier request, or null. */
+  /**
+   * Returns a conflict between this request and an earlier queued request, or null if there is
+   * none.
+   */
   Conflict conflictWith(LockRequest earlier) {
     for (Lock wanted : locks) {
-      // Readers queue behind a commit, but a commit, which frees locks, queues behind nobody.
+      // Readers wait for a queued commit. A commit never waits for queued requests, because
+      // finishing it frees locks.
       for (int i = 0; wanted.mode() != LockMode.COMMIT && i < earlier.locks.size(); i++) {
         if (wanted.waitsFor(earlier.locks.get(i))) {
           return new Conflict(earlier.owner, wanted, earlier.locks.get(i), false);

@@ -75,7 +75,10 @@ final class LockTable {
     }
   }
 
-  /** A lock of another owner for which a request must wait, or null. */
+  /**
+   * Returns a conflict between the wanted lock and a lock that another owner holds, or null if
+   * there is none.
+   */
   Conflict conflict(LockOwner owner, Lock wanted) {
     Held found =
         wanted.mode() == LockMode.ROW ? rows.get(new Row(tableOf(wanted), wanted.rowKey())) : null;
@@ -114,7 +117,7 @@ final class LockTable {
     return null;
   }
 
-  /** The pinned locks that other owners have in a table. */
+  /** Returns the pinned (irrevocable) row locks that other owners hold in the table. */
   List<Lock> pinnedByOthers(LockOwner owner, String table) {
     return Stream.concat(
             rows.values().stream(),

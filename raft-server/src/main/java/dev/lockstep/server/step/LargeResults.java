@@ -39,12 +39,18 @@ final class LargeResults {
   /** The steps being replayed after a failover; null during other requests. */
   private List<ScriptStep> replayed;
 
-  /** Whether the client of the step in progress would rather stream a large result. */
+  /**
+   * Whether the current request's result must fit in one response. Set when the client would rather
+   * stream a large result than have it written to a temporary file.
+   */
   private boolean fitsAnswer;
 
   private final List<Long> cursors = new CopyOnWriteArrayList<>();
 
-  /** Cursors that the client had at another node and has not asked for here, with their steps. */
+  /**
+   * The cursors recreated after a failover that the client has not yet asked for, each with the
+   * fingerprint of its result.
+   */
   private final Map<Long, Fingerprint> unclaimed = new ConcurrentHashMap<>(2);
 
   LargeResults(SpooledResults results, Supplier<RowSpool> spools) {
@@ -75,7 +81,10 @@ final class LargeResults {
     return step.fetched().stream().anyMatch(fetched -> !fetched.complete());
   }
 
-  /** Takes a step. If its result is large, the answer gets the first rows and a cursor. */
+  /**
+   * Runs one request of the transaction. If the result is large, the response holds the first rows
+   * and a cursor for the rest.
+   */
   ServerMessage step(Execute execute, Work work) throws RefusedException {
     fitsAnswer = execute.fitsAnswer();
     try {
@@ -88,7 +97,8 @@ final class LargeResults {
       try {
         rows = results.first(cursor, execute.fetchSize());
       } catch (RefusedException | RuntimeException e) {
-        // The step is in the script, so the client must get its receipt.
+        // The statement is already part of the transaction, so the client must still get the
+        // receipt that it needs for a replay after a failover.
         return new Stepped(
             step.receipt(),
             null,

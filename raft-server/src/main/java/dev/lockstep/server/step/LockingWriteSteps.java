@@ -31,7 +31,10 @@ import java.util.stream.IntStream;
 final class LockingWriteSteps {
   private LockingWriteSteps() {}
 
-  /** The result of the write, or of the subquery if that fails. */
+  /**
+   * Runs the locking subquery and then the write. Returns the write's result, or the subquery's
+   * result if the subquery fails.
+   */
   static StepResult take(
       StatementCommand write, RowLock lock, RowChoice choice, ActiveTransaction transaction)
       throws TransactionLostException, LockWaitException, RowLockedException, RefusedException {

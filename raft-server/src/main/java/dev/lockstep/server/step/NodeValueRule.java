@@ -11,16 +11,18 @@ import dev.lockstep.sql.rules.NodeValues;
 import java.util.List;
 
 /**
- * A transaction that reads rows together with node-local values can only read. Replicas could not
- * certify that query, and a write that depends on an uncertified read may lose an update. A ranked
- * search is exempt, because the leader can run it again at the commit.
+ * Forbids writes in a transaction that has queried table rows together with values that differ
+ * between nodes. Replicas could not validate that query, and a write based on an unvalidated read
+ * may cause a lost update. A ranked search is exempt, because the leader can rerun it at commit.
  *
- * <p>The query is a step, so the driver brings it to the next leader, where the rule holds again.
+ * <p>The query is recorded in the transaction, so the driver replays it after a failover and the
+ * new leader enforces the rule too.
  */
 final class NodeValueRule {
   /**
-   * The step that stands for a join with system tables. The join itself is not run again when the
-   * transaction resumes: its rows change all the time, and it may end other connections.
+   * The statement that is recorded in place of a join with system tables. The join itself is not
+   * replayed after a failover, because its rows change constantly and it may terminate other
+   * connections.
    */
   static final List<StatementCommand> PLACEHOLDER =
       List.of(new StatementCommand(new StatementCall("SELECT 1"), StatementCommand.Kind.QUERY));
@@ -32,9 +34,11 @@ final class NodeValueRule {
   private NodeValueRule() {}
 
   /**
-   * Admits a step, and confines the transaction to a snapshot if the step is such a query.
+   * Checks a step against the rule. If the step reads table rows together with node-local values,
+   * restricts the transaction to queries on a snapshot.
    *
-   * @throws RefusedException 0AL01 if the step breaks the rule; the transaction goes on without it
+   * @throws RefusedException with SQLSTATE 0AL01 if the step breaks the rule; the transaction stays
+   *     open
    */
   static void admit(Plan plan, List<StatementCommand> step, ActiveTransaction transaction)
       throws RefusedException {

@@ -18,10 +18,7 @@ import dev.lockstep.server.transaction.TransactionStart;
 import dev.lockstep.sql.error.SqlState;
 import java.sql.SQLException;
 
-/**
- * A transaction of one connection that may write, before its commit. Safe for use by several
- * threads.
- */
+/** An uncommitted read-write transaction of one connection. Thread-safe. */
 final class OpenTransaction {
   /** Marks a fingerprint whose low bits hold a key allocated by the leader. */
   private static final long HAS_KEY = 0x4B4559;
@@ -63,17 +60,20 @@ final class OpenTransaction {
   }
 
   /**
-   * Creates a step's receipt. An allocated key replaces half of the digest, so that every driver
-   * version carries it to the next leader.
+   * Creates the receipt with which the client can replay a step after a failover. A key allocated
+   * by the leader replaces half of the result digest, so that every driver version passes the key
+   * to the next leader.
    *
-   * @param firstKey 0 if none was drawn
+   * @param firstKey the first allocated key, or 0 if none
    */
   Receipt receipt(Digest seen, long firstKey) {
     long low = firstKey == 0 ? seen.low() : HAS_KEY << RowidAllocator.KEY_BITS | firstKey;
     return new Receipt(start.clockMillis(), start.seed(), new Fingerprint(seen.high(), low));
   }
 
-  /** The key in a receipt, or 0. */
+  /**
+   * Extracts the leader-allocated key from a receipt's fingerprint, or returns 0 if it holds none.
+   */
   static long firstKeyOf(Fingerprint seen) {
     long key = seen.low() ^ (HAS_KEY << RowidAllocator.KEY_BITS);
     return key >>> RowidAllocator.KEY_BITS == 0 ? key : 0;
@@ -84,16 +84,19 @@ final class OpenTransaction {
     T run() throws TransactionLostException, LockWaitException, RefusedException, SQLException;
   }
 
-  /** A request begins. To be followed by {@link #endRequest} in any case. */
+  /**
+   * Marks the start of a client request. The caller must call {@link #endRequest} afterwards, even
+   * if this method throws.
+   */
   void beginRequest(Request request) throws TransactionLostException {
     provisional.beginRequest();
     queuedNanos += System.nanoTime() - request.arrivedNanos();
   }
 
   /**
-   * Does work, and again after each wait for a lock.
+   * Runs {@code work}. Each time that it needs an unavailable lock, waits for the lock and retries.
    *
-   * @param interrupt how an end of the request interrupts the work
+   * @param interrupt interrupts the work if the request is aborted
    */
   <T> T withLocks(Request request, Runnable interrupt, Locking<T> work)
       throws TransactionLostException, RefusedException, SQLException {
@@ -112,7 +115,10 @@ final class OpenTransaction {
     }
   }
 
-  /** The driver asks again for a row that it waits for, so that its own time limit counts. */
+  /**
+   * Converts a row lock conflict to an error for the client. A statement that should wait gets
+   * BUSY, which makes the driver retry until its own timeout.
+   */
   static RefusedException refusal(RowLockedException taken) {
     return new RefusedException(
         new Failure(
@@ -128,7 +134,7 @@ final class OpenTransaction {
         : CommitDelay.after(queuedNanos, others.siblingsOf(provisional));
   }
 
-  /** The request is over, whatever came of it. */
+  /** Marks the end of a client request, whether it succeeded or failed. */
   void endRequest() {
     provisional.endRequest();
   }
@@ -172,7 +178,10 @@ final class OpenTransaction {
     provisional.rollback();
   }
 
-  /** Gives the transaction up, unless it is over or being committed. */
+  /**
+   * Rolls back the transaction unless it has ended. During a commit attempt, the rollback is
+   * deferred until the attempt finishes.
+   */
   void rollback() {
     results.closeUnclaimed();
     synchronized (this) {

@@ -36,9 +36,9 @@ import dev.lockstep.sql.error.SqlFailure;
 import java.sql.SQLException;
 
 /**
- * The read-only transactions of one connection, one at a time: on any node, without locks, without
- * an entry of the log. Their requests come one after another, and block; the rest is for any
- * thread.
+ * Runs the read-only transactions of one connection, one at a time. They work on any node, and need
+ * no locks or log entries. The methods that handle requests block and are called sequentially; the
+ * other methods are thread-safe.
  */
 public final class ReadOnlyTransactions {
   private static final int BUFFER_BYTES = 1 << 10;
@@ -104,7 +104,8 @@ public final class ReadOnlyTransactions {
   /** Runs a step of the current transaction. */
   public ServerMessage step(Request request, Execute execute) throws RefusedException {
     SnapshotTransaction snapshot = latest;
-    // Once the state is pinned, the plan is made under that state's schema.
+    // If the transaction already has a snapshot, the statement is planned later, against that
+    // snapshot's schema.
     Plan plan = isPinned() ? null : statements.plan(request, execute, Plan.Purpose.TRANSACTION);
     return inSnapshot(
         request,
@@ -124,7 +125,7 @@ public final class ReadOnlyTransactions {
     return latest != null && !latest.over() && latest.pinned();
   }
 
-  /** Describes a statement under the schema of the pinned state. */
+  /** Describes a statement using the schema of the transaction's snapshot. */
   public ServerMessage describe(Request request, Describe describe) throws RefusedException {
     return inSnapshot(
         request,
@@ -148,7 +149,7 @@ public final class ReadOnlyTransactions {
         (lease, results, indexMin) -> replay(request, resume, snapshot, lease, results, indexMin));
   }
 
-  /** Work in a snapshot. */
+  /** An action that reads from the transaction's snapshot. */
   private interface Work {
     /**
      * @param indexMin the minimum applied index of the snapshot
@@ -158,7 +159,9 @@ public final class ReadOnlyTransactions {
   }
 
   /**
-   * @param first says how fresh the state must be, if none is pinned yet
+   * Runs {@code work} on the transaction's snapshot, borrowing a reader first if necessary.
+   *
+   * @param first the request whose consistency settings determine how fresh a new snapshot must be
    */
   private ServerMessage inSnapshot(
       Request request, SnapshotTransaction snapshot, Execute first, Work work)
@@ -234,7 +237,7 @@ public final class ReadOnlyTransactions {
           runner.run(execute, plan, lease, results, snapshot::nextClock, indexMin);
       check(snapshot, executed.appliedIndex());
       if (results.plan().isOfTheNode()) {
-        // The result is node-specific, so it is not recorded as a step.
+        // The result is specific to this node, so it is not recorded for a replay after a failover.
         return executed;
       }
       return new ServerMessage.Stepped(snapshot.receipt(fingerprint(executed)), executed, null);

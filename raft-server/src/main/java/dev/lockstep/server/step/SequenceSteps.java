@@ -20,7 +20,10 @@ import java.util.Map;
  * transaction, so that it does not wait for others. Confined to the request's thread.
  */
 final class SequenceSteps {
-  /** A longer name may not fit a receipt. */
+  /**
+   * The maximum name length of a sequence whose values are reserved. A longer name may not fit in
+   * the receipt that is sent to the client.
+   */
   private static final int NAME_CHARACTERS_MAX = 1_000;
 
   private final SequenceAllocator draws;
@@ -30,7 +33,7 @@ final class SequenceSteps {
   private final SequenceReservations drawn;
   private final List<NumberRange> ranges = new ArrayList<>(0);
 
-  /** How often the request has run and lacked numbers. */
+  /** The number of times that the request has run out of reserved sequence values. */
   private int failures;
 
   SequenceSteps(
@@ -64,7 +67,10 @@ final class SequenceSteps {
     return draws.answer(query, ranges.get(0).first());
   }
 
-  /** Reserves {@code times} times the given count of each sequence. Blocks. */
+  /**
+   * Reserves values of each sequence in {@code counts}: its count multiplied by {@code times}.
+   * Blocks.
+   */
   void reserve(Map<String, Long> counts, long times) throws RefusedException, SQLException {
     for (Map.Entry<String, Long> count : counts.entrySet()) {
       String sequence = count.getKey();
@@ -75,10 +81,10 @@ final class SequenceSteps {
   }
 
   /**
-   * Gets the numbers that the step has lacked. If it lacks some again and again, it gets twice as
-   * many each time. Blocks.
+   * Reserves the sequence values that the request's last run was short of. The amount doubles with
+   * each further shortage. Blocks.
    *
-   * @return whether it has lacked any, and is to be run again
+   * @return whether values were missing, in which case the request must run again
    */
   boolean reserveLacking() throws RefusedException, SQLException {
     Map<String, Long> lacking = drawn.takeLacking();

@@ -12,9 +12,9 @@ import dev.lockstep.sql.error.SqlState;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A read-only transaction of one connection: a reader with the state that its first statement has
- * pinned. Its cursors hold the reader, too. Safe for use by several threads; its steps come one
- * after another.
+ * A read-only transaction of one connection. It holds a reader whose snapshot is fixed by the first
+ * statement, and shares that reader with its cursors. Thread-safe, but requests must run
+ * sequentially.
  */
 final class SnapshotTransaction {
   private final long number;
@@ -77,14 +77,14 @@ final class SnapshotTransaction {
     return over;
   }
 
-  /** Whether a statement has pinned the state. */
+  /** Whether a statement has run and thereby fixed the transaction's snapshot. */
   synchronized boolean pinned() {
     return lease != null;
   }
 
   /**
-   * The reader for the use of one step, which {@link #leave}s it; null if there is none yet or the
-   * transaction is over.
+   * Marks the transaction's reader as in use until {@link #leave}, and returns it. Returns null if
+   * there is no reader yet or the transaction has ended.
    */
   synchronized ReaderPool.Lease enter() {
     if (over || lease == null) {
@@ -95,9 +95,9 @@ final class SnapshotTransaction {
   }
 
   /**
-   * Takes the reader over, for the use of one step that {@link #leave}s it.
+   * Takes ownership of a new reader, and marks it as in use until {@link #leave}.
    *
-   * @return false if the transaction is over: the lease stays the caller's
+   * @return false if the transaction has ended, in which case the caller must release the lease
    */
   synchronized boolean enter(ReaderPool.Lease fresh) {
     if (over) {
@@ -200,9 +200,8 @@ final class SnapshotTransaction {
   }
 
   /**
-   * Checks that the reader still shows the state that was pinned.
-   *
-   * @return false if it does not: whatever the cause, the transaction is lost
+   * Whether the reader is still at the log index of the transaction's snapshot. The first call
+   * records that index. If the result is false, the transaction must be aborted.
    */
   boolean isAt(long appliedIndex) {
     if (pinnedIndex < 0) {

@@ -57,7 +57,9 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the steps of transactions that may write, on workers. Safe for use by several threads. */
+/**
+ * Runs the steps (individual requests) of read-write transactions on worker threads. Thread-safe.
+ */
 public final class Steps {
   private static final Logger LOG = LoggerFactory.getLogger(Steps.class);
   static final String CHANGED =
@@ -86,10 +88,15 @@ public final class Steps {
     this.zone = zone;
   }
 
-  /** The one statement of a request, under the committed schema. */
+  /**
+   * The analysis and plan of a single-statement request, made in advance against the committed
+   * schema.
+   */
   private record Foreseen(Analysis analysis, Plan plan) {}
 
-  /** Runs a step. */
+  /**
+   * Runs one request of a transaction, and retries it if it runs out of reserved sequence values.
+   */
   ServerMessage run(Request request, Execute execute, OpenTransaction transaction)
       throws RefusedException {
     ActiveTransaction provisional = transaction.provisional();
@@ -145,7 +152,9 @@ public final class Steps {
   }
 
   /**
-   * @param reads whether it is a query, which gives way when memory is short
+   * Runs the request once, with the given reserved sequence values.
+   *
+   * @param reads whether the request is a query, which may be interrupted when memory is short
    */
   private ServerMessage run(
       Request request,
@@ -208,7 +217,10 @@ public final class Steps {
     }
   }
 
-  /** Lets a first query see all that was committed before its request came. */
+  /**
+   * Before a transaction's first query, waits until this node has applied everything that was
+   * committed before the request arrived.
+   */
   private void refresh(
       Request request, Runnable interrupt, List<StatementCommand> step, OpenTransaction transaction)
       throws RefusedException {
@@ -224,7 +236,10 @@ public final class Steps {
             });
   }
 
-  /** Whether it is an INSERT that returns its key, or that must avoid the keys of those that do. */
+  /**
+   * Whether the leader should allocate the keys of this INSERT, because it returns its key or
+   * because other inserts have allocated keys in the same table.
+   */
   private boolean drawsKeys(Plan plan) throws SQLException {
     Plan.Statement only = plan.soleInsert();
     RowidAllocator keys = database.transactions().keys();
@@ -236,9 +251,10 @@ public final class Steps {
   }
 
   /**
-   * The step as one whose keys are drawn; null if the schema does not allow that.
+   * Returns the INSERT in a form whose keys the leader allocates, or null if the statement or
+   * schema does not allow that.
    *
-   * @param given the first key, if another leader has drawn it; else 0
+   * @param given the first key if a previous leader already allocated the keys, otherwise 0
    */
   private KeyedStep keyed(Plan plan, List<StatementCommand> commands, long given)
       throws SQLException {
@@ -268,7 +284,10 @@ public final class Steps {
         });
   }
 
-  /** Runs the steps that the transaction has taken elsewhere. */
+  /**
+   * Replays the requests that the transaction ran on another node, and rolls back if any result
+   * differs.
+   */
   ServerMessage replay(Request request, Resume resume, OpenTransaction transaction)
       throws RefusedException {
     return inRequest(
@@ -392,7 +411,9 @@ public final class Steps {
             receipt, null, Failures.failure((CommandResult.Failed) result.result()));
   }
 
-  /** Whether it is a query of node-local values that the writing connection cannot answer. */
+  /**
+   * Whether the plan is a query of node-local values that must run outside the write connection.
+   */
   private static boolean runsBeside(Plan plan, ActiveTransaction provisional) {
     return plan.systemRead() != null
         || (plan.nodeValues() == NodeValues.FUNCTION && !plan.usesSession())
@@ -509,7 +530,7 @@ public final class Steps {
       result = refusal(e, provisional);
     }
     if (result != null && result.result() == ActiveTransaction.NO_ROOM) {
-      // The client tries the whole script again, from its beginning.
+      // Roll back, because the client's retry replays the whole transaction from the start.
       transaction.rollback();
       throw new RefusedException(Failures.TOO_MANY_STEPS);
     }

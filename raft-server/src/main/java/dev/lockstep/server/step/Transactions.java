@@ -15,8 +15,9 @@ import dev.lockstep.server.write.Outcomes;
 import java.util.OptionalLong;
 
 /**
- * The requests of one connection with autocommit off. It has one transaction at a time, which is
- * read-only or may write. Requests come one after another, and block unless they say otherwise.
+ * Handles the requests of one connection with autocommit off. The connection has one transaction at
+ * a time, either read-only or read-write. Request methods are called sequentially, and block unless
+ * documented otherwise.
  */
 public final class Transactions {
   private final ServedDatabase database;
@@ -39,9 +40,9 @@ public final class Transactions {
   }
 
   /**
-   * Runs a step.
+   * Runs one request of a transaction, and begins the transaction if necessary.
    *
-   * @param foreignKeys whether a transaction that begins with it enforces foreign keys
+   * @param foreignKeys whether a newly begun transaction enforces foreign keys
    */
   public ServerMessage step(Request request, Execute execute, boolean foreignKeys)
       throws RefusedException {
@@ -58,9 +59,9 @@ public final class Transactions {
   }
 
   /**
-   * Begins the transaction of a step, if it is its first. Does not block.
+   * Begins a transaction if this is its first request. Does not block.
    *
-   * @return false if that is for the leader, and this node is not it
+   * @return false if the transaction may write and this node is not the leader
    */
   public boolean begin(Execute execute, boolean foreignKeys) {
     if (execute.begin() == null || isPast(execute.transaction())) {
@@ -106,7 +107,10 @@ public final class Transactions {
     return readOnly.has(number);
   }
 
-  /** Commits. Returns null if the answer is given elsewhere. */
+  /**
+   * Commits the transaction. Returns the response, or null if the request has already been answered
+   * or will be answered asynchronously.
+   */
   public ServerMessage commit(Request request, Commit commit) throws RefusedException {
     if (readOnly.has(commit.transaction())) {
       return rollback(commit.transaction());
@@ -136,7 +140,7 @@ public final class Transactions {
     return database.done();
   }
 
-  /** Rolls back whatever is open. */
+  /** Rolls back the connection's open transaction, if any. */
   public void rollback() {
     writing.rollback();
     readOnly.end();
@@ -148,7 +152,7 @@ public final class Transactions {
     writing.used();
   }
 
-  /** The read-only transaction that is open, as others see it, or null. */
+  /** Describes the open read-only transaction for monitoring, or returns null if there is none. */
   public TransactionView readOnlyView(long nanoTime) {
     return readOnly.view(nanoTime);
   }

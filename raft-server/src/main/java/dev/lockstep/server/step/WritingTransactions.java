@@ -34,15 +34,15 @@ import java.sql.SQLException;
 import java.util.OptionalLong;
 
 /**
- * The transactions of one connection that may write, one at a time. Their requests come one after
- * another, and block; {@link #rollback} is for any thread.
+ * Runs the read-write transactions of one connection, one at a time. Request methods block and are
+ * called sequentially; {@link #rollback} is thread-safe.
  */
 public final class WritingTransactions {
   static final String OVER = "the transaction is over: it was rolled back";
 
   /**
-   * How far the clock of a resumed transaction may be ahead of this node's: it becomes the
-   * database's with the commit.
+   * How far a resumed transaction's timestamp may be ahead of this node's clock. The limit matters
+   * because the commit advances the database's clock to that timestamp.
    */
   private static final long CLOCK_AHEAD_MILLIS_MAX = 3_600_000;
 
@@ -68,7 +68,7 @@ public final class WritingTransactions {
     this.spooled = spooled;
   }
 
-  /** Begins a transaction for its first step. */
+  /** Begins a transaction with the options in its first request. */
   void begin(Execute execute, boolean foreignKeys) {
     begin(
         execute.transaction(),
@@ -79,7 +79,10 @@ public final class WritingTransactions {
         foreignKeys);
   }
 
-  /** Runs a step, or goes on with a result that was begun at another node. */
+  /**
+   * Runs one request of the transaction, or continues a result set that the client started reading
+   * on another node.
+   */
   ServerMessage execute(Request request, Execute execute) throws RefusedException {
     OpenTransaction transaction = latest;
     if (!has(execute.transaction()) || transaction.over()) {
@@ -169,9 +172,10 @@ public final class WritingTransactions {
   }
 
   /**
-   * Commits. Until the log has the commit, an end of the request rolls the transaction back.
+   * Commits the transaction. If the request is aborted before the commit is proposed, the
+   * transaction is rolled back.
    *
-   * @return the answer, or null if the log gives it
+   * @return the response, or null if it will be sent when the log entry completes
    */
   public ServerMessage commit(Request request, Commit commit) {
     OpenTransaction transaction = latest;
@@ -183,7 +187,8 @@ public final class WritingTransactions {
       transaction.beginRequest(request);
       ActiveTransaction provisional = transaction.provisional();
       if (!provisional.hasWritten() && !provisional.hasReadOneState()) {
-        // The reads are validated against the state, so the state must be current.
+        // The transaction's reads are validated against this node's database, which must first
+        // catch up with all commits.
         freshness.awaitCommitted(request);
       }
       answer =
@@ -209,7 +214,9 @@ public final class WritingTransactions {
   }
 
   /**
-   * @return the answer, or null if the log has the commit
+   * Proposes the commit, or completes it at once if the transaction has only read.
+   *
+   * @return the response, or null if it will be sent when the log entry completes
    */
   private ServerMessage propose(Request request, Commit commit, OpenTransaction transaction)
       throws TransactionLostException, LockWaitException {
@@ -241,7 +248,8 @@ public final class WritingTransactions {
           }
 
           /**
-           * The triggers changed just before the commit. Makes the driver replay and commit again.
+           * Handles a commit that was not executed because the triggers had just changed. Answers
+           * "not leader", which makes the driver replay the transaction and commit again.
            */
           @Override
           public void returned(Request returned, CommandResult why) {
@@ -290,7 +298,7 @@ public final class WritingTransactions {
     latest.results().closeAll();
   }
 
-  /** Rolls back what is open; never blocks. */
+  /** Rolls back the open transaction, if any. Never blocks. */
   public void rollback() {
     if (latest != null) {
       latest.rollback();

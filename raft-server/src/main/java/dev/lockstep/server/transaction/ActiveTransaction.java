@@ -41,7 +41,10 @@ import java.util.function.Supplier;
  * thread at a time.
  */
 public final class ActiveTransaction {
-  /** The answer to a step for which open transactions leave no memory. It may be tried again. */
+  /**
+   * The error for a step (one request of a transaction) that does not fit in the memory budget of
+   * all open transactions. The client may retry the step.
+   */
   public static final Failed NO_ROOM = ExecutedSteps.NO_ROOM;
 
   private static final StepResult CANCELLED =
@@ -50,7 +53,7 @@ public final class ActiveTransaction {
               Cause.STATEMENT, SqlState.QUERY_CANCELED.code(), "the statement was cancelled"),
           null);
 
-  /** A snapshot that is not used for so long is given back, if snapshots are scarce. */
+  /** The idle time after which a transaction releases its snapshot, if snapshots are scarce. */
   private static final long SNAPSHOT_IDLE_MILLIS = 1_000;
 
   private final TransactionContext context;
@@ -72,13 +75,18 @@ public final class ActiveTransaction {
   private QueryMemory room = QueryMemory.UNCOUNTED;
   private StepCost cost = StepCost.NONE;
 
-  /** Whether a read index was applied between its beginning and its first step. */
+  /**
+   * Whether this node caught up with all committed log entries (a Raft read index) between the
+   * start of the transaction and its first step.
+   */
   private boolean fresh;
 
   private volatile boolean confinedToSnapshot;
   private volatile boolean inRequest;
 
-  /** What the registry does for one transaction. */
+  /**
+   * The callbacks through which a transaction reserves memory in the registry and reports its end.
+   */
   interface Host {
     /**
      * Sets the transaction's total memory reservation. Returns false if the node's budget is used
@@ -125,14 +133,19 @@ public final class ActiveTransaction {
 
   // ---- requests
 
-  /** A request of the client begins. {@link #endRequest} must follow, also if this throws. */
+  /**
+   * Marks the start of a client request. The caller must call {@link #endRequest} afterwards, even
+   * if this method throws.
+   */
   public void beginRequest() throws TransactionLostException {
     inRequest = true;
     state.beginRequest();
     locks.owner().setBusy();
   }
 
-  /** The request is over, whatever came of it. Idempotent; never blocks. */
+  /**
+   * Marks the end of a client request, whether it succeeded or failed. Idempotent; never blocks.
+   */
   public void endRequest() {
     cost = StepCost.NONE;
     locks.setResuming(false);
@@ -156,9 +169,9 @@ public final class ActiveTransaction {
   }
 
   /**
-   * A wait for a lock has ended.
+   * Handles the outcome of a lock wait. A deadlock aborts the transaction.
    *
-   * @throws RowLockedException if the client is to ask for the row again
+   * @throws RowLockedException if the row is still locked and the client should retry the request
    */
   public void waited(LockRequest.Outcome outcome)
       throws TransactionLostException, RowLockedException {
@@ -216,11 +229,12 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Lets a step of one statement return more than fits an answer, unless a lower limit is set. Its
-   * result then has the columns only. To be called before the first step.
+   * Allows a single-statement step to return more rows than fit in one response, unless a lower
+   * result limit is set. The rows then go to a sink, and the step's result holds only the columns.
+   * Call before the first step.
    *
-   * @param sinkOfStep where the rows go, by the number of the step; asked once in each such step.
-   *     Where it gives null, the step fails as too large
+   * @param sinkOfStep maps a step number to the sink for its rows; called once per oversized step.
+   *     If it returns null, the step fails as too large
    */
   public void allowAnySize(IntFunction<RowSink> sinkOfStep) {
     if (limits.resultBytesMax() == TransactionLimits.RESULT_BYTES_MAX) {
@@ -240,11 +254,11 @@ public final class ActiveTransaction {
   // ---- steps
 
   /**
-   * Runs the statements of a step: all take effect, or none and the result says why; then the
-   * transaction goes on without them.
+   * Runs the statements of a step (one request of the transaction) atomically. If a statement
+   * fails, the result holds the error and the transaction stays open.
    *
-   * @throws TransactionLostException if what the transaction has read has changed, its time is
-   *     over, or this node does not lead any more
+   * @throws TransactionLostException if data that the transaction read has changed, the transaction
+   *     has timed out, or this node is no longer the leader
    */
   public StepResult step(List<StatementCommand> statements)
       throws TransactionLostException, LockWaitException {
@@ -297,7 +311,10 @@ public final class ActiveTransaction {
     return result;
   }
 
-  /** The last step was a query that replicas may answer differently; see {@link LeaderSteps}. */
+  /**
+   * Marks the last step as a query that only the leader validates, because replicas may get a
+   * different result. See {@link LeaderSteps}.
+   */
   public void keepLastStepFromReplicas() {
     committer.leaderSteps().add(steps.count() - 1);
   }
@@ -334,7 +351,8 @@ public final class ActiveTransaction {
   }
 
   private StepRanges rangesOf(List<StatementCommand> statements) throws SQLException {
-    // The analyzer knows the committed schema only.
+    // The analyzer sees only the committed schema. After DDL in this transaction, treat the key
+    // ranges as unknown.
     return StepRanges.of(
         statements, steps.definesSchema() ? sql -> StatementRanges.OPAQUE : context::rangesOf);
   }
@@ -389,8 +407,8 @@ public final class ActiveTransaction {
   }
 
   /**
-   * Runs a query whose answer may differ from node to node, such as page numbers, after the writes
-   * so far. It is no step: the commit does not depend on it.
+   * Runs a query whose result may differ between nodes, such as page numbers. The query sees the
+   * transaction's writes, but is not recorded and not validated at commit.
    */
   public CommandResult ask(List<StatementCommand> query)
       throws TransactionLostException, LockWaitException {
@@ -403,7 +421,7 @@ public final class ActiveTransaction {
     }
   }
 
-  /** Does work on the writer where it sees all that the transaction has written. */
+  /** Runs {@code work} on the write connection, with all of this transaction's writes visible. */
   <T> T inOwnState(List<StatementCommand> statements, WriterSession.Work<T> work)
       throws TransactionLostException, LockWaitException, Interrupted {
     state.check();
@@ -425,7 +443,10 @@ public final class ActiveTransaction {
     return new TransactionSchema(this, context.writer);
   }
 
-  /** Runs all further steps on its snapshot. The caller lets only plain queries follow. */
+  /**
+   * Restricts the rest of the transaction to its snapshot. From now on the caller must allow only
+   * plain queries.
+   */
   public void confineToSnapshot() {
     confinedToSnapshot = true;
     view.freeze();
@@ -444,17 +465,20 @@ public final class ActiveTransaction {
     return numbers;
   }
 
-  /** Whether the transaction is long, and so runs all its steps on the writer. */
+  /**
+   * Whether the transaction is classified as long. A long transaction replays all its earlier steps
+   * on the write connection instead of tracking their dependencies.
+   */
   public boolean isLong() {
     return session.isLong();
   }
 
-  /** Whether one of its statements was DDL. */
+  /** Whether the transaction has run a DDL statement. */
   public boolean definesSchema() {
     return steps.definesSchema();
   }
 
-  /** Bytes of the rows that a statement may return. */
+  /** Returns the maximum size in bytes of the rows that a statement may return. */
   public int resultBytesMax() {
     return limits.resultBytesMax();
   }
@@ -478,7 +502,10 @@ public final class ActiveTransaction {
 
   // ---- the end
 
-  /** Whether the commit needs an entry of the log, and so a session. */
+  /**
+   * Whether the transaction has run more than plain queries. If so, its commit needs a log entry,
+   * which in turn needs a session.
+   */
   public boolean hasWritten() {
     return !steps.onlyPlainReads();
   }
@@ -491,19 +518,19 @@ public final class ActiveTransaction {
     return !hasWritten() && (fresh || steps.count() == 0);
   }
 
-  /** Whether other transactions wait for its locks. */
+  /** Whether other transactions are waiting for this transaction's locks. */
   public boolean isWaitedFor() {
     return locks.areWaitedFor();
   }
 
   /**
-   * Commits. A transaction that has not {@link #hasWritten} is over by this call. For another one
-   * its command is proposed; the caller calls {@link #committed} when the proposal has ended,
-   * whatever came of it.
+   * Commits the transaction. If {@link #hasWritten} is false, the transaction ends in this call.
+   * Otherwise its commit is proposed to the log, and the caller must call {@link #committed} when
+   * the proposal succeeds or fails.
    *
-   * @param committing the session that commits; the one the transaction began with, unless that was
-   *     {@link SessionId#NONE}
-   * @return whether a command was made and given to the proposer
+   * @param committing the committing session, which must be the session that began the transaction
+   *     unless that was {@link SessionId#NONE}
+   * @return whether a command was passed to the proposer
    */
   public boolean commit(SessionId committing, long sequence, Proposer proposer)
       throws TransactionLostException, LockWaitException {
@@ -532,24 +559,30 @@ public final class ActiveTransaction {
     }
   }
 
-  /** The command for the commit was applied, or failed: the transaction is over. Idempotent. */
+  /** Ends the transaction after its commit entry was applied or has failed. Idempotent. */
   public void committed() {
     state.end(null);
   }
 
-  /** Certification has refused its commit; to be called before {@link #committed}. */
+  /**
+   * Records that the commit was rejected with a serialization failure when its log entry was
+   * applied. Call before {@link #committed}.
+   */
   public void refused() {
     committer.refused();
   }
 
-  /** Gives the transaction up, whatever its state. Idempotent; never blocks. */
+  /** Rolls back the transaction, in any state. Idempotent; never blocks. */
   public void rollback() {
     state.end(null);
   }
 
   // ---- for the registry and for trials
 
-  /** Runs an autocommit write as the only step, with the log held. It takes no lock on rows. */
+  /**
+   * Runs an autocommit write as this transaction's only step, while other writes are kept out of
+   * the log. Takes no row locks.
+   */
   CommandResult tryOut(List<StatementCommand> write)
       throws TransactionLostException, LockWaitException {
     locks.admit(write.get(0).call().sql());

@@ -23,9 +23,10 @@ final class AppliedChanges {
   private static final List<KeyRange> EVERYTHING = List.of(KeyRange.EVERYTHING);
 
   /**
-   * What the leader has captured of a transaction that it proposes.
+   * The read and write sets that the leader recorded for a transaction whose commit it proposes.
    *
-   * @param changes are exact unless an entry after {@code validAt} changes one of the reads
+   * @param changes the write set, which is exact unless a log entry after {@code validAt} changes
+   *     the read set
    */
   record Captured(List<KeyRange> reads, List<KeyRange> changes, long validAt) {}
 
@@ -34,10 +35,13 @@ final class AppliedChanges {
     final int bytes;
     final List<StatementCommand> writes;
 
-    /** Null unless it is a commit of this leader whose changes were captured. */
+    /**
+     * The recorded read and write sets, or null unless this leader proposed the entry as a commit
+     * and recorded them.
+     */
     final Captured captured;
 
-    /** Computed lazily; null until then. */
+    /** The key ranges that the entry changes; null until first computed. */
     volatile List<KeyRange> changes;
 
     Entry(long index, int bytes, List<StatementCommand> writes, Captured captured) {
@@ -54,7 +58,10 @@ final class AppliedChanges {
   private volatile long lastIndex;
 
   /**
-   * @param captured null unless the command is a commit of this leader
+   * Records the write statements of a log entry, and evicts the oldest entries if necessary.
+   *
+   * @param captured the read and write sets, or null unless the command is a commit proposed by
+   *     this leader
    */
   void add(long index, Command command, int entryBytes, Captured captured) {
     List<StatementCommand> writes = writesOf(command);
@@ -92,7 +99,10 @@ final class AppliedChanges {
     forgottenIndex = lastIndex;
   }
 
-  /** The changes of the entries after one index, up to another. */
+  /**
+   * Returns the key ranges changed by the log entries from {@code after} (exclusive) to {@code
+   * last} (inclusive).
+   */
   List<KeyRange> between(long after, long last, StepRanges.Source source) throws SQLException {
     List<Entry> found = entriesBetween(after, last);
     if (found == null) {
@@ -103,7 +113,7 @@ final class AppliedChanges {
       List<KeyRange> known = entry.changes;
       if (known == null) {
         known = isExact(entry, source) ? entry.captured.changes() : coarseChanges(entry, source);
-        // A source that must not block may know the ranges later.
+        // Do not cache "everything": a non-blocking source may return narrower ranges later.
         entry.changes = known.contains(KeyRange.EVERYTHING) ? null : known;
       }
       changes.addAll(known);
@@ -134,7 +144,10 @@ final class AppliedChanges {
     return found;
   }
 
-  /** Whether it is known that no entry before this commit has changed what its steps have read. */
+  /**
+   * Whether it is certain that no log entry changed the transaction's read set between its last
+   * validation and its commit entry.
+   */
   boolean wasUndisturbed(Captured commit, StepRanges.Source source) {
     List<Entry> later = entriesBetween(commit.validAt(), Long.MAX_VALUE);
     try {

@@ -9,13 +9,22 @@ import java.util.concurrent.atomic.AtomicLong;
  * waiters is free. Also defines the time limits for long work. Thread-safe.
  */
 public final class BlockingBudget {
-  /** The threshold for short work, and the wait before the first interrupt. */
+  /**
+   * The running time up to which work counts as short. Other threads also wait this long before
+   * they first interrupt the work.
+   */
   public static final long SHORT_MILLIS = 50;
 
-  /** The budget, unless a setting or the client's query timeout says more. */
+  /**
+   * The default time for which a transaction may block other writes. A setting or the client's
+   * query timeout can raise it.
+   */
   public static final long DEFAULT_MILLIS = 10_000;
 
-  /** The largest budget. DDL always gets it, since it cannot be split. */
+  /**
+   * The maximum time for which other writes may be blocked. DDL statements always get this budget,
+   * because they cannot be split up.
+   */
   public static final long LONGEST_MILLIS = 600_000;
 
   static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(SHORT_MILLIS);
@@ -33,7 +42,7 @@ public final class BlockingBudget {
     this.budgetMillis = budgetMillis;
   }
 
-  /** Raises the budget to this, if it is less. */
+  /** Raises the budget to at least {@code millis}, capped at {@link #LONGEST_MILLIS}. */
   void allow(long millis) {
     budgetMillis = Math.max(budgetMillis, Math.min(millis, LONGEST_MILLIS));
   }

@@ -26,10 +26,16 @@ final class Committer {
   /** An upper bound for the size of a command without its steps. */
   private static final int BESIDE_STEPS_BYTES = 1 << 10;
 
-  /** Below this many operations, running again is cheaper than a separate in-place commit. */
+  /**
+   * The minimum number of SQLite operations for which the leader commits its still-open SQLite
+   * transaction. Below this number, running the statements again is cheaper.
+   */
   private static final int IN_PLACE_OPERATIONS_MIN = 5_000;
 
-  /** The maximum number of validations when the log hold keeps expiring. */
+  /**
+   * The maximum number of validation attempts. Validation is repeated if the {@link LogHold} that
+   * blocks other writes expires meanwhile.
+   */
   private static final int VALIDATIONS_MAX = 3;
 
   private static final long HOLD_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -44,7 +50,10 @@ final class Committer {
 
   private final LeaderSteps leaderSteps = new LeaderSteps();
 
-  /** Whether the commit is proposed only under the hold under which its steps were validated. */
+  /**
+   * Whether other writes must be kept out of the log, by a single {@link LogHold}, from validation
+   * until the commit is proposed.
+   */
   private boolean needsHold;
 
   /** The log hold under which the steps were validated, or null. */
@@ -53,10 +62,10 @@ final class Committer {
   /** Whether the commit must run on exactly the state on which the leader has tried it. */
   private boolean needsExactState;
 
-  /** Whether a step has run with a lower limit on values than replicas have. */
+  /** Whether a step has run with a lower limit on value size than the replicas use. */
   private boolean limitedValues;
 
-  /** The entry of its commit, from when that is proposed; else null. */
+  /** The encoded log entry of the commit, or null if it has not been proposed. */
   private volatile byte[] proposed;
 
   /** The read and write sets of the commit. Null before the commit, and for a long transaction. */
@@ -96,7 +105,10 @@ final class Committer {
     return Arrays.equals(entry, proposed) ? captured : null;
   }
 
-  /** Frees the entry, because the connection may reference the finished transaction for long. */
+  /**
+   * Drops the commit's log entry to free memory, because the connection may keep a reference to the
+   * finished transaction for a long time.
+   */
   void forget() {
     proposed = null;
     captured = null;
@@ -152,7 +164,10 @@ final class Committer {
     }
   }
 
-  /** Runs all steps on the state that the entry will have, whatever their ranges say. */
+  /**
+   * Blocks other writes and replays all steps, regardless of their key ranges. The steps thus see
+   * exactly the state to which the commit will be applied.
+   */
   private void validateUnderHold() throws TransactionLostException, LockWaitException, Interrupted {
     session.becomeLong();
     for (int i = 0; i < VALIDATIONS_MAX && !longWork.isInForce(validatedUnder); i++) {
@@ -172,13 +187,19 @@ final class Committer {
         });
   }
 
-  /** A trial is about to run under the present hold. A recursive one is proposed only under it. */
+  /**
+   * Records the {@link LogHold} under which a write's trial run is about to start. A recursive
+   * write may be proposed only while that same hold lasts.
+   */
   void beginTrial() {
     needsHold = needsExactState && context.holds != null;
     validatedUnder = longWork.hold();
   }
 
-  /** Waits until no other long work holds the log, and holds it until the proposal. */
+  /**
+   * Acquires a {@link LogHold}, which keeps other writes out of the log until this transaction is
+   * proposed. Waits while another transaction has a hold.
+   */
   void holdLog(List<StatementCommand> next)
       throws Interrupted, LockWaitException, TransactionLostException {
     locks.lockWriter(true);
@@ -207,9 +228,10 @@ final class Committer {
   }
 
   /**
-   * Proposes the entry that repeats the transaction's steps.
+   * Proposes the log entry that makes the replicas run the transaction's steps.
    *
-   * @param result the entry's result, if the steps are to be committed in place; else null
+   * @param result the entry's result if the leader should commit its open SQLite transaction
+   *     instead of running the steps again; otherwise null
    */
   void propose(byte[] entry, CommandResult result, Proposer proposer)
       throws TransactionLostException {
@@ -259,8 +281,9 @@ final class Committer {
   }
 
   /**
-   * Certification has refused the commit. If no entry before it has changed what its steps read,
-   * the ranges have missed a dependency. For any thread.
+   * Updates the contention statistics after the commit was rejected with a serialization failure.
+   * If no earlier log entry changed the transaction's read set, records that the key range analysis
+   * missed a dependency. Thread-safe.
    */
   void refused() {
     locks.learnIfDeadlockVictim();

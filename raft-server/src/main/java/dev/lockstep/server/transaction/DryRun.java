@@ -18,14 +18,17 @@ import java.sql.SQLException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs an autocommit write briefly on the leader's latest state, and undoes it. That shows whether
- * the write is short enough for the log, where nobody can end it any more.
+ * Runs an autocommit write under a time limit on the leader's latest state, and rolls it back. This
+ * shows whether the write is short enough to enter the log, where it can no longer be cancelled.
  */
 public final class DryRun {
   /** A write that runs longer than this counts as long. */
   private static final long NANOS_MAX = BlockingBudget.SHORT_NANOS;
 
-  /** Lets a statement with named locks run to its end, without taking any. */
+  /**
+   * A stub that reports success for every named lock call, so that a dry run can finish without
+   * taking real locks.
+   */
   private static final NamedLocks PRETENDED_LOCKS =
       new NamedLocks() {
         @Override
@@ -46,7 +49,7 @@ public final class DryRun {
     LONG,
     /** The write has exceeded its {@link ValueLimit}. */
     TOO_LARGE,
-    /** The write has not run, because long work has the writer. */
+    /** The write did not run, because a long transaction or write occupies the write connection. */
     WRITER_BUSY
   }
 
@@ -122,7 +125,10 @@ public final class DryRun {
     return timeIsOver.getAsBoolean() ? Verdict.LONG : Verdict.SHORT;
   }
 
-  /** The time limit also ends the statements that Lockstep runs around the write. */
+  /**
+   * Returns {@code LONG} if the cause is an interrupt, and otherwise throws {@code failure}. The
+   * time limit can also interrupt the internal statements that run before and after the write.
+   */
   private static <E extends Exception> Verdict longIfInterrupted(Throwable cause, E failure)
       throws E {
     if (cause instanceof SQLException sql

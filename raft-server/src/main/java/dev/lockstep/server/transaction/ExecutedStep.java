@@ -8,21 +8,30 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 
-/** A step of an open transaction, with what it has read and changed. For the working thread. */
+/**
+ * An executed step (one request) of an open transaction, with its read and write sets. Confined to
+ * the thread that runs the transaction.
+ */
 final class ExecutedStep {
   /** The step as it is written to the log. */
   final Step step;
 
-  /** The number of its first statement in the script, on which {@code random()} depends. */
+  /**
+   * The position of this step's first statement within the transaction. The values of {@code
+   * random()} depend on this position.
+   */
   final int firstStatement;
 
-  /** Null if {@link #reads} was not derived from the SQL text, and so cannot be recomputed. */
+  /**
+   * The key range analysis of the step's SQL. Null if {@link #reads} was not derived from the SQL
+   * and therefore cannot be recomputed.
+   */
   final StepRanges ranges;
 
-  /** Whether it has only plain queries, which a reader can run. */
+  /** Whether the step consists only of queries that can run on a read-only connection. */
   final boolean isPlainQuery;
 
-  /** The tables in which SQLite may choose rowids for it. */
+  /** The tables in which SQLite may assign rowids to rows that this step inserts. */
   private final Set<String> appendedTables;
 
   List<KeyRange> reads;
@@ -37,10 +46,13 @@ final class ExecutedStep {
   /** The numbers of the earlier steps on which this step's result depends. */
   BitSet needs = new BitSet(0);
 
-  /** The index of the snapshot on which it has last run; -1 if it ran on the writer. */
+  /**
+   * The log index of the snapshot on which the step last ran, or -1 if it ran on the write
+   * connection.
+   */
   long ranAt = -1;
 
-  /** SQLite's operations in its last run on the writer. */
+  /** The number of SQLite bytecode operations in the step's last run on the write connection. */
   long operations;
 
   /** The table for which the leader allocated keys up to {@link #lastKey}, or null. */

@@ -21,14 +21,20 @@ import java.util.function.LongPredicate;
  * adds steps; any thread may read the count and the flags.
  */
 final class ExecutedSteps {
-  /** The answer to a step for which open transactions leave no memory. It may be tried again. */
+  /**
+   * The error for a step (one request of a transaction) that does not fit in the memory budget of
+   * all open transactions. The client may retry the step.
+   */
   static final Failed NO_ROOM =
       new Failed(
           Cause.STATEMENT,
           SqlState.OUT_OF_MEMORY.code(),
           "open transactions keep too many large statements in memory at the moment");
 
-  /** Scripts up to this size are not charged to the node's memory budget. */
+  /**
+   * A transaction whose encoded statements total at most this size is not charged to the node's
+   * memory budget.
+   */
   private static final int SMALL_BYTES = 16 << 10;
 
   /** Extra memory reserved in advance, so that not every step needs a reservation. */
@@ -41,7 +47,7 @@ final class ExecutedSteps {
   private volatile int count;
   private int bytes;
 
-  /** The script size covered by the current memory reservation. */
+  /** The total size of encoded steps that the current memory reservation covers. */
   private long roomBytes = SMALL_BYTES;
 
   private volatile boolean wrote;
@@ -95,8 +101,10 @@ final class ExecutedSteps {
   }
 
   /**
-   * @param statementsRun how many statements the script has run with this step
-   * @param cpuNanos the processor time that the step has taken
+   * Appends an executed step and updates the totals.
+   *
+   * @param statementsRun the number of statements that the transaction has run, including this step
+   * @param cpuNanos the CPU time that the step took
    */
   void add(ExecutedStep taken, int stepBytes, int statementsRun, long cpuNanos) {
     steps.add(taken);
@@ -114,18 +122,19 @@ final class ExecutedSteps {
   }
 
   /**
-   * Returns the steps that a step depends on: writes that overlap its reads, and their own
-   * dependencies.
+   * Returns the numbers of the earlier steps on which a step depends: the writes that overlap its
+   * reads, and their own dependencies.
    *
-   * @param before how many steps come before it
-   * @param wholeTables tables of which it needs all writes
+   * @param before the number of steps that precede the step
+   * @param wholeTables tables in which every earlier write counts as a dependency
    */
   BitSet neededBy(List<KeyRange> reads, int before, Set<String> wholeTables) {
     BitSet needs = new BitSet(0);
     if (!wrote) {
       return needs;
     }
-    // A read of everything also sees changes(), which a write sets even if it changes no row.
+    // A step that may read anything depends on every earlier write: it may call changes(), which
+    // even a write of zero rows sets.
     boolean all = reads.contains(KeyRange.EVERYTHING);
     for (int i = 0; i < before; i++) {
       ExecutedStep earlier = steps.get(i);
@@ -138,7 +147,10 @@ final class ExecutedSteps {
     return needs;
   }
 
-  /** A rowid that SQLite chooses depends on all earlier writes to its table. */
+  /**
+   * Adds to {@code needs} all earlier writes to the needed tables in which SQLite assigns rowids,
+   * because an assigned rowid depends on those writes.
+   */
   private void addForChosenRowids(BitSet needs, int before) {
     Set<String> tables = new HashSet<>(0);
     while (!needs.isEmpty() && !appendedTables.isEmpty()) {
@@ -159,9 +171,9 @@ final class ExecutedSteps {
   }
 
   /**
-   * The rowids that SQLite has chosen for steps, as far as another step may see them.
+   * Returns the ranges of SQLite-assigned rowids from earlier steps that overlap {@code reads}.
    *
-   * @param needs the steps that it needs; null for all
+   * @param needs the numbers of the steps to consider, or null for all
    */
   List<KeyRange> tableEnds(BitSet needs, List<KeyRange> reads) {
     List<KeyRange> ends = new ArrayList<>(0);
@@ -206,7 +218,7 @@ final class ExecutedSteps {
     return false;
   }
 
-  /** What all steps have changed. */
+  /** Returns the key ranges changed by all steps so far. */
   List<KeyRange> changes() {
     List<KeyRange> changes = new ArrayList<>();
     steps.forEach(step -> changes.addAll(step.changes));
@@ -229,7 +241,7 @@ final class ExecutedSteps {
     validAt = Math.min(validAt, index);
   }
 
-  /** The number of the next statement in the script. */
+  /** Returns the position that the next statement will have within the transaction. */
   int nextStatement() {
     return nextStatement;
   }
@@ -250,7 +262,10 @@ final class ExecutedSteps {
     step.operations = stepOperations;
   }
 
-  /** A query has locked rows, so the commit goes through the log. */
+  /**
+   * Records that a query has locked rows. The transaction must then commit through the log, as if
+   * it had written.
+   */
   void noteLocking() {
     onlyPlainReads = false;
   }
@@ -287,8 +302,9 @@ final class ExecutedSteps {
   }
 
   /**
-   * The greatest key that the leader has drawn for the steps in a table; 0 if they have not written
-   * there, and -1 if they have written there in another way.
+   * Returns the greatest key that the leader has allocated in the table for this transaction.
+   * Returns 0 if the transaction has not written to the table, and -1 if it has written to it
+   * without allocated keys.
    */
   long greatestDrawnKey(String table) {
     long greatest = 0;

@@ -19,7 +19,7 @@ public final class KeyedStep {
   private long firstKey;
 
   /**
-   * @param given the first key, if another leader has drawn it; else 0
+   * @param given the first key if a previous leader already allocated the keys, otherwise 0
    */
   public KeyedStep(StatementCommand command, KeyedInsert insert, long given) {
     this.command = command;
@@ -27,7 +27,10 @@ public final class KeyedStep {
     this.given = given;
   }
 
-  /** The key of its first row, once it has run; 0 if SQLite has chosen it after all. */
+  /**
+   * Returns the key allocated for the first inserted row, or 0 if the choice was left to SQLite.
+   * Valid after the INSERT has run.
+   */
   public long firstKey() {
     return firstKey;
   }
@@ -41,16 +44,17 @@ public final class KeyedStep {
     return insert.table();
   }
 
-  /** The step as the client has sent it. */
+  /** Returns the INSERT as the client sent it, without allocated keys. */
   List<StatementCommand> withoutKeys() {
     return List.of(command);
   }
 
   /**
-   * The step with its keys, which stay the same if it has to run again. With the writer's lock
-   * held.
+   * Allocates keys and returns the INSERT with those keys filled in. A retry reuses the keys if
+   * they are still free. The caller must hold the write connection's lock.
    *
-   * @param own the greatest key of earlier steps that are not in place, if it is positive
+   * @param own if positive, the greatest key of this transaction's earlier inserts that have not
+   *     been replayed on the connection
    */
   List<StatementCommand> draw(
       RowidAllocator keys, Object transaction, SqliteWriter writer, long own) throws SQLException {

@@ -13,22 +13,34 @@ import java.util.function.Supplier;
  * steps pay nothing for unlimited results. Each step has its own instance.
  */
 final class LargeResult {
-  /** Null if unlimited results are disabled. Supplies null if this step may not have one. */
+  /**
+   * Supplies the sink for an oversized result, or null if this step may not have such a result. The
+   * field itself is null if unlimited results are disabled.
+   */
   private final Supplier<RowSink> sinks;
 
-  /** Null until the result has turned out to be large. */
+  /**
+   * The destination of the rows; null until the result has turned out to be too large for one
+   * response.
+   */
   private RowSink sink;
 
   LargeResult(Supplier<RowSink> sinks) {
     this.sinks = sinks;
   }
 
-  /** The statements as they are to be run now, and to be in the log. */
+  /**
+   * Returns the statements to run and to log: unchanged at first, and marked {@link Rows#ANY_SIZE}
+   * once the result has turned out to be large.
+   */
   List<StatementCommand> form(List<StatementCommand> statements) {
     return sink == null ? statements : List.of(statements.get(0).withRows(Rows.ANY_SIZE));
   }
 
-  /** Where the rows go. */
+  /**
+   * Returns the destination for the rows of a large result, or a discarding sink if the result is
+   * not large.
+   */
   RowSink sink() {
     return sink == null ? RowSink.NOWHERE : sink;
   }

@@ -32,14 +32,17 @@ final class LeaderSteps {
     return numbers.isEmpty();
   }
 
-  /** The steps as the log gets them. */
+  /**
+   * Returns the steps to write to the log, with placeholders in place of the leader-only queries.
+   */
   List<Step> scriptOf(ExecutedSteps steps) {
     List<ExecutedStep> taken = steps.list();
     List<Step> script = new ArrayList<>(taken.size());
     for (int i = 0; i < taken.size(); i++) {
       int end = i + 1 < taken.size() ? taken.get(i + 1).firstStatement : steps.nextStatement();
       int executions = end - taken.get(i).firstStatement;
-      // A query that has not even compiled fails alike on all nodes.
+      // A query that failed to compile needs no placeholder, because it fails identically on all
+      // nodes.
       script.add(numbers.get(i) && executions > 0 ? placeholder(executions) : taken.get(i).step);
     }
     return script;

@@ -4,8 +4,8 @@ import dev.lockstep.server.lock.LockRequest;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A step or commit has to wait for a lock; nothing was done. The caller waits for the request's
- * outcome, tells it to {@link ActiveTransaction#waited}, and tries the same again.
+ * Signals that a request or commit must wait for a lock and has had no effect. The caller should
+ * wait for {@link #outcome}, pass it to {@link ActiveTransaction#waited}, and retry.
  */
 public final class LockWaitException extends Exception {
   private static final long serialVersionUID = 1L;

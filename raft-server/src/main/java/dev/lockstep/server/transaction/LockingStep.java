@@ -30,11 +30,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A query with FOR UPDATE as a step: finds the keys of its rows, locks them, and then runs it.
- * Nothing comes between, since the caller has the writer's lock. Used once, by the working thread.
+ * Runs a query with FOR UPDATE: finds the keys of the matching rows, locks them, and then runs the
+ * query. No other write can intervene, because the caller holds the write connection's lock. Each
+ * instance is used once, by one thread.
  */
 final class LockingStep {
-  /** Rows that one statement locks. */
+  /** The maximum number of rows that one statement may lock. */
   private static final int ROWS_MAX = LockedRows.KEYS_MAX;
 
   /** Above this many rows, the query locks its read ranges instead of one range per row. */
@@ -50,10 +51,16 @@ final class LockingStep {
   private final StepExecutor executor;
   private final RowLock lock;
 
-  /** Whether one of the rows is the transaction's own, whose rowid the log has not decided. */
+  /**
+   * Whether a matching row was inserted by this transaction, in which case its rowid is not final
+   * until the commit.
+   */
   private boolean hasOwnRows;
 
-  /** May block on the analysis, and so is not to be called with the writer's lock. */
+  /**
+   * Creates the step. May block on SQL analysis, so the caller must not hold the write connection's
+   * lock.
+   */
   LockingStep(
       TransactionContext context,
       ExecutedSteps steps,
@@ -118,7 +125,8 @@ final class LockingStep {
     List<KeyRange> rowRanges =
         rows.size() > ROW_RANGES_MAX ? reads : rows.stream().map(Lock::range).toList();
     try {
-      // SKIP LOCKED promises no particular rows, so a job that comes later is no conflict.
+      // With SKIP LOCKED, lock only the rows found and not the ranges searched. The query promises
+      // no particular rows, so a row inserted later is not a conflict.
       locks.lockRows(
           rows,
           skips ? rowRanges : Stream.concat(reads.stream(), rowRanges.stream()).toList(),
@@ -183,7 +191,10 @@ final class LockingStep {
     }
   }
 
-  /** The locks for the rows whose keys are the last columns; null if they are too many. */
+  /**
+   * Returns a lock for each row in the result, whose last columns hold the row keys. Returns null
+   * if there are too many rows.
+   */
   private List<Lock> rowsOf(StatementResult.RowSet set) throws SQLException {
 
     boolean mayHaveOwn = lock.keys().stream().anyMatch(key -> steps.hasAppendedTo(key.table()));
@@ -210,7 +221,10 @@ final class LockingStep {
   }
 
   /**
-   * @param committed sees no row of the transaction's own; null if it has none in these tables
+   * Adds the locks for the row with the given key value to {@code rows}.
+   *
+   * @param committed a reader that sees only committed rows; null if the transaction has appended
+   *     no rows to the queried tables
    */
   private void add(RowLock.Key key, Object identity, SnapshotReader committed, Set<Lock> rows)
       throws SQLException {
@@ -226,7 +240,8 @@ final class LockingStep {
             key, List.of(identity), steps.hasAppendedTo(table) ? committed.connection() : writer());
     hasOwnRows |= found.isEmpty();
     if (found.isEmpty() && identity instanceof String) {
-      // No lookup finds a key that quote() has cut at a NUL, so the key alone is locked.
+      // SQLite's quote() truncates a text key at a NUL character, and the truncated key matches no
+      // row. Lock just the key value, with an empty range.
       rows.add(new Lock(LockMode.ROW, KeyRange.nothingOf(table), identity));
     }
     found.forEach(
@@ -238,7 +253,10 @@ final class LockingStep {
                     identity)));
   }
 
-  /** The keys of these rows by table; null if a query cannot name them. */
+  /**
+   * Returns the keys of the rows by table, or null if the rows cannot all be selected by SQL
+   * literals.
+   */
   private Map<String, List<Object>> keysOf(List<Lock> rows) {
     if (hasOwnRows || !rows.stream().allMatch(row -> hasLiteral(row.rowKey()))) {
       return null;
@@ -250,7 +268,8 @@ final class LockingStep {
   }
 
   private static boolean hasLiteral(Object key) {
-    // Bytes that are not UTF-8 were replaced, and no literal finds them again.
+    // U+FFFD may stand for bytes that were not valid UTF-8. A literal of such a string would not
+    // match the stored key.
     return key instanceof String text ? text.indexOf('\uFFFD') < 0 : key instanceof Long;
   }
 

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * A barrier that queues other proposals, so that applying cannot roll back a long transaction's
- * steps. Thread-safe.
+ * A barrier that keeps other writes out of the log while a long transaction runs. Applying those
+ * writes would roll back the transaction's uncommitted work on the shared write connection.
+ * Thread-safe.
  */
 public interface LogHold extends AutoCloseable {
   /** Creates holds. */

@@ -34,16 +34,23 @@ final class LongWork implements WriterLock.Interruptible {
   private final TransactionLocks locks;
   private final BlockingBudget budget;
 
-  /** Null while the log is free. */
+  /**
+   * The barrier with which this transaction keeps other writes out of the log, or null if it has
+   * none.
+   */
   private volatile LogHold hold;
 
-  /** The latest hold, which may still be ending; of the working thread. */
+  /**
+   * The most recent log hold, which may still be closing. Confined to the thread that runs the
+   * transaction.
+   */
   private LogHold lastHold;
 
   private volatile WriterLease reservation;
   private volatile boolean mayHang;
 
-  // This and the following fields are guarded by this.
+  // The time up to which other writes' waiting has been charged to the budget. This field and the
+  // following ones are guarded by {@code this}.
   private long lookedNanos;
   private boolean working;
   private boolean worksUntilProposal;
@@ -88,7 +95,10 @@ final class LongWork implements WriterLock.Interruptible {
     context.writer.interruptRunning();
   }
 
-  /** Work on the writer begins, with these statements. May block while the log is held. */
+  /**
+   * Records that the given statements are about to run on the write connection. May block if the
+   * transaction has a {@link LogHold}.
+   */
   void begin(List<StatementCommand> statements) {
     synchronized (this) {
       long now = context.nanoTime.getAsLong();
@@ -105,8 +115,9 @@ final class LongWork implements WriterLock.Interruptible {
   }
 
   /**
-   * Ends a request's work, and sets how long a hold may wait for the next request: at most the time
-   * of a replay, and not at all if the client's last pause was longer.
+   * Records the end of a request, and sets how long other writes may stay blocked while the next
+   * request is awaited. The limit is at most {@code replayNanos}, the cost of rerunning the
+   * transaction, and is zero if the client's last pause was longer than that.
    */
   synchronized void end(long replayNanos) {
     working = worksUntilProposal;
@@ -119,7 +130,10 @@ final class LongWork implements WriterLock.Interruptible {
             : 0;
   }
 
-  /** No request of the client comes before the proposal, so no pause may end a hold on the log. */
+  /**
+   * Marks the transaction as busy until it is proposed, so that its {@link LogHold} is not released
+   * for idleness. For use when no further client request will come.
+   */
   synchronized void workUntilProposal() {
     worksUntilProposal = true;
   }
@@ -128,7 +142,10 @@ final class LongWork implements WriterLock.Interruptible {
     context.writer.lock().lockForSteps(reservation);
   }
 
-  /** Others have interrupted the work, and it is about to run again. */
+  /**
+   * Records that waiting threads interrupted the work, before it is retried. Aborts the transaction
+   * if its blocking budget is used up.
+   */
   void interrupted() throws TransactionLostException {
     context.counters.count(Event.INTERRUPTION);
     budget.interrupted();
@@ -141,11 +158,14 @@ final class LongWork implements WriterLock.Interruptible {
     }
   }
 
-  /** Leases the writer for as long as the replay took. The caller must hold the writer's lock. */
+  /**
+   * Reserves the write connection for as long as the transaction's replay just took. The caller
+   * must hold the write connection's lock.
+   */
   void replayed(long nanos) {
     synchronized (this) {
       if (nanos <= pauseNanos) {
-        // A client that pauses for longer would not use the reservation.
+        // The client's pauses outlast the reservation, which would expire before the next request.
         return;
       }
     }
@@ -159,11 +179,13 @@ final class LongWork implements WriterLock.Interruptible {
   }
 
   /**
-   * Holds the log, unless another piece of work does. Blocks; not to be called with the writer's
-   * lock.
+   * Tries to acquire a {@link LogHold}, which keeps other writes out of the log. Blocks; the caller
+   * must not hold the write connection's lock.
    *
-   * @param statements all that the work has run or is about to, the present ones first
-   * @return whether it holds the log now
+   * @param statements all statements that the transaction has run or is about to run, the current
+   *     ones first
+   * @return whether the transaction now has a hold; false if, for example, another transaction has
+   *     one
    */
   boolean holdLog(List<StatementCommand> statements) {
     LogHold.Source source = context.holds;
@@ -217,7 +239,11 @@ final class LongWork implements WriterLock.Interruptible {
     }
   }
 
-  /** Charges the time for which others have waited, and ends what the budget does not cover. */
+  /**
+   * Charges the time that other writes have waited to the blocking budget. If the budget is used
+   * up, aborts a running transaction or releases an idle transaction's log hold. A long client
+   * pause also releases the hold.
+   */
   void look() {
     boolean works;
     boolean pauses;
@@ -228,7 +254,8 @@ final class LongWork implements WriterLock.Interruptible {
       }
       long now = context.nanoTime.getAsLong();
       boolean waitedFor = locksAreWaitedFor || (hold != null && hold.isWaitedFor());
-      // Whoever waits for the writer's lock charges the budget itself.
+      // Avoid double counting: threads that wait for the write connection's lock charge the budget
+      // themselves.
       if (waitedFor && (hold != null || !context.writer.lock().isWaitedFor())) {
         budget.spend(now - lookedNanos);
       }
@@ -250,7 +277,10 @@ final class LongWork implements WriterLock.Interruptible {
     return present == null ? proposal.getAsBoolean() : present.pass(proposal);
   }
 
-  /** Its present hold on the log, or null. */
+  /**
+   * Returns the barrier with which this transaction currently keeps other writes out of the log, or
+   * null.
+   */
   LogHold hold() {
     return hold;
   }
@@ -260,7 +290,10 @@ final class LongWork implements WriterLock.Interruptible {
     return one != null && one == hold && !one.isClosed();
   }
 
-  /** As {@link #propose}, but only while this hold is in force; else the result is empty. */
+  /**
+   * Like {@link #propose}, but proposes nothing and returns empty if the hold {@code required} has
+   * ended.
+   */
   Optional<Boolean> proposeUnder(LogHold required, BooleanSupplier proposal) {
     boolean[] inForce = {false};
     boolean given =

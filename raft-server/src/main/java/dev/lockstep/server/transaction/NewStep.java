@@ -7,10 +7,10 @@ import dev.lockstep.server.execute.ValueLimit;
 import java.util.List;
 
 /**
- * A step that is about to run.
+ * A step (one request of a transaction) that is about to run.
  *
- * @param bytes what it takes in the log
- * @param ifFailing whether it becomes a step only if it fails
+ * @param bytes the step's encoded size in the log
+ * @param ifFailing whether the step is recorded only if it fails
  */
 record NewStep(StepRanges ranges, int bytes, boolean ifFailing, LargeResult large, StepCost cost) {
   List<StatementCommand> statements() {

@@ -3,9 +3,9 @@ package dev.lockstep.server.transaction;
 /** Hands the entry of a commit to the log. */
 public interface Proposer {
   /**
-   * Called at most once, by the thread that commits; must not block.
+   * Submits the entry to the log. Called at most once, by the committing thread; must not block.
    *
-   * @return false if the log has not taken it over; then the transaction is over
+   * @return false if the log did not accept the entry, which ends the transaction
    */
   boolean propose(byte[] entry);
 }

@@ -40,12 +40,13 @@ final class ReadView {
   private final ExecutedSteps steps;
   private final TransactionLocks locks;
 
-  // Guarded by this, and owned by the working thread while it works.
+  // The snapshot on which queries run, or null. Guarded by {@code this}, except that the
+  // transaction's thread has exclusive use while {@code working} is set.
   private SnapshotReader snapshot;
   private SnapshotReader candidate;
   private boolean working;
 
-  /** Whether the snapshot never moves, and no lock is taken. */
+  /** Whether the transaction stays on its current snapshot and takes no more read locks. */
   private volatile boolean frozen;
 
   ReadView(
@@ -76,10 +77,11 @@ final class ReadView {
   }
 
   /**
-   * Runs a step of plain queries.
+   * Runs a step that consists of plain queries on the snapshot.
    *
-   * @param reads its ranges, before any lookup
-   * @return null if it has to run on the writer, because stale steps that write must run first
+   * @param reads the key ranges that the step reads, before join keys are looked up
+   * @return the result, or null if the step must run on the write connection because earlier writes
+   *     need to be replayed first
    */
   StepResult run(NewStep step, List<KeyRange> reads, TransactionLimits limits, QueryMemory room)
       throws TransactionLostException, LockWaitException, Interrupted {
@@ -90,7 +92,10 @@ final class ReadView {
         });
   }
 
-  /** Returns what the step reads, once it has its locks and a snapshot that is fresh enough. */
+  /**
+   * Takes the step's read locks, advances the snapshot if it is stale, and returns the key ranges
+   * that the step reads. Returns null if the step must run on the write connection instead.
+   */
   private List<KeyRange> lockAndRefresh(NewStep step, List<KeyRange> unresolved, QueryMemory room)
       throws SQLException, TransactionLostException, LockWaitException {
     // If the snapshot cannot be kept, only locks keep the reads consistent.
@@ -211,7 +216,8 @@ final class ReadView {
     taken.ranAt = snapshot.index();
     steps.add(taken, step.bytes(), script.statementsRun(), ProcessorTime.nanos() - began);
     if (steps.onlyPlainReads() && steps.processorNanos() > BlockingBudget.SHORT_NANOS) {
-      // A long-running report: replaying it would be costly, and its locks would block writers.
+      // Treat the transaction as a long report and keep it on this snapshot: replaying it would be
+      // costly, and its locks would block writers.
       freeze();
     }
     return result;
@@ -222,10 +228,11 @@ final class ReadView {
   }
 
   /**
-   * Proves that the steps of a transaction that has only read show one committed state. The proof
-   * is SQLite's snapshot, not the analysis of ranges.
+   * Verifies that all results of a read-only transaction match one committed state, by rerunning
+   * the queries that ran on a different snapshot. Does not rely on the key range analysis.
    *
-   * @param fresh whether its snapshots were taken after a read index; else the latest state counts
+   * @param fresh whether the transaction's snapshots were taken after a Raft read index; if not,
+   *     the latest state is used
    */
   void certify(boolean fresh, QueryMemory room)
       throws TransactionLostException, LockWaitException, Interrupted {
@@ -277,7 +284,8 @@ final class ReadView {
   }
 
   /**
-   * Whether the transaction has read without locks, so that a later state would probably conflict.
+   * Whether the snapshot should be kept even when snapshots are scarce. A transaction that has read
+   * without locks would probably get a conflict on a later snapshot.
    */
   private boolean needsSnapshot() {
     return steps.onlyPlainReads() && steps.count() > 1 && haveRunTogether();
@@ -310,7 +318,9 @@ final class ReadView {
     return frozen;
   }
 
-  /** Gives the snapshot back, unless a query is running on it. For any thread. */
+  /**
+   * Returns the snapshot's connection to the pool, unless a query is running on it. Thread-safe.
+   */
   void dropSnapshot() {
     SnapshotReader former;
     synchronized (this) {
@@ -322,7 +332,7 @@ final class ReadView {
     }
   }
 
-  /** Interrupts the query that is running, if one is. For any thread. */
+  /** Interrupts the running query, if any. Thread-safe. */
   synchronized void interrupt() {
     if (working) {
       Stream.of(snapshot, candidate).filter(Objects::nonNull).forEach(SnapshotReader::interrupt);

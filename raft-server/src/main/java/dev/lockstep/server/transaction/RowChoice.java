@@ -6,20 +6,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The rows that a step with SKIP LOCKED takes. They depend on the locks of others, which the next
- * leader does not have, so the step's receipt carries them. For the thread that works on the step.
+ * The rows that a SKIP LOCKED query selected. The selection depends on other transactions' locks,
+ * which a new leader does not know. The rows are therefore sent to the client in the step's
+ * receipt, for a replay after a failover. Not thread-safe.
  */
 public final class RowChoice {
   private List<LockedRows> rows;
 
   /**
-   * @param given the rows, if another leader has chosen them; else empty
+   * @param given the rows that a previous leader selected, or an empty list
    */
   public RowChoice(List<LockedRows> given) {
     this.rows = given;
   }
 
-  /** For the receipt, once the step has run; empty if the step does not name its rows. */
+  /**
+   * Returns the selected rows after the query has run, or an empty list if their keys were not
+   * recorded.
+   */
   public List<LockedRows> rows() {
     return rows;
   }

@@ -1,6 +1,6 @@
 package dev.lockstep.server.transaction;
 
-/** Another transaction has a row that this one asks for; nothing was done. */
+/** Signals that a requested row is locked by another transaction. The request has had no effect. */
 public final class RowLockedException extends Exception {
   private static final long serialVersionUID = 1L;
 

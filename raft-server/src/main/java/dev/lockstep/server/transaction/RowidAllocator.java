@@ -11,7 +11,10 @@ import java.util.function.LongSupplier;
  * gets the key that SQLite would choose. Thread-safe.
  */
 public final class RowidAllocator {
-  /** Greater keys are left to SQLite: a receipt has no room for them. */
+  /**
+   * The maximum width of an allocated key. SQLite assigns greater keys itself, because they would
+   * not fit in the receipt that the client keeps for a failover.
+   */
   public static final int KEY_BITS = 40;
 
   /** How long autocommit inserts keep using the allocator after overlapping with a transaction. */
@@ -24,7 +27,10 @@ public final class RowidAllocator {
     /** The greatest key of autocommit inserts, which may not be applied yet; 0 if none. */
     long proposed;
 
-    /** When an autocommit insert last came while a transaction had keys. */
+    /**
+     * The last time that an autocommit insert ran while an open transaction held keys of this
+     * table.
+     */
     long metNanos;
 
     long greatest(Object except) {
@@ -43,21 +49,24 @@ public final class RowidAllocator {
     this.nanoTime = nanoTime;
   }
 
-  /** Whether SQLite may choose all keys at the moment. */
+  /**
+   * Whether no table currently has allocated keys, so that all inserts can let SQLite assign
+   * theirs.
+   */
   public boolean isEmpty() {
     return counters.isEmpty();
   }
 
-  /** Whether inserts into the table should draw their keys. */
+  /** Whether inserts into the table should get their keys from this allocator. */
   public boolean has(String table) {
     return counters.containsKey(table);
   }
 
   /**
-   * Allocates consecutive keys for a step.
+   * Allocates {@code count} consecutive keys for an INSERT in a transaction.
    *
-   * @param stored the greatest key in the table, with the earlier steps of the transaction
-   * @return the first of them; 0 if they are left to SQLite
+   * @param stored the greatest key in the table, including the transaction's earlier inserts
+   * @return the first key, or 0 if SQLite should assign the keys
    */
   synchronized long draw(Object transaction, String table, long stored, int count) {
     Counter counter = counters.get(table);
@@ -78,7 +87,10 @@ public final class RowidAllocator {
     }
   }
 
-  /** Draws keys for an autocommit insert; returns the first, or 0 if they are left to SQLite. */
+  /**
+   * Allocates consecutive keys for an autocommit insert. Returns the first key, or 0 if SQLite
+   * should assign the keys.
+   */
   public synchronized long draw(String table, int count) {
     Counter counter = counters.get(table);
     if (counter == null) {

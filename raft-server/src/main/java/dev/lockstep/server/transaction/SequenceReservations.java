@@ -24,7 +24,7 @@ public final class SequenceReservations {
 
   /** The transaction's reserved values of one sequence. */
   private static final class Stock {
-    /** Numbers that no step has got yet, or null. */
+    /** The reserved values that have not been handed out yet, or null. */
     NumberRange left;
 
     /** The total number of values handed out, in {@link #times} portions. */
@@ -32,7 +32,7 @@ public final class SequenceReservations {
 
     long times;
 
-    /** Steps that are known not to use the sequence's table. */
+    /** The number of leading steps already checked and found not to use the sequence's table. */
     int stepsSeen;
   }
 
@@ -110,10 +110,11 @@ public final class SequenceReservations {
   }
 
   /**
-   * Prepares a reservation through the log by releasing the transaction's own hold. Each
-   * reservation forces a replay, so a long transaction doubles its total.
+   * Releases the transaction's {@link LogHold}, so that an entry that reserves sequence values can
+   * enter the log. Each such entry forces the transaction to replay, so a long transaction reserves
+   * extra values, up to doubling its total.
    *
-   * @return how many values to reserve in addition to {@code count}
+   * @return the number of values to reserve in addition to {@code count}
    */
   public long beforeDraw(String sequence, long count) {
     longWork.release();
@@ -141,7 +142,10 @@ public final class SequenceReservations {
     return told;
   }
 
-  /** Prepares a step. DDL disables reservations, since the sequence may not be committed yet. */
+  /**
+   * Tells the runner which sequences the next step may update directly. After DDL it may update all
+   * of them, because a sequence may be uncommitted and thus impossible to reserve from.
+   */
   void beforeStep(ScriptRunner runner, List<StatementCommand> statements) {
     strict &= !steps.definesSchema() && !ScriptContext.containsDefinition(statements);
     runner.limitNextStep(strict ? asRows::contains : null);

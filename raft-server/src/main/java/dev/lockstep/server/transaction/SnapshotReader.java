@@ -77,7 +77,7 @@ final class SnapshotReader implements AutoCloseable {
     return reader;
   }
 
-  /** Pins the last committed state. */
+  /** Begins a read transaction, which fixes this reader's snapshot at the last committed state. */
   void pin() throws SQLException {
     int version = reader.begin();
     if (statements == null || version != schemaVersion) {
@@ -88,17 +88,17 @@ final class SnapshotReader implements AutoCloseable {
     index = Stepping.queryLong(reader.prepare("SELECT applied_index FROM sqlite_lockstep_state"));
   }
 
-  /** The applied index of the pinned state. */
+  /** Returns the index of the last log entry that this reader's snapshot includes. */
   long index() {
     return index;
   }
 
   /**
-   * Runs a step of plain queries.
+   * Runs the queries of one transaction step on the snapshot.
    *
-   * @param resultBytesMax bytes of the rows that it may show
-   * @param sink takes those of a result of any size
-   * @throws SQLException SQLITE_INTERRUPT, or a fault of this node
+   * @param resultBytesMax the maximum size of the returned rows
+   * @param sink receives the rows of a result without a size limit
+   * @throws SQLException if the query is interrupted or this node has a fault
    */
   StepResult run(
       List<StatementCommand> step,
@@ -157,7 +157,7 @@ final class SnapshotReader implements AutoCloseable {
     }
   }
 
-  /** Lets the pinned state go; false if that has failed. */
+  /** Ends the read transaction, which releases the snapshot. Returns false on failure. */
   boolean unpin() {
     try {
       reader.end();

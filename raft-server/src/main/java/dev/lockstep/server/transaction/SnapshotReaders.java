@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /** The pool of connections on which transactions read. Safe for use by several threads. */
 final class SnapshotReaders implements AutoCloseable {
-  /** Transactions that may keep a snapshot between their steps. */
+  /** The maximum number of transactions that may keep a snapshot open between requests. */
   private static final int PINS_MAX = 64;
 
   private static final long UNUSED_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
@@ -25,7 +25,10 @@ final class SnapshotReaders implements AutoCloseable {
     this.replica = replica;
   }
 
-  /** A reader with the last committed state pinned. {@link #giveBack} must follow. */
+  /**
+   * Borrows a reader with a snapshot of the last committed state. The caller must return it with
+   * {@link #giveBack}.
+   */
   SnapshotReader take() throws SQLException {
     Path file = replica.currentFile();
     SnapshotReader reader;
@@ -66,7 +69,8 @@ final class SnapshotReaders implements AutoCloseable {
   }
 
   /**
-   * Whether snapshots should not be kept: they are too many, or keep the WAL from beginning anew.
+   * Whether transactions should release their snapshots, because too many are open or the WAL has
+   * grown long. Open snapshots prevent a WAL reset.
    */
   boolean areScarce() {
     return lent > PINS_MAX || replica.isWalLong();

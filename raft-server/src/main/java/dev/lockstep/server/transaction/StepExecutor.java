@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * the step may change. For the working thread, with the writer's lock held.
  */
 final class StepExecutor {
-  /** A write of more rows makes its transaction long. */
+  /** A transaction is classified as long once a single write changes more than this many rows. */
   private static final int SHORT_ROWS_MAX = 1_024;
 
   private final TransactionContext context;
@@ -78,7 +78,7 @@ final class StepExecutor {
     return needs;
   }
 
-  /** Runs an INSERT with keys that the leader draws. */
+  /** Runs an INSERT whose generated keys the leader allocates. */
   StepResult runKeyed(NewStep step, KeyedStep keyed, StepRanges withoutKeys)
       throws SQLException,
           TransactionAbortedException,
@@ -88,7 +88,8 @@ final class StepExecutor {
     session.validate();
     long own = session.isLong() ? 0 : steps.greatestDrawnKey(keyed.table());
     if (own < 0) {
-      // Only the table itself can tell its greatest key.
+      // Replay this transaction's writes to the table, so that the greatest key can be read from
+      // the table.
       session.replay(steps.neededBy(List.of(), steps.count(), Set.of(keyed.table())));
     }
     List<StatementCommand> drawn = keyed.draw(context.keys, locks.owner(), writer(), own);
@@ -214,9 +215,10 @@ final class StepExecutor {
   }
 
   /**
-   * Runs a query that has its locks, and whose needed steps are in place.
+   * Runs and records a step. The caller has already taken the locks and replayed the earlier steps
+   * on which it depends.
    *
-   * @param ranges null if the reads are not those of its text
+   * @param ranges null if {@code reads} was not derived from the step's SQL
    */
   StepResult runLocked(NewStep step, StepRanges ranges, List<KeyRange> reads, BitSet needs)
       throws SQLException, TransactionAbortedException, Interrupted {

@@ -18,7 +18,7 @@ import java.util.Set;
  * @param ranges one for each statement
  */
 record StepRanges(List<StatementCommand> statements, List<StatementRanges> ranges) {
-  /** Finds the ranges of a text under the committed schema. */
+  /** Finds the key ranges that an SQL statement reads and writes under the committed schema. */
   interface Source {
     StatementRanges of(String sql) throws SQLException;
   }
@@ -32,7 +32,10 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
     return new StepRanges(statements, ranges);
   }
 
-  /** Whether a reader gives the writer's result. Not for PRAGMAs: some describe the connection. */
+  /**
+   * Whether all statements are queries that give the same result on a read-only connection as on
+   * the write connection. PRAGMAs are excluded, because some describe the connection itself.
+   */
   static boolean arePlainQueries(List<StatementCommand> statements) {
     for (StatementCommand statement : statements) {
       if (!isPlainQuery(statement)) {
@@ -58,7 +61,10 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
     return statements.stream().anyMatch(StepRanges::writes);
   }
 
-  /** Whether later steps may depend on it in ways that no range describes. */
+  /**
+   * Whether the step has effects that key ranges cannot describe, and on which later steps may
+   * depend.
+   */
   boolean hasHiddenEffects() {
     for (int i = 0; i < ranges.size(); i++) {
       if (ranges.get(i).isOpaque() && statements.get(i).kind() != Kind.QUERY) {
@@ -79,7 +85,7 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
         && !ranges.get(0).isOpaque();
   }
 
-  /** The parameters of its only statement. */
+  /** Returns the parameter rows of a step that has a single statement. */
   List<Object[]> parameterRows() {
     return statements.get(0).call().parameterRows();
   }
@@ -96,7 +102,10 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
     return reads;
   }
 
-  /** Whether {@link #reads(ScriptConnection)} may tell more than {@link #reads()}. */
+  /**
+   * Whether {@link #reads(ScriptConnection)}, which looks up join keys, may return narrower ranges
+   * than {@link #reads()}.
+   */
   boolean needsLookups() {
     return ranges.size() == 1 && ranges.get(0).needsLookups();
   }
@@ -109,7 +118,8 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
       if (!SqlErrors.classify(e).isStatementError()) {
         throw e;
       }
-      // The connection has another schema than the analysis had.
+      // The lookup failed because the connection's schema differs from the analyzed schema. Use the
+      // ranges without lookups.
       return reads();
     }
   }
@@ -125,12 +135,15 @@ record StepRanges(List<StatementCommand> statements, List<StatementRanges> range
     return changes;
   }
 
-  /** Whether a rowid that SQLite chooses for it may reach the client, or a trigger's table. */
+  /**
+   * Whether a rowid that SQLite assigns in this step may be returned to the client, or copied to
+   * another table by a trigger.
+   */
   boolean exposesRowids() {
     return returnsRows() || coarseChanges().stream().map(KeyRange::table).distinct().count() > 1;
   }
 
-  /** The tables in which SQLite may choose a rowid for it. */
+  /** Returns the tables in which SQLite may assign rowids to rows that this step inserts. */
   Set<String> appendedTables() {
     Set<String> tables = new HashSet<>(0);
     for (int i = 0; i < ranges.size(); i++) {

@@ -13,7 +13,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** What all transactions of a database share on its leader. Safe for use by several threads. */
+/** The services and state that all transactions of a database share on the leader. Thread-safe. */
 final class TransactionContext {
   final String database;
   final Replica replica;
@@ -28,7 +28,10 @@ final class TransactionContext {
   final AppliedChanges applied = new AppliedChanges();
   final TransactionCounters counters = new TransactionCounters();
 
-  /** Null where the log cannot be held. */
+  /**
+   * Creates the barriers that keep other writes out of the log; null if such barriers are not
+   * enabled.
+   */
   volatile LogHold.Source holds;
 
   /**
@@ -56,7 +59,10 @@ final class TransactionContext {
     applied.forget(replica.appliedIndex());
   }
 
-  /** The ranges of a text under the committed schema. May block on the analysis. */
+  /**
+   * Returns the key ranges that the SQL reads and writes under the committed schema. May block to
+   * analyze the SQL.
+   */
   StatementRanges rangesOf(String sql) throws SQLException {
     if (rangesForTests != null) {
       return rangesForTests;
@@ -78,12 +84,18 @@ final class TransactionContext {
     return analyzer.schemaVersion() == writer.schema().version();
   }
 
-  /** The changes of all entries after an index, also of those that are being applied. */
+  /**
+   * Returns the key ranges changed by all log entries after the index, including entries that are
+   * still being applied.
+   */
   List<KeyRange> changesAfter(long index) throws SQLException {
     return applied.between(index, Long.MAX_VALUE, this::rangesOf);
   }
 
-  /** Undoes what is open on the writer after a fault, and says what the client is told. */
+  /**
+   * Rolls back the write connection after a fault, and returns the exception to report to the
+   * client.
+   */
   TransactionLostException writerFailed(ReplicaFault fault) {
     writer.failed(fault);
     return TransactionLostException.of(fault);

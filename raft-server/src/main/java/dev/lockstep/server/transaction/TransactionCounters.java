@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
-/** What has happened to transactions on this leader since the node started. For any thread. */
+/** Counts transaction events and waits on this node since startup. Thread-safe. */
 final class TransactionCounters {
   /** The events, with their keys in a node's status. */
   enum Event {
@@ -33,7 +33,10 @@ final class TransactionCounters {
     }
   }
 
-  /** This and {@link #LOG_HOLD} are the wait types other than locks. */
+  /**
+   * The name under which monitoring shows a wait for a Raft read index. All wait types except this
+   * one and {@link #LOG_HOLD} are lock waits.
+   */
   static final String READ_INDEX = "snapshot";
 
   static final String LOG_HOLD = "log";

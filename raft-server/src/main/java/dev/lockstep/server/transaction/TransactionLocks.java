@@ -21,14 +21,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Turns what a transaction reads and changes into locks. For the working thread, except where it
- * says otherwise.
+ * Acquires locks for the key ranges that a transaction reads and changes. Confined to the thread
+ * that runs the transaction, except where noted.
  */
 final class TransactionLocks {
   /** Above this many ranges, locks escalate to whole tables. */
   private static final int RANGES_MAX = 1_024;
 
-  /** Changed rows of one transaction that count as locked for FOR UPDATE. */
+  /**
+   * The maximum number of changed rows per transaction that other transactions' FOR UPDATE queries
+   * treat as locked.
+   */
   private static final int CHANGED_ROWS_MAX = 10_000;
 
   private static final Lock WRITER = new Lock(LockMode.WRITER, KeyRange.EVERYTHING);
@@ -44,7 +47,7 @@ final class TransactionLocks {
   /** The ranges that the transaction has read and not yet tried to change. */
   private final List<Read> reads = new ArrayList<>();
 
-  /** The single rows that it has read and then changed. */
+  /** The individual rows that the transaction has read and then changed. */
   private final Queue<KeyRange> rewritten = new ConcurrentLinkedQueue<>();
 
   private final Map<Site, Boolean> sites = new ConcurrentHashMap<>();
@@ -55,8 +58,9 @@ final class TransactionLocks {
   private boolean resuming;
 
   /**
-   * Whether the present request has queued for a short use of the writer. Such a lock is not held,
-   * so asking again after the wait would put the request behind the next long transaction.
+   * Whether the current request has already queued for a short use of the write connection. That
+   * lock is not retained once granted, so requesting it again would queue the request after the
+   * next long transaction.
    */
   private boolean awaitsWriter;
 
@@ -70,7 +74,7 @@ final class TransactionLocks {
     this.optimistic = mode == TransactionMode.OPTIMISTIC;
   }
 
-  /** For any thread. */
+  /** Returns the transaction's identity in the lock manager. Thread-safe. */
   LockOwner owner() {
     return owner;
   }
@@ -80,12 +84,18 @@ final class TransactionLocks {
     return profile;
   }
 
-  /** Steps that another leader has run get their locks without waiting. */
+  /**
+   * Sets whether the transaction is being replayed after a failover, in which case it gets its
+   * locks without waiting.
+   */
   void setResuming(boolean now) {
     resuming = now;
   }
 
-  /** Before each step: the first one names the profile, and may have to wait for admission. */
+  /**
+   * Applies admission control; call before each step. The SQL of the first step selects the
+   * transaction's contention profile, and that step may have to wait for a free slot.
+   */
   void admit(String sql) throws LockWaitException {
     synchronized (this) {
       if (profile == null) {
@@ -126,10 +136,14 @@ final class TransactionLocks {
     }
   }
 
-  /** The lock that a query takes on one of its ranges; null for none. */
+  /**
+   * Returns the mode in which a query should lock a range that it reads, or null if it needs no
+   * lock.
+   */
   private LockMode modeOfRead(Site site, KeyRange range) {
     if (range.table() == null) {
-      // A lock on the whole database stops every writer, so a new query does not take it.
+      // A lock on the whole database blocks every writer. Take it only if recent transactions
+      // changed what this query read.
       return profile.hasRewritten(site) ? LockMode.UPDATE : null;
     }
     if (profile.takesUpdateLock(site) && profile.takesLocks()) {
@@ -139,7 +153,10 @@ final class TransactionLocks {
     return !range.isOpen() || wrote || profile.hasWritten() ? LockMode.SHARED : null;
   }
 
-  /** Writes and FOR UPDATE lock the rows that they have found in place of their open ranges. */
+  /**
+   * Whether a write or FOR UPDATE query should lock a range that it read. For an unbounded range,
+   * it locks only the rows found.
+   */
   private static boolean isLockable(KeyRange read) {
     return !read.isOpen() && read.table() != null;
   }
@@ -164,9 +181,10 @@ final class TransactionLocks {
   }
 
   /**
-   * Whether the changes are a reason to take an update lock for this read next time. A read of the
-   * whole database, such as a full-text search, overlaps every change. Such a read counts only
-   * before a write that locks the whole database anyway, and only once a transaction was lost.
+   * Whether the changes overlap an earlier read, so that future transactions should take an update
+   * lock for that read. A read of the whole database, such as a full-text search, overlaps every
+   * change. It counts only if the write locks the whole database anyway, and only after a
+   * transaction has aborted.
    */
   private boolean isRewritten(Read read, List<KeyRange> changes, boolean lost) {
     if (read.range.table() == null) {
@@ -182,9 +200,9 @@ final class TransactionLocks {
   }
 
   /**
-   * Locks what a write reads and changes.
+   * Locks the key ranges that a write reads and changes.
    *
-   * @param observed table ends whose rowids the client is about to see
+   * @param observed the ranges of SQLite-assigned rowids that the client is about to see
    */
   void lockWrite(List<KeyRange> read, List<KeyRange> changes, List<KeyRange> observed)
       throws LockWaitException {
@@ -203,9 +221,10 @@ final class TransactionLocks {
   }
 
   /**
-   * Lets changed rows count as locked for FOR UPDATE.
+   * Marks the changed rows as locked for other transactions' FOR UPDATE queries.
    *
-   * @param appendedTables where a change without a key is a new row, which nobody else can see
+   * @param appendedTables tables in which a change without a key is a new row, which other
+   *     transactions cannot see
    */
   void pinChanges(List<KeyRange> changes, Set<String> appendedTables) {
     List<Lock> locks = new ArrayList<>(changes.size());
@@ -220,9 +239,9 @@ final class TransactionLocks {
   }
 
   /**
-   * Locks the rows of FOR UPDATE, and what the query has read to find them.
+   * Locks the rows that a FOR UPDATE query returns, and the ranges that it read to find them.
    *
-   * @throws RowLockedException if it must not wait, and another transaction has a row
+   * @throws RowLockedException if another transaction has locked a row and the query must not wait
    */
   void lockRows(List<Lock> rows, List<KeyRange> read, RowLock.WhenTaken whenTaken)
       throws LockWaitException, RowLockedException {
@@ -245,7 +264,10 @@ final class TransactionLocks {
     return manager.pinnedByOthers(owner, table);
   }
 
-  /** Waits until no long transaction has the writer, and keeps it if this is a long one. */
+  /**
+   * Waits until no long transaction occupies the write connection. If {@code isLong} is true, also
+   * locks the connection for this transaction.
+   */
   void lockWriter(boolean isLong) throws LockWaitException {
     if (isLong) {
       acquire(List.of(WRITER));
@@ -256,7 +278,10 @@ final class TransactionLocks {
     awaitsWriter = false;
   }
 
-  /** Waits until no open transaction has read what the commit changes. */
+  /**
+   * Takes commit locks on the changed ranges, which must wait for other transactions' read locks on
+   * those ranges.
+   */
   void lockCommit(List<KeyRange> changes) throws LockWaitException {
     boolean escalates = changes.size() > RANGES_MAX;
     List<Lock> locks =
@@ -302,7 +327,8 @@ final class TransactionLocks {
         context.counters.countWait(wait.mode().waitType());
       }
       if (wait != null && wait.mode().isPinned()) {
-        // The wait for a row lock is unbounded, so count as idle.
+        // A wait for a row lock is unbounded. Mark the transaction as idle, so that its other locks
+        // can be revoked meanwhile.
         owner.setIdle(context.nanoTime.getAsLong(), this::isRecurring);
       }
       throw new LockWaitException(request);
@@ -324,7 +350,9 @@ final class TransactionLocks {
     return profile != null && profile.isRecurring();
   }
 
-  /** Whether a request waits for one of its revocable locks. For any thread. */
+  /**
+   * Whether another transaction is waiting for a revocable lock of this transaction. Thread-safe.
+   */
   boolean areWaitedFor() {
     return manager.isWaitedFor(owner);
   }
@@ -338,7 +366,10 @@ final class TransactionLocks {
         "could not serialize access: what the transaction read has changed");
   }
 
-  /** Reports a lost transaction to admission control if a deadlock caused it. For any thread. */
+  /**
+   * Notifies admission control if this aborted transaction had lost locks in a deadlock.
+   * Thread-safe.
+   */
   void learnIfDeadlockVictim() {
     LockOwner winner = owner.yieldedTo();
     if (winner != null) {

@@ -18,7 +18,10 @@ public final class TransactionLostException extends Exception {
     this.sqlState = sqlState;
   }
 
-  /** What a fault of the node means for a transaction. */
+  /**
+   * Converts a node fault (full disk, out of memory or I/O error) to an exception with the matching
+   * SQLSTATE.
+   */
   static TransactionLostException of(ReplicaFault fault) {
     String sqlState =
         fault.isDiskFull()
@@ -28,11 +31,11 @@ public final class TransactionLostException extends Exception {
   }
 
   /**
-   * SQLSTATE: 40001 if running it again may succeed, 40002 if one of its own statements rolled it
-   * back (OR ROLLBACK), 25P03 and 25P04 if it was idle or ran too long, 55P03 if its turn did not
-   * come in time, 25L01 if its statements held up other writes for too long, 53200 if this node had
-   * no memory for it. If only this node lost it, so that it may go on at another one: 57P03 if this
-   * one does not lead, 57P01 if it stops, 53100 and 58030 if it failed.
+   * Returns the SQLSTATE that says why the transaction was rolled back: 40001 for a conflict that a
+   * retry may avoid, 40002 for a statement with OR ROLLBACK, 25P03 for the idle timeout, 25P04 for
+   * the total timeout, 55P03 for a lock timeout, 25L01 for blocking other writes too long, and
+   * 53200 for lack of memory. The transaction can resume on another node after 57P03 (not the
+   * leader), 57P01 (shutdown), 53100 (disk full) and 58030 (I/O error).
    */
   public String sqlState() {
     return sqlState;

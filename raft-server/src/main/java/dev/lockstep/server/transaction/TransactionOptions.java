@@ -7,13 +7,14 @@ import dev.lockstep.server.execute.TransactionLimits;
  * The leader's settings for open transactions. They may differ between nodes, since no replicated
  * result depends on them.
  *
- * @param limits what a single one may take at most
+ * @param limits the time and size limits of each transaction
  * @param lendAfterMillis how long a transaction may be idle before others revoke its locks
- * @param turnMillis the same where other transactions have begun with the same SQL
- * @param stepMillisMax how long all of a transaction's steps together may keep commands from being
- *     applied, beyond the short times after which they are interrupted
- * @param proposedMax has no effect; programs may still give it
- * @param proposedBytesMax has no effect either
+ * @param turnMillis replaces {@code lendAfterMillis} if other transactions have begun with the same
+ *     SQL
+ * @param stepMillisMax the total time for which a transaction may keep log entries from being
+ *     applied, not counting the short initial runs that are interrupted
+ * @param proposedMax ignored; still accepted for compatibility
+ * @param proposedBytesMax ignored; still accepted for compatibility
  */
 public record TransactionOptions(
     TransactionLimits limits,
@@ -22,10 +23,16 @@ public record TransactionOptions(
     long stepMillisMax,
     int proposedMax,
     long proposedBytesMax) {
-  /** Times beyond a day are mistakes, and would overflow in nanoseconds some day. */
+  /**
+   * The upper bound for all time settings: one day. Larger values are assumed to be mistakes, and
+   * very large ones would overflow as nanoseconds.
+   */
   public static final long MILLIS_MAX = 86_400_000;
 
-  /** Bytes of a script at most: with what the driver adds to it, it must fit one message. */
+  /**
+   * The maximum encoded size of a transaction's statements. They must fit in one message together
+   * with the data that the driver adds.
+   */
   public static final int SCRIPT_BYTES_MAX = Limits.SCRIPT_BYTES_MAX;
 
   public static final int PROPOSED_MAX = 10_000;

@@ -23,13 +23,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The transactions that run on this node, the leader, before their commit is applied. It listens to
- * the replica, which knows nothing of them. Safe for use by several threads.
+ * Tracks the open transactions on the leader until their commits are applied. The registry listens
+ * to the replica's events; the replica itself is unaware of open transactions. Thread-safe.
  */
 public final class TransactionRegistry implements ReplicaListener, AutoCloseable {
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
-  /** An eighth of the heap, but room for the largest script beside small ones, up to a quarter. */
+  /**
+   * The memory budget for the statements of all open transactions: an eighth of the heap. It grows
+   * to at most a quarter if that is needed to fit one maximum-size transaction and some small ones.
+   */
   private static final long STEP_BYTES_MAX =
       Math.max(
           HEAP_BYTES / 8,
@@ -43,7 +46,7 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   private final Map<Long, ActiveTransaction> open = new ConcurrentSkipListMap<>();
   private final Host host = new Host();
 
-  // Guarded by this.
+  // The bytes reserved by each transaction, by transaction id. Guarded by {@code this}.
   private final Map<Long, Long> heldBytes = new HashMap<>();
   private long stepBytesMax = STEP_BYTES_MAX;
   private long stepBytes;
@@ -59,9 +62,11 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   }
 
   /**
-   * Makes a registry listen to a replica, before its log starts.
+   * Creates a registry and adds it as a listener to the replica. Call before the replica's log
+   * starts.
    *
-   * @param analyzer of the replica's file; somebody else tells it of new schemas
+   * @param analyzer the analyzer for the replica's database; the registry does not notify it of
+   *     schema changes
    */
   public static TransactionRegistry open(
       String database,
@@ -78,7 +83,10 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   }
 
   private final class Host implements ActiveTransaction.Host {
-    /** A sole holder may exceed the budget. */
+    /**
+     * Sets a transaction's memory reservation, or returns false if the budget would be exceeded. A
+     * transaction may exceed the budget if no other transaction has a reservation.
+     */
     @Override
     public boolean takeRoom(long id, long bytes) {
       synchronized (TransactionRegistry.this) {
@@ -105,8 +113,8 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   }
 
   /**
-   * Begins a transaction; never blocks. Whoever begins it ends it: by {@link
-   * ActiveTransaction#rollback} or {@link ActiveTransaction#commit}, unless one of its methods has
+   * Begins a transaction; never blocks. The caller must end it with {@link
+   * ActiveTransaction#rollback} or {@link ActiveTransaction#commit}, unless the transaction has
    * thrown {@link TransactionLostException}.
    */
   public ActiveTransaction begin(TransactionStart start) {
@@ -147,17 +155,20 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     return context;
   }
 
-  /** The generated keys that are given out. */
+  /** Returns the allocator of generated keys. */
   public RowidAllocator keys() {
     return context.keys;
   }
 
-  /** What a transaction may take at most on this node. */
+  /** Returns this node's time and size limits for a transaction. */
   public TransactionLimits limits() {
     return context.options.limits();
   }
 
-  /** How many other transactions are at work, and so will probably commit soon. */
+  /**
+   * Returns the number of other transactions that are running a request or have just finished one.
+   * They will probably commit soon.
+   */
   public int siblingsOf(ActiveTransaction transaction) {
     long now = context.nanoTime.getAsLong();
     int busy = 0;
@@ -172,9 +183,9 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
   }
 
   /**
-   * Rolls back the transactions whose time is over. Called now and then, by one thread.
+   * Rolls back the transactions that have timed out. Call periodically, on one thread.
    *
-   * @param now the present {@link System#nanoTime}
+   * @param now the current {@link System#nanoTime}
    */
   public void expire(long now) {
     open.values().forEach(transaction -> transaction.sweep(now));
@@ -186,7 +197,10 @@ public final class TransactionRegistry implements ReplicaListener, AutoCloseable
     }
   }
 
-  /** Whether a statement went on although it was told to end, so that only a new process helps. */
+  /**
+   * Whether a statement has kept running despite an interrupt. Only a process restart can stop such
+   * a statement.
+   */
   public boolean isHanging() {
     return hangs;
   }

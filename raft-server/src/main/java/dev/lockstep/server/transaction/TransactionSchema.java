@@ -13,7 +13,10 @@ import dev.lockstep.sql.statement.DescribedStatement;
 import java.sql.SQLException;
 import java.util.List;
 
-/** The schema as a transaction sees it, with its own DDL. For the thread that works on it. */
+/**
+ * The schema as a transaction sees it, including its uncommitted DDL. Confined to the thread that
+ * runs the transaction.
+ */
 public final class TransactionSchema {
   private final WriterAccess access;
   private final ActiveTransaction transaction;
@@ -42,7 +45,7 @@ public final class TransactionSchema {
     if (!transaction.definesSchema()) {
       return analyzer.describe(sql, number);
     }
-    // The writer is not held while types are found.
+    // Hold the write connection only to create the describer, not during type inference.
     try (SchemaDescriber describer = inside(writer -> analyzer.describerWith(writer, sql))) {
       return describer.describe(number);
     }

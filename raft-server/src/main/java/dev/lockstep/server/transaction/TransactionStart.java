@@ -4,13 +4,13 @@ import dev.lockstep.protocol.SessionId;
 import dev.lockstep.server.execute.TransactionLimits;
 
 /**
- * What a transaction begins with.
+ * The parameters that are fixed when a transaction begins.
  *
- * @param session the session, or {@link SessionId#NONE} if it has not been opened yet
- * @param clockMillis the clock of all its steps
- * @param seed the seed of all its steps
+ * @param session the session, or {@link SessionId#NONE} if none has been opened yet
+ * @param clockMillis the current time as all of the transaction's statements see it
+ * @param seed the random seed for all of the transaction's statements
  * @param foreignKeys whether foreign keys are enforced
- * @param limits what it may take; the node's own limits are the most it gets
+ * @param limits the requested limits, which are capped at the node's limits
  */
 public record TransactionStart(
     SessionId session,

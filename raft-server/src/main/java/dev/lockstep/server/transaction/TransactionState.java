@@ -14,10 +14,10 @@ import java.util.function.LongSupplier;
  */
 final class TransactionState {
   enum Phase {
-    /** Between two requests of its client. */
+    /** The transaction is waiting for its client's next request. */
     IDLE,
     WORKING,
-    /** Its commit is given to the log, which decides about it. */
+    /** The commit has been proposed to the log, and its outcome is pending. */
     COMMITTING,
     ENDED
   }
@@ -30,7 +30,7 @@ final class TransactionState {
   private volatile boolean cancelled;
   private volatile TransactionLostException endReason;
 
-  /** What it waits for other than a lock; null if nothing. */
+  /** The kind of wait that the transaction is in, not counting lock waits; null if none. */
   private volatile String waitType;
 
   /**
@@ -78,7 +78,7 @@ final class TransactionState {
   /**
    * Ends the transaction. Idempotent; never blocks.
    *
-   * @param reason null if its owner wants it so
+   * @param reason why the transaction was aborted, or null for a normal commit or rollback
    */
   void end(TransactionLostException reason) {
     synchronized (this) {
@@ -95,7 +95,7 @@ final class TransactionState {
     onEnd.run();
   }
 
-  /** Ends the transaction, and returns what its client is told. */
+  /** Aborts the transaction, and returns {@code reason} for the caller to throw. */
   TransactionLostException lose(TransactionLostException reason) {
     end(reason);
     return reason;
@@ -127,7 +127,7 @@ final class TransactionState {
     return beganNanos;
   }
 
-  /** When its last request ended. */
+  /** Returns the time of the client's last activity, normally the end of its last request. */
   long activeNanos() {
     return activeNanos;
   }

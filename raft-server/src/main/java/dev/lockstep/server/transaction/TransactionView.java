@@ -5,17 +5,17 @@ import dev.lockstep.protocol.SessionId;
 /**
  * A description of an open transaction, for monitoring.
  *
- * @param session {@link SessionId#NONE} if it has none (yet)
+ * @param session the transaction's session, or {@link SessionId#NONE}
  * @param mode {@code queued}, {@code optimistic} or {@code read only}
- * @param state where it stands, in lower case
- * @param ageMillis time since it began
- * @param idleMillis time since its last request ended, 0 while there is one
- * @param steps requests that the commit will hold
- * @param writes whether its commit needs an entry of the log
- * @param number counts the transactions of the leader; null for a read-only one
- * @param waitsFor the number of the transaction that it waits for, or null
- * @param waitsOn the row or table that both touch, or null
- * @param waitType the kind of its wait, or null
+ * @param state the name of the current state, in lower case
+ * @param ageMillis the time since the transaction began
+ * @param idleMillis the time since the last request ended, or 0 during a request
+ * @param steps the number of requests recorded for the commit
+ * @param writes whether the commit needs a log entry
+ * @param number the transaction's id on the leader; null for a read-only transaction
+ * @param waitsFor the id of the blocking transaction, or null
+ * @param waitsOn the contended row or table, or null
+ * @param waitType the kind of wait, or null
  */
 public record TransactionView(
     SessionId session,

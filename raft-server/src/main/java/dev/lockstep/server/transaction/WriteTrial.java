@@ -15,7 +15,10 @@ import java.util.function.BiPredicate;
  * Only {@link #cancel} and {@link #ended} are thread-safe.
  */
 public final class WriteTrial implements AutoCloseable {
-  /** Time is limited by the request and the blocking budget, and size by what the log takes. */
+  /**
+   * The transaction limits for a trial run. They set no timeouts, because the request and the
+   * blocking budget already limit the time. The size limit is that of a log entry.
+   */
   private static final TransactionLimits LIMITS =
       new TransactionLimits(
           Long.MAX_VALUE,
@@ -56,10 +59,11 @@ public final class WriteTrial implements AutoCloseable {
   }
 
   /**
-   * Runs the write, with the log held. Blocks.
+   * Runs the write while other writes are kept out of the log. Blocks.
    *
-   * @return its result, with 57014 if it was cancelled or has kept others waiting for too long
-   * @throws TransactionLostException if this node does not lead any more, or has failed
+   * @return the write's result; a failure with SQLSTATE 57014 if it was cancelled or blocked other
+   *     writes for too long
+   * @throws TransactionLostException if this node is no longer the leader, or has failed
    */
   public CommandResult run() throws TransactionLostException {
     try {
@@ -113,13 +117,15 @@ public final class WriteTrial implements AutoCloseable {
   }
 
   /**
-   * Gives the write to the log, after {@link #run} has succeeded. An index stays in place until its
-   * entry is applied. The caller calls {@link #ended} when the proposal has ended.
+   * Proposes the write to the log, after {@link #run} has succeeded. An index built by the trial
+   * run is kept until the entry is applied. The caller must call {@link #ended} when the proposal
+   * completes.
    *
-   * <p>The command keeps its clock. With another one it would find other dates and random numbers
-   * in the log, and might never end.
+   * <p>The command keeps its original timestamp. With a new timestamp it would see other dates and
+   * random numbers than in the trial run, and might never finish.
    *
-   * @param proposer is given the command as it is in the log; returns whether the log has taken it
+   * @param proposer receives the final command and its encoding, and returns whether the log
+   *     accepted it
    */
   public void propose(BiPredicate<ExecuteCommand, byte[]> proposer)
       throws TransactionLostException {
@@ -142,12 +148,15 @@ public final class WriteTrial implements AutoCloseable {
             });
   }
 
-  /** The log has applied the write, or will not. Idempotent. */
+  /**
+   * Releases the trial run's resources after the proposed write was applied or has failed.
+   * Idempotent.
+   */
   public void ended() {
     transaction.committed();
   }
 
-  /** Ends the trial. Not to be called once the write is proposed. */
+  /** Aborts the trial run. Must not be called once the write has been proposed. */
   public void cancel() {
     transaction.rollback();
   }

@@ -31,7 +31,10 @@ import java.util.Set;
  * allows. For the working thread.
  */
 final class WriterSession {
-  /** A transaction with more steps, or with a replay of more operations, is long. */
+  /**
+   * A transaction is classified as long when it reaches this many steps, or when a replay exceeds
+   * {@link #SHORT_OPERATIONS_MAX} SQLite operations.
+   */
   private static final int SHORT_STEPS_MAX = 128;
 
   private static final int SHORT_OPERATIONS_MAX = 50_000;
@@ -39,7 +42,10 @@ final class WriterSession {
   /** The minimum time per SQLite operation, to estimate operations from a reader's CPU time. */
   private static final int NANOS_PER_OPERATION = 10;
 
-  /** Work on the writer. It begins with {@link #validate}, and then {@link #replay}s. */
+  /**
+   * An action on the write connection. It should first call {@link #validate}, and then {@link
+   * #replay} the earlier steps that it depends on.
+   */
   interface Work<T> {
     T run()
         throws SQLException,
@@ -63,13 +69,16 @@ final class WriterSession {
   private ScriptContext script;
   private boolean isLong;
 
-  /** Whether a replay or a write has been large. */
+  /**
+   * Whether a replay took so many operations, or a write changed so many rows, that the transaction
+   * should be classified as long.
+   */
   private boolean costly;
 
-  /** The schema under which the ranges of the steps were found, and they have last run. */
+  /** The schema under which the transaction's steps were analyzed and last run. */
   private SchemaStamp schema;
 
-  /** Time that the work in the open SQLite transaction has taken. */
+  /** The time spent so far in the open SQLite transaction, which estimates the cost of a replay. */
   private long replayNanos;
 
   WriterSession(
@@ -100,7 +109,7 @@ final class WriterSession {
     }
   }
 
-  /** Whether its steps can be run again at little cost. */
+  /** Whether the transaction's steps can be replayed at little cost. */
   boolean isCheap() {
     return steps.count() < SHORT_STEPS_MAX
         && steps.operations() <= SHORT_OPERATIONS_MAX
@@ -120,7 +129,7 @@ final class WriterSession {
     costly = true;
   }
 
-  /** Whether a definition has been applied since the steps last ran. */
+  /** Whether the committed schema has changed since the transaction's steps last ran. */
   boolean hasOldSchema() {
     return !schema.equals(access.schema());
   }
@@ -148,10 +157,11 @@ final class WriterSession {
   }
 
   /**
-   * Runs work with the writer's lock, and again if others interrupt it.
+   * Runs {@code work} under the write connection's lock, and retries it if waiting threads
+   * interrupt it.
    *
-   * @param statements what the work runs
-   * @throws Interrupted if it was cancelled; nothing of it is left
+   * @param statements the statements that the work will run
+   * @throws Interrupted if the request was cancelled; the work is rolled back
    */
   <T> T run(List<StatementCommand> statements, Work<T> work)
       throws TransactionLostException, LockWaitException, Interrupted {
@@ -185,7 +195,10 @@ final class WriterSession {
     }
   }
 
-  /** As {@link LongWork#holdLog}, before these statements. */
+  /**
+   * Tries to keep other writes out of the log before {@code next} runs, and returns whether that
+   * succeeded. See {@link LongWork#holdLog}.
+   */
   boolean holdLog(List<StatementCommand> next) {
     List<StatementCommand> all = new ArrayList<>(next);
     steps.list().forEach(step -> all.addAll(step.step.statements()));
@@ -262,7 +275,9 @@ final class WriterSession {
       if (SqlErrors.classify(e).kind() == SqlFailure.Kind.INTERRUPTED) {
         throw new Interrupted();
       } else if (SqlErrors.classify(e).isStatementError()) {
-        // Steps return their errors as results, so this is a key lookup for an outdated schema.
+        // Errors in the client's statements are returned as results, not thrown. This error
+        // therefore comes from an internal key lookup built for an outdated schema; report a
+        // conflict.
         access.rollback();
         throw state.lose(locks.conflict());
       }
@@ -273,7 +288,9 @@ final class WriterSession {
     }
   }
 
-  /** Undoes everything, and begins on the committed state. */
+  /**
+   * Rolls back the write connection, and begins a new SQLite transaction on the committed state.
+   */
   void beginAnew() throws SQLException {
     access.begin(this, start.foreignKeys());
     ran.clear();
@@ -291,7 +308,8 @@ final class WriterSession {
   void validate() throws SQLException, Interrupted, TransactionLostException {
     long latest = context.replica.appliedIndex();
     if (hasOldSchema()) {
-      // The ranges of the steps, also those of the next one, may not be right any more.
+      // The schema change may have invalidated the key ranges of all steps, including the next.
+      // Switch to long mode, which replays every step.
       becomeLong();
     }
     if (!access.isOpenFor(this)) {
@@ -392,7 +410,8 @@ final class WriterSession {
       throw new Interrupted();
     }
     script.setStatementsRun(step.firstStatement);
-    // On what others have written since, the step may take far longer, or never end.
+    // Limit the replay: on data that others have written since its first run, the step may take far
+    // longer or never finish.
     writer.limitOperations(
         OperationBudget.forReplay(
             Math.max(steps.operations(), steps.processorNanos() / NANOS_PER_OPERATION)));

@@ -1,2 +1,5 @@
-/** Runs transactions and trials of writes on the leader, before the log decides about them. */
+/**
+ * Runs open transactions, and trial runs of autocommit writes, on the leader before they are
+ * proposed to the log.
+ */
 package dev.lockstep.server.transaction;

@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the number and total size of writes that await consensus. Every answer releases its share.
- * Thread-safe.
+ * Limits the number and total size of writes that await consensus. A write stops counting when it
+ * is answered. Thread-safe.
  */
 final class Admission {
   private final int countMax;

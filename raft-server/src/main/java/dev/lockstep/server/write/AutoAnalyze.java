@@ -45,13 +45,19 @@ public final class AutoAnalyze implements AutoCloseable {
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(DaemonThreads.factory("lockstep-analyze"));
 
-  /** Done when the last table is measured, and the log has decided about its entry. */
+  /**
+   * Completes when the most recent table has been measured and any log entry with its statistics
+   * has been applied or has failed.
+   */
   private CompletableFuture<?> work = CompletableFuture.completedFuture(null);
 
   /** The table that was measured last; empty between two rounds over all tables. */
   private volatile String lastTable = "";
 
-  /** The replica's last change when the latest round began; -1 if another round is due anyway. */
+  /**
+   * The log index of the replica's last change when the latest pass over all tables began; -1 to
+   * force another pass.
+   */
   private volatile long roundIndex = -1;
 
   private volatile long restsUntilNanos = System.nanoTime();
@@ -63,7 +69,7 @@ public final class AutoAnalyze implements AutoCloseable {
     this.database = database;
   }
 
-  /** Begins with the next table if that is due. Called now and then; does not block. */
+  /** Starts measuring the next table if one is due. Call periodically; does not block. */
   public synchronized void sweep(long nanoTime) {
     if (thread.isShutdown() || !work.isDone() || nanoTime - restsUntilNanos < 0 || !isWanted()) {
       return;
@@ -91,7 +97,10 @@ public final class AutoAnalyze implements AutoCloseable {
         && database.fullDisk().isEmpty();
   }
 
-  /** Returns null unless there are statistics to store. */
+  /**
+   * Measures the next table. Returns its statistics if they differ substantially from the stored
+   * ones, otherwise null.
+   */
   private TableStatistics measureNext() {
     long begun = System.nanoTime();
     try (SqliteReader reader = SqliteReader.open(database.replica().currentFile())) {
@@ -108,7 +117,8 @@ public final class AutoAnalyze implements AutoCloseable {
         setMeasuring(null);
       }
     } catch (SQLException | RuntimeException e) {
-      // Mostly the table or an index has just been dropped, or the node stops.
+      // The usual causes are harmless: the table or an index was just dropped, or the node is
+      // stopping.
       LOG.info("table {} was not analyzed: {}", lastTable, e.toString());
       return null;
     } finally {
@@ -121,7 +131,10 @@ public final class AutoAnalyze implements AutoCloseable {
     measuring = reader;
   }
 
-  /** Writes in a session of its own. If that fails, the next round finds the table again. */
+  /**
+   * Proposes a log entry that stores the statistics, using a temporary session. On failure, the
+   * next pass over the tables retries.
+   */
   private CompletableFuture<Object> propose(TableStatistics statistics) {
     List<StatementCommand> definitions =
         statistics.definitions().stream()
@@ -157,7 +170,8 @@ public final class AutoAnalyze implements AutoCloseable {
     }
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS);
     try {
-      // SQLite forgets an interrupt that comes between two statements.
+      // Interrupt repeatedly, because SQLite ignores an interrupt that arrives between two
+      // statements.
       do {
         interrupt();
       } while (!thread.awaitTermination(INTERRUPT_MILLIS, TimeUnit.MILLISECONDS)
@@ -179,7 +193,7 @@ public final class AutoAnalyze implements AutoCloseable {
   private static final class Background implements CommandProposal {
     private final byte[] entry;
 
-    /** Its {@link CommandResult} or {@link LogFailure}. */
+    /** Completes with the entry's {@link CommandResult} or a {@link LogFailure}. */
     private final CompletableFuture<Object> outcome = new CompletableFuture<>();
 
     Background(byte[] entry) {

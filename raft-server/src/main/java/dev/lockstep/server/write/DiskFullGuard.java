@@ -36,10 +36,14 @@ final class DiskFullGuard {
   private final Replica replica;
   private final Set<PendingWrite> writes = ConcurrentHashMap.newKeySet();
 
-  /** Whether the others have been asked to take over since the disk is full, and did not. */
+  /**
+   * Whether a leadership transfer has already been attempted during the current shortage, without
+   * relieving this node.
+   */
   private volatile boolean offerFailed;
 
-  // Used by the sweeping thread only.
+  // Whether a leadership transfer was started during the current shortage. Confined to the thread
+  // that calls {@link #sweep}.
   private boolean offered;
   private long nextHandOverNanos;
   private long handOverNanos = HAND_OVER_NANOS_MIN;
@@ -51,14 +55,15 @@ final class DiskFullGuard {
     this.replica = database.replica();
   }
 
-  /** Why this node takes no write at the moment, or null. */
+  /** Returns the error for new writes while disk space or memory is short, otherwise null. */
   Failure refusal() {
     String full = database.fullDisk();
     if (full.isEmpty()) {
       return isStarved() ? Failures.NO_MEMORY : null;
     }
     String message = "the disk of node " + node + " is full: " + full;
-    // While another member may take over the client tries again.
+    // Report "busy", which makes the client retry, as long as another member may still become
+    // leader.
     return hasOthers() && !offerFailed ? Failures.busy(message) : Failures.diskFull(message);
   }
 
@@ -76,7 +81,7 @@ final class DiskFullGuard {
     return full.isEmpty() ? isStarved() ? "has no memory" : "" : "has no room on its disk: " + full;
   }
 
-  /** The write is about to be proposed. */
+  /** Registers a write that is about to be proposed. */
   void add(PendingWrite write) {
     writes.add(write);
   }
@@ -85,12 +90,18 @@ final class DiskFullGuard {
     writes.remove(write);
   }
 
-  /** Whether this autocommit write is on its way through the log, as far as this node knows. */
+  /**
+   * Whether the autocommit write with this session and sequence number was proposed by this node
+   * and is still pending.
+   */
   boolean holds(SessionId session, long sequence) {
     return writes.stream().anyMatch(write -> write.is(session, sequence));
   }
 
-  /** Aborts all pending attempts of this write. Takes effect if the log returns them unapplied. */
+  /**
+   * Aborts all pending attempts of the given write. The abort takes effect only for attempts that
+   * come back from the log without having been executed.
+   */
   void end(SessionId session, long sequence, Failure why) {
     writes.stream().filter(write -> write.is(session, sequence)).forEach(write -> write.end(why));
   }

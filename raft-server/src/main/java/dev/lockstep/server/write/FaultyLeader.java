@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands the leadership over when this node's replica has a fault: its log may be sound, so that the
- * others see no reason to elect another leader, but nobody could write any more.
+ * Transfers leadership when this node's replica has a fault. The node's Raft log may still be
+ * healthy, in which case the other nodes would not elect a new leader although no client can write.
  */
 final class FaultyLeader {
   private static final Logger LOG = LoggerFactory.getLogger(FaultyLeader.class);
@@ -19,7 +19,8 @@ final class FaultyLeader {
   private final ReplicatedLog log;
   private final Replica replica;
 
-  // Used by the sweeping thread only.
+  // Whether a leadership transfer has been attempted. Confined to the thread that calls {@link
+  // #sweep}.
   private boolean tried;
   private long triedNanos;
 

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** How far the other nodes have applied the log. */
+/** Checks how far the other nodes have applied the log. */
 final class Followers {
   private final Supplier<List<ClusterMember>> members;
   private final NodeStatuses others;
 
   /**
-   * @param members who belongs to the cluster at present
+   * @param members supplies the current members of the cluster
    */
   Followers(Supplier<List<ClusterMember>> members, NodeStatuses others) {
     this.members = members;

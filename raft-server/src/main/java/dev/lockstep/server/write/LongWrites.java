@@ -45,7 +45,10 @@ final class LongWrites {
   /** The longest pause after a long write, during which other writes go first. */
   private static final long REST_MILLIS_MAX = 10_000;
 
-  /** Shorter writes are not logged, and do not make followers lag. */
+  /**
+   * A write whose trial run takes at most this long gets no diagnostic log message, and is assumed
+   * not to make followers lag.
+   */
   private static final long SHORT_MILLIS = 100;
 
   /** The database size above which CREATE INDEX counts as a long write. */
@@ -85,7 +88,8 @@ final class LongWrites {
   }
 
   /**
-   * Returns a proposer that gives the write a trial run if the log returns it as over budget.
+   * Returns the callbacks for proposing a write directly. If the write is then rejected as too
+   * costly, they queue it for a trial run on the leader.
    *
    * @param refusals answers the request if the write is not applied
    */
@@ -105,22 +109,25 @@ final class LongWrites {
   }
 
   /**
-   * Gives a write a trial run before its first proposal.
+   * Queues a write for a trial run on the leader before its first proposal.
    *
-   * @param request is claimed
-   * @param refusals as for {@link #proposerOf}
+   * @param request the client's request, which the caller has already claimed
+   * @param refusals answers the request if the write is not applied
    */
   void tryFirst(
       Request request, ExecuteCommand command, Plan plan, PendingWrite.Proposer refusals) {
     new LongWrite(command, refusals, 0, plan, null).returned(request);
   }
 
-  /** Whether this write is queued or in its trial. A retry must then not be told that it failed. */
+  /**
+   * Whether the given write is queued for a trial run or is in one. If so, a client that retries
+   * the write must not be told that it failed.
+   */
   boolean holds(SessionId session, long sequence) {
     return open.stream().anyMatch(write -> write.is(session, sequence));
   }
 
-  /** Aborts all attempts of this write that are queued or in their trial. */
+  /** Aborts all attempts of the given write that are queued for a trial run or are in one. */
   void end(SessionId session, long sequence, Failure why) {
     open.stream()
         .filter(write -> write.is(session, sequence))
@@ -131,7 +138,10 @@ final class LongWrites {
     thread.shutdown();
   }
 
-  /** One attempt of an autocommit write, with its number of earlier trials. */
+  /**
+   * One attempt to apply an autocommit write. Counts the trial runs that the write has already had
+   * on the leader.
+   */
   private final class LongWrite implements PendingWrite.Proposer {
     private final ExecuteCommand command;
     private final PendingWrite.Proposer refusals;
@@ -139,10 +149,12 @@ final class LongWrites {
 
     private final Plan plan;
 
-    /** The trial whose proposal this is; null if there was none. */
+    /**
+     * The leader's trial run that preceded this attempt, or null if the write has had no trial run.
+     */
     private final WriteTrial trial;
 
-    /** The request; set when the write is queued for a trial. */
+    /** The client's request; null until the write is queued for a trial run on the leader. */
     private volatile Request returned;
 
     LongWrite(
@@ -263,7 +275,10 @@ final class LongWrites {
       return why;
     }
 
-    /** Returns null if the write was proposed, or the request has ended. */
+    /**
+     * Runs the write on the leader as a trial, and proposes it on success. Returns the failure to
+     * report, or null if the write was proposed or the request has already ended.
+     */
     private Failure tryOut(Request request, WriteTrial trial) throws TransactionLostException {
       long begun = System.nanoTime();
       Future<?> watch = watchForHang(request);

@@ -46,7 +46,7 @@ final class NamedLockRequest implements PendingWrite.Proposer {
   /** Whether to try again as soon as the try in progress has failed. */
   private boolean again;
 
-  /** Whether the time is over, so that the next try is the last. */
+  /** Whether the lock timeout has expired, which makes the next attempt the last. */
   private boolean last;
 
   private Future<?> deadline;

@@ -26,7 +26,7 @@ final class NamedLockWaiters implements ReplicaListener {
     this.timer = timer;
   }
 
-  /** The request waits from now on, behind those that wait for the same lock. */
+  /** Appends the request to the queue for the named lock. */
   void add(String name, NamedLockRequest request) {
     synchronized (queues) {
       Deque<NamedLockRequest> queue = queues.computeIfAbsent(name, key -> new ArrayDeque<>());
@@ -47,7 +47,7 @@ final class NamedLockWaiters implements ReplicaListener {
     }
   }
 
-  /** Commands released these locks. Called by the thread that applies. */
+  /** Schedules a retry for the first waiter of each released lock. Called on the apply thread. */
   @Override
   public void locksReleased(Set<String> names) {
     synchronized (queues) {

@@ -22,8 +22,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds out what became of writes whose clients did not get their answers, whether they ask for it
- * or send the write again. Safe for use by several threads.
+ * Determines the outcome of a write whose response the client did not receive. The client may
+ * either ask for the outcome or resend the write. Thread-safe.
  */
 public final class Outcomes implements PendingWrite.Proposer {
   /** The poll interval while an earlier attempt of the write is pending. */
@@ -48,7 +48,10 @@ public final class Outcomes implements PendingWrite.Proposer {
     this.longWrites = longWrites;
   }
 
-  /** As {@link #answerAgain(Request, SessionId, long)}, of statements in autocommit mode. */
+  /**
+   * Answers a retried autocommit write with its stored result, and returns whether it did. See
+   * {@link #answerAgain(Request, SessionId, long)}.
+   */
   public boolean answerAgain(Request request, Execute execute) {
     return mayWrite(execute) && answerAgain(request, execute.session(), execute.sequence());
   }
@@ -81,14 +84,15 @@ public final class Outcomes implements PendingWrite.Proposer {
     if (kept != null) {
       request.answer(kept);
     } else if (takeOver(request)) {
-      // The result is not cached. Any command with this sequence number gets it from the file.
+      // The result is not cached. Propose a dummy command with the same sequence number: applying
+      // it reads the stored result from the database file.
       settle(request, session, sequence, null);
     }
   }
 
   /**
-   * The result of the session's last write, if it has this number and its result is at hand; else
-   * null.
+   * Returns the cached result of the session's last write, or null if that write has another
+   * sequence number or its result is not cached.
    */
   private ServerMessage kept(SessionId session, long sequence) {
     SessionState state = database.replica().session(session).orElse(null);
@@ -108,21 +112,28 @@ public final class Outcomes implements PendingWrite.Proposer {
         && execute.sequence() > 0
         && execute.transaction() == 0
         && mayWrite(execute)) {
-      // The order matters; see decide().
+      // Abort the proposed writes both before and after the trial runs, so that a write moving
+      // between the two is not missed. See decide().
       room.end(execute.session(), execute.sequence(), why);
       longWrites.end(execute.session(), execute.sequence(), why);
       room.end(execute.session(), execute.sequence(), why);
     }
   }
 
-  /** Answers with a refusal, unless the request is a write that was sent before and is done. */
+  /**
+   * Fails the request, unless it is a retry of a write that has already been applied. Such a retry
+   * gets the original result.
+   */
   public void refuse(Request request, Failure why) {
     if (takeOver(request)) {
       notDone(request, why);
     }
   }
 
-  /** Claims a request even if it was aborted, since its write may still have been applied. */
+  /**
+   * Takes responsibility for answering the request, and returns whether that succeeded. Does so
+   * even for an aborted request, whose write may still have been applied.
+   */
   private static boolean takeOver(Request request) {
     request.outcome().stop();
     return request.outcome().claim();
@@ -178,7 +189,10 @@ public final class Outcomes implements PendingWrite.Proposer {
     }
   }
 
-  /** Answers a commit that was ended before it began, unless an earlier attempt is applied. */
+  /**
+   * Answers a commit request that was aborted before it started: with the stored result if an
+   * earlier attempt was applied, otherwise with {@code why}.
+   */
   public void notCommitted(Request request, Commit commit, Failure why) {
     if (commit.sequence() > 0
         && database.replica().lastSequence(commit.session()) == commit.sequence()) {
@@ -200,8 +214,9 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   /**
-   * Answers what became of a write: after a read index, so that whatever an earlier leader has
-   * committed is applied here. Blocks, unless the log is to decide.
+   * Answers a client's query for the outcome of a write. Blocks until everything committed by
+   * earlier leaders is applied on this node, unless the client asks for the outcome to be settled
+   * by a new log entry.
    */
   public void find(Request request, Outcome outcome) throws RefusedException {
     if (outcome.session().isNone()) {
@@ -220,7 +235,7 @@ public final class Outcomes implements PendingWrite.Proposer {
     }
   }
 
-  /** The writes of a session are numbered from 1. */
+  /** Rejects a sequence number below 1, the number of a session's first write. */
   public static void requireSequence(long sequence) throws RefusedException {
     if (sequence < 1) {
       throw new RefusedException(Failures.protocol("a write with sequence " + sequence));
@@ -243,11 +258,11 @@ public final class Outcomes implements PendingWrite.Proposer {
   }
 
   /**
-   * Proposes a command of the same session and sequence that cannot succeed. If the write was
-   * applied before it, the session answers with the write's result; if not, it never will be, since
-   * its number is used up then.
+   * Settles a write's outcome by proposing an always-failing command with the same session and
+   * sequence number. If the write was applied first, the command returns the write's stored result.
+   * Otherwise the command uses up the sequence number, so the write can never be applied.
    *
-   * @param refusal the answer in the second case, or null for one of kind TRANSACTION_LOST
+   * @param refusal the answer if the write was not applied, or null for a TRANSACTION_LOST failure
    */
   private void settle(Request request, SessionId session, long sequence, Failure refusal) {
     TransactionCommand fence =

@@ -71,7 +71,7 @@ public final class PendingWrite implements CommandProposal {
   private final AtomicBoolean ended = new AtomicBoolean();
 
   /**
-   * @param request is claimed by the proposer
+   * @param request the client's request, which the proposer has already claimed the right to answer
    */
   PendingWrite(
       Request request,
@@ -90,7 +90,7 @@ public final class PendingWrite implements CommandProposal {
     this.measurements = measurements;
   }
 
-  /** Whether it is this autocommit write of a session. */
+  /** Whether this is the autocommit write with the given session and sequence number. */
   boolean is(SessionId session, long sequence) {
     return request.message() instanceof Execute execute
         && execute.sequence() == sequence
@@ -132,7 +132,7 @@ public final class PendingWrite implements CommandProposal {
         request.outcome().decide(proposer.ended(Failures.answer(index, result)));
       }
     } catch (OutOfMemoryError e) {
-      // Its client asks again, and gets the original result.
+      // This failure makes the client retry, and the retry gets the write's stored result.
       request.outcome().decide(Failures.UNANSWERED);
       throw e;
     } finally {

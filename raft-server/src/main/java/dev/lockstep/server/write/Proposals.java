@@ -30,11 +30,11 @@ public final class Proposals {
   }
 
   /**
-   * Proposes a write for the term that this node leads.
+   * Proposes a write to the log in this leader's current term.
    *
-   * @param request is claimed: the log decides about it from here on, or the proposer, which is
-   *     told if nothing was done
-   * @return whether the log has taken the write over
+   * @param request the client's request, already claimed by the caller. It is answered when the
+   *     entry completes, or by {@code proposer} if the write does not enter the log
+   * @return whether the write was passed to the log
    */
   public boolean propose(Request request, Command command, PendingWrite.Proposer proposer) {
     byte[] entry;
@@ -57,8 +57,8 @@ public final class Proposals {
   }
 
   /**
-   * Proposes a command that settles what became of a write. It is let through where writes are
-   * refused for want of room: it adds next to nothing, and without it the client would never know.
+   * Proposes a command that settles the outcome of an earlier write. Bypasses the check for a full
+   * disk, because the entry is tiny and the client could not otherwise learn the outcome.
    */
   boolean proposeDecision(Request request, Command command, PendingWrite.Proposer proposer) {
     return propose(request, command.encode(), proposer, null);

@@ -42,7 +42,10 @@ import java.util.function.Consumer;
  * leaves a gap in the sequence. Thread-safe.
  */
 public final class SequenceAllocator {
-  /** The trigger digest of writes to sequences without triggers, made while the log is held. */
+  /**
+   * The digest value that turns off the replicas' check for changed triggers. Used to update
+   * sequences without triggers while other writes are blocked.
+   */
   private static final int ANY_TRIGGERS = 0;
 
   private final ServedDatabase database;
@@ -68,7 +71,8 @@ public final class SequenceAllocator {
   /**
    * Allocates {@code count} values, and waits until the allocation is applied.
    *
-   * @return null if it is no sequence, has not so many left, or has triggers that may take long
+   * @return the values, or null if the name is not a sequence, too few values remain, or the
+   *     sequence's table has triggers that may be slow
    */
   public NumberRange draw(Request request, String sequence, long count) throws RefusedException {
     database.requireLeader();
@@ -89,14 +93,18 @@ public final class SequenceAllocator {
     if (outcome.failure() == null) {
       return outcome.ranges().isEmpty() ? null : outcome.ranges().get(0);
     }
-    // Nothing of the transaction is in doubt: the client asks again.
+    // An allocation with an unknown outcome leaves the transaction unaffected, so report an error
+    // that makes the client retry.
     throw new RefusedException(
         outcome.failure().kind().outcomeUnknown()
             ? Failures.notLeader(database.topology())
             : Failures.of(outcome.failure(), database.topology()));
   }
 
-  /** Whether the sequence's update is surely short. It gets no dry run, and cannot be cancelled. */
+  /**
+   * Whether the UPDATE that advances the sequence is certain to be fast. That is required, because
+   * the UPDATE gets no dry run and cannot be cancelled.
+   */
   private boolean isPlainlyShort(String sequence, SchemaStamp schema) throws RefusedException {
     try {
       Analysis analysis = database.analyzer().analyze(SequenceUpdate.ofRange(sequence));
@@ -170,7 +178,10 @@ public final class SequenceAllocator {
     return ranges;
   }
 
-  /** Proposes to return unused values. A failure only leaves a gap. */
+  /**
+   * Proposes a write that returns unused values to their sequences. A failure only leaves a gap in
+   * the sequences.
+   */
   CompletableFuture<?> giveBack(long term, List<NumberRange> unused) {
     return write(
         term,

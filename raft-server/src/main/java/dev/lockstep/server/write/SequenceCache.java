@@ -26,7 +26,7 @@ final class SequenceCache {
   private static final long LATELY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private enum State {
-    /** Numbers come from the log. */
+    /** Nothing is cached, so each allocation needs a log entry. */
     NONE,
     /** A reservation is about to be made, and requests wait for it. */
     EXPECTED,
@@ -36,7 +36,7 @@ final class SequenceCache {
   private final LongPredicate leads;
   private final LongSupplier nanoTime;
 
-  // Guarded by this.
+  // The time of the last request for each sequence. Guarded by {@code this}.
   private final Map<String, Long> askedNanos = new HashMap<>();
   private final Map<String, NumberRange> left = new HashMap<>();
   private final List<Runnable> waiting = new ArrayList<>();
@@ -44,7 +44,7 @@ final class SequenceCache {
   private long term;
 
   /**
-   * @param leads whether this node leads a term
+   * @param leads tests whether this node is the leader in the given Raft term
    */
   SequenceCache(LongPredicate leads, LongSupplier nanoTime) {
     this.leads = leads;
@@ -105,7 +105,10 @@ final class SequenceCache {
     return true;
   }
 
-  /** How many numbers of a sequence are to be set aside. */
+  /**
+   * Returns how many values of the sequence to reserve, which depends on whether it was used
+   * recently.
+   */
   synchronized long countFor(String sequence) {
     Long asked = askedNanos.get(sequence);
     return asked != null && nanoTime.getAsLong() - asked < LATELY_NANOS ? BUSY_COUNT : IDLE_COUNT;

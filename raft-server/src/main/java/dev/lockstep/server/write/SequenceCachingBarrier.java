@@ -62,7 +62,10 @@ final class SequenceCachingBarrier implements LogHold.Source {
     return hold == null ? null : new Stocked(hold, term);
   }
 
-  /** Those of the sequences that the statements may use as tables; all, if they have DDL. */
+  /**
+   * Returns the sequences whose tables the statements may access directly. Returns all the
+   * sequences if the statements include DDL.
+   */
   private Set<String> usedBy(List<StatementCommand> statements, Set<String> sequences) {
     if (sequences.isEmpty() || ScriptContext.containsDefinition(statements)) {
       return sequences;
@@ -97,10 +100,13 @@ final class SequenceCachingBarrier implements LogHold.Source {
   private final class Stocked implements LogHold {
     private final WriteBarrier.Hold hold;
 
-    /** All its entries are for this term, so that no other leader's come between them. */
+    /**
+     * The Raft term in which all of this hold's entries are proposed, so that no other leader's
+     * entries can come between them.
+     */
     private final long term;
 
-    /** Guarded by the hold's monitor. */
+    /** Whether this hold still owns the sequence cache. Guarded by the monitor of {@code hold}. */
     private boolean hasStock = true;
 
     /** Completes when the unused values are returned. Guarded by the hold's monitor. */
@@ -128,7 +134,8 @@ final class SequenceCachingBarrier implements LogHold.Source {
         if (!counts.isEmpty()) {
           moved = counts.keySet();
           CompletableFuture<List<NumberRange>> taken = hold.passing(() -> draws.take(term, counts));
-          // Only numbers that are known can be given back, so a cancel waits for them.
+          // Wait a while for the reservation even if the request is cancelled, because the values
+          // can be given back only once they are known.
           long begun = System.nanoTime();
           ranges =
               hold.await(
@@ -154,7 +161,8 @@ final class SequenceCachingBarrier implements LogHold.Source {
     }
 
     /**
-     * Returns unused values. Needs the hold's monitor and a thread that bypasses it. Idempotent.
+     * Gives the unused values back to their sequences. The calling thread must own the monitor of
+     * {@code hold} and be allowed to bypass the barrier. Idempotent.
      */
     private CompletableFuture<?> giveBack() {
       List<NumberRange> unused = hasStock ? stock.close() : List.of();

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Tells which tables of sequences a text may read or change, other than by {@code nextval()}. The
- * answers take names in lower case. Blocks; safe for use by several threads.
+ * Determines which sequence tables an SQL string may read or change, other than through {@code
+ * nextval()}. The returned predicates expect lower-case names. Blocks; thread-safe.
  */
 public final class SequenceUses {
   private static final Set<String> BEFORE_TABLE = Set.of("from", "join", "update", "into");
@@ -52,8 +52,9 @@ public final class SequenceUses {
   }
 
   /**
-   * Returns the names in table position only, since a column is often named like its sequence. A
-   * missed use can cause a 40001 or a gap in the sequence.
+   * Returns the names that follow FROM, JOIN, UPDATE or INTO. Other names are ignored, because a
+   * column is often named like its sequence. A missed table can cause a serialization failure or a
+   * gap in the sequence.
    */
   private static Set<String> named(String sql) {
     Set<String> tables = new HashSet<>();

@@ -13,10 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the database's content is as large as it may be. Pages that are free for new rows do not
- * count, so that deleting helps without VACUUM. Asks SQLite twice a second, on a worker, so that
- * the content may grow beyond the limit by what is written meanwhile. Safe for use by several
- * threads.
+ * Enforces the maximum database size. Free pages do not count, so deleting rows helps without a
+ * VACUUM. A worker polls the size twice a second, so writes between two polls can exceed the limit.
+ * Thread-safe.
  */
 public final class SizeLimit {
   private static final Logger LOG = LoggerFactory.getLogger(SizeLimit.class);

@@ -38,10 +38,16 @@ final class WriteBarrier implements LogHold.Source {
   /** How long a queued write waits before its client is told the reason and retries. */
   static final long OTHERS_WAIT_MILLIS = 5_000;
 
-  /** After a longer hold the clients' own renewals of their named locks may come too late. */
+  /**
+   * If writes were blocked for this long, the leader renews the leases of named locks itself,
+   * because the clients' own renewals may arrive too late.
+   */
   private static final long RENEWALS_WAIT_MILLIS = 10_000;
 
-  /** After a longer hold, its entry is assumed to apply slowly enough to delay reads. */
+  /**
+   * If a write blocked others for longer than this, its log entry is assumed to apply slowly enough
+   * to delay reads.
+   */
   private static final long SLOW_APPLY_MILLIS = 50;
 
   private static final int TEXT_CHARACTERS = 100;
@@ -102,10 +108,10 @@ final class WriteBarrier implements LogHold.Source {
   }
 
   /**
-   * Proposes an entry that changes nothing. It waits like any write, and so counts against whoever
-   * keeps writes waiting.
+   * Proposes a no-op log entry. The entry queues like any other write, so its waiting time is
+   * charged to the transaction that blocks writes.
    *
-   * @return completed with null when the entry is applied, or with the reason why it is not
+   * @return a future that completes with null when the entry is applied, or with the failure
    */
   CompletableFuture<LogFailure> passBarrier(SessionId session) {
     Barrier barrier = new Barrier(renewal.apply(session), new CompletableFuture<>());
@@ -113,13 +119,13 @@ final class WriteBarrier implements LogHold.Source {
     return barrier.failure;
   }
 
-  /** A statement without its values, cut to what fits a message. */
+  /** Returns the SQL without its literals, truncated for use in a message. */
   static String textOf(String sql) {
     String text = StatementStatistics.withoutLiterals(sql);
     return text.length() <= TEXT_CHARACTERS ? text : text.substring(0, TEXT_CHARACTERS) + "…";
   }
 
-  /** One use of the barrier. */
+  /** One period during which a long write or transaction keeps other writes out of the log. */
   final class Hold implements LogHold {
     private final ReplicatedLog.Hold kept;
     private final long begun = System.nanoTime();
@@ -129,10 +135,11 @@ final class WriteBarrier implements LogHold.Source {
     /** The sessions whose named locks must not expire during the hold. */
     private volatile Set<SessionId> locked = Set.of();
 
-    /** Whether the long work has given its entry to the log. */
+    /** Whether the write or transaction that owns this hold has proposed its log entry. */
     private volatile boolean proposed;
 
-    // Guarded by this.
+    // The action that proposes a final log entry before the queued writes are released. Guarded by
+    // {@code this}.
     private Runnable lastEntry = () -> {};
     private boolean ending;
 
@@ -141,11 +148,11 @@ final class WriteBarrier implements LogHold.Source {
     }
 
     /**
-     * Waits until everything that was proposed before is applied. That may take long, or never
-     * happen while the disk is full.
+     * Waits until all earlier proposals are applied. That may take long, or forever while the disk
+     * is full.
      *
-     * @param wanted asked every few milliseconds whether to go on waiting
-     * @return false if it is in vain
+     * @param wanted polled every few milliseconds; false aborts the wait
+     * @return false if the wait was aborted or failed, or this node is not the leader
      */
     boolean awaitEarlier(SessionId session, BooleanSupplier wanted) {
       if (!log.status().leads()
@@ -220,7 +227,10 @@ final class WriteBarrier implements LogHold.Source {
       return proposed;
     }
 
-    /** As {@link #pass}. One thread at a time, for the log lets only one through. */
+    /**
+     * Runs {@code proposal} so that its entries bypass the barrier, and returns its result.
+     * Synchronized, because the log exempts only one thread at a time.
+     */
     synchronized <T> T passing(Supplier<T> proposal) {
       kept.letPass(Thread.currentThread());
       try {
@@ -268,10 +278,11 @@ final class WriteBarrier implements LogHold.Source {
     }
 
     /**
-     * Other writes cannot be applied before a slow entry anyway. Once committed behind it, they
-     * would make the reads of their tables wait too, so they stay out of the log until then.
+     * If the holder's entry is slow, proposes a no-op entry after it, so that other writes can be
+     * kept queued until both are applied. Those writes could not be applied earlier anyway, and
+     * once committed they would also block reads of their tables.
      *
-     * @return null if they may go on at once
+     * @return the no-op entry's future, or null if other writes may proceed at once
      */
     private CompletableFuture<?> barrierAfterSlowEntry() {
       boolean slow = System.nanoTime() - begun > TimeUnit.MILLISECONDS.toNanos(SLOW_APPLY_MILLIS);
@@ -294,8 +305,8 @@ final class WriteBarrier implements LogHold.Source {
     }
 
     /**
-     * Renews the leases of lock holders, which the hold has blocked, before others can take the
-     * locks.
+     * Renews the sessions that hold named locks before other sessions can take those locks. The
+     * barrier has blocked the clients' own renewals.
      */
     private void renewLocks() {
       LogStatus status = log.status();

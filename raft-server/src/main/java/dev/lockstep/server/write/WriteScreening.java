@@ -16,17 +16,17 @@ import dev.lockstep.server.transaction.TransactionLostException;
 import dev.lockstep.sql.program.StatementCost.Loops;
 
 /**
- * Decides which way an autocommit write takes into the log. Replicas apply every entry to its end,
- * so the leader must keep out what would take too long or too much memory:
+ * Decides how an autocommit write is checked before it enters the log. Replicas cannot cancel an
+ * entry, so the leader must keep out writes that take too much time or memory:
  *
  * <ul>
- *   <li>a write whose program is plainly short is proposed at once;
- *   <li>a write that may never end goes to {@link LongWrites};
- *   <li>any other gets a {@link DryRun}, and goes to {@link LongWrites} if that is too short for
- *       it.
+ *   <li>a write whose SQLite bytecode is obviously short is proposed at once;
+ *   <li>a write that may never finish goes to {@link LongWrites};
+ *   <li>any other write gets a {@link DryRun}, and goes to {@link LongWrites} if the dry run times
+ *       out.
  * </ul>
  *
- * Safe for use by several threads.
+ * Thread-safe.
  */
 final class WriteScreening {
   private final ServedDatabase database;
@@ -49,15 +49,17 @@ final class WriteScreening {
   }
 
   /**
-   * Whether the write may be proposed as it is. Otherwise it is a long write.
+   * Whether the write is fast enough to be proposed directly, rather than through {@link
+   * LongWrites}.
    *
-   * @param schema the committed one, as it was before this call
+   * @param schema the committed schema, read before this call
    * @param mayBlock false on an event loop
    */
   boolean isShort(
       Request request, Plan plan, ExecuteCommand write, SchemaStamp schema, boolean mayBlock)
       throws RefusedException {
-    // Otherwise a node elected just before the proposal would log the write without screening.
+    // Check leadership first. Without this check, a node elected just before the proposal would log
+    // the write unscreened.
     database.requireLeader();
     if (plan.isVacuum()) {
       return true;
@@ -65,7 +67,8 @@ final class WriteScreening {
     if (isPlain(plan) && (plan.schemaVersion() == schema.version() || plan.usesNamedLocks())) {
       return true;
     }
-    // A dry run only pretends to take locks, so in the log the statement may go another way.
+    // A dry run only pretends to take named locks, so the statement may behave differently when it
+    // is applied.
     boolean isLong =
         plan.usesNamedLocks()
             ? plan.loops() == Loops.RECURSIVE
@@ -91,7 +94,8 @@ final class WriteScreening {
 
   private DryRun.Verdict dryRun(Plan plan, ExecuteCommand write) throws RefusedException {
     try {
-      // The holder of the log commits first, and may change the cost of this write.
+      // Postpone the dry run while a long transaction blocks the log: that transaction commits
+      // first, and may change the cost of this write.
       return holds.isHeld()
           ? DryRun.Verdict.WRITER_BUSY
           : DryRun.of(database.transactions(), write, limitOf(plan));

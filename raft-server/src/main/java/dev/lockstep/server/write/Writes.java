@@ -107,7 +107,10 @@ public final class Writes implements AutoCloseable {
     return outcomes;
   }
 
-  /** Whether {@link #execute} can take these statements on an event loop. */
+  /**
+   * Whether {@link #execute} can handle these statements without blocking, and may thus run on an
+   * event loop.
+   */
   public boolean isPlain(Plan plan) {
     return screening.isPlain(plan);
   }
@@ -145,7 +148,7 @@ public final class Writes implements AutoCloseable {
         });
   }
 
-  /** The plan as a query of the next number of a sequence; null if it is something else. */
+  /** Returns the parsed query if the plan only asks for a sequence's next value, otherwise null. */
   private static SequenceUpdate.Query queryOfNumber(Plan plan) {
     StatementCall call = plan.statements().get(0).call();
     return plan.statements().size() == 1 && call.parameterRows().size() == 1
@@ -204,8 +207,8 @@ public final class Writes implements AutoCloseable {
   }
 
   /**
-   * The plan as an INSERT that avoids the keys of open transactions; null if it need not, or
-   * cannot.
+   * Returns a form of the plan's INSERT that avoids the keys allocated to open transactions, or
+   * null if that is unnecessary or impossible.
    */
   private KeyedInsert keyedInsert(Plan plan) {
     Plan.Statement only = keys.isEmpty() ? null : plan.soleInsert();
@@ -224,7 +227,10 @@ public final class Writes implements AutoCloseable {
     }
   }
 
-  /** Refuses statements for which the database has no room, or the log no format yet. */
+  /**
+   * Rejects statements that would grow a full database, or that need a newer log format than the
+   * cluster has agreed on.
+   */
   public void check(Plan plan, ClientZone zone) throws RefusedException {
     Failure full = size.refusal();
     RefusedException.throwIfAny(full != null && plan.mayGrow() ? full : zone.refusal(plan));
@@ -239,7 +245,9 @@ public final class Writes implements AutoCloseable {
   }
 
   /**
-   * @param waits whether the request waits if a named lock is held by another session
+   * Builds the log command for an autocommit write.
+   *
+   * @param waits whether the request waits if another session holds a named lock that it needs
    */
   private ExecuteCommand command(
       Execute execute,
@@ -283,15 +291,15 @@ public final class Writes implements AutoCloseable {
     return session;
   }
 
-  /** Proposes a command that is no statement. */
+  /** Proposes a command that contains no SQL, such as a session command. */
   public void propose(Request request, Command command) throws RefusedException {
     request.claim();
     proposals.propose(request, command, outcomes);
   }
 
   /**
-   * Closes a session that an operator has ended, if this node leads: with it go its named locks.
-   * Elsewhere their lease ends.
+   * Closes a session that an operator has terminated, which releases its named locks. Does nothing
+   * unless this node is the leader; the locks then expire with their lease.
    */
   public void closeSession(SessionId session) {
     LogStatus status = database.log().status();

@@ -1,2 +1,5 @@
-/** The way of a write into the log: admission, proposal, outcome, long writes and named locks. */
+/**
+ * Takes client writes into the log. Covers admission control, proposals, retries, long writes and
+ * named locks.
+ */
 package dev.lockstep.server.write;
