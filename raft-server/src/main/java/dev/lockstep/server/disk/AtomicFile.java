@@ -34,7 +34,7 @@ public final class AtomicFile {
     rename(temporary, file);
   }
 
-  /** Forces a finished file to the disk, and moves it into the place of {@code target}. */
+  /** Fsyncs a finished file, and renames it to {@code target} atomically and durably. */
   public static void move(Path source, Path target) throws IOException {
     Fsync.force(source);
     rename(source, target);

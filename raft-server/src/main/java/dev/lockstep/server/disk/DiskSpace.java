@@ -17,10 +17,10 @@ import org.slf4j.LoggerFactory;
 public final class DiskSpace {
   private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
 
-  /** Bytes that are kept free at most. */
+  /** The maximum size of the reserve that is kept free on each disk. */
   static final long RESERVE_BYTES_MAX = 256L << 20;
 
-  /** The part of a disk that is kept free at most: one in this many bytes. */
+  /** The reserve of free space is at most the disk's size divided by this number. */
   static final long RESERVE_PART = 20;
 
   private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -32,7 +32,9 @@ public final class DiskSpace {
   private long lookedNanos;
   private boolean looked;
 
-  /** Why there is no room, or the empty text. */
+  /**
+   * A message that describes the lack of disk space, or an empty string if there is enough space.
+   */
   private volatile String shortage = "";
 
   public DiskSpace(FileOperations disk, LongSupplier nanoTime, Path directory) {
@@ -41,7 +43,7 @@ public final class DiskSpace {
     directories.add(directory);
   }
 
-  /** Also looks at the disk of this directory from now on. */
+  /** Adds the directory's disk to the disks whose free space is monitored. */
   public void watch(Path directory) {
     directories.add(directory);
   }
@@ -51,7 +53,10 @@ public final class DiskSpace {
     return !shortage().isEmpty();
   }
 
-  /** Which disk has how little room; the empty text if all have enough. */
+  /**
+   * Returns a message that names a disk with too little free space, or an empty string if all disks
+   * have enough.
+   */
   public String shortage() {
     synchronized (this) {
       long now = nanoTime.getAsLong();
@@ -65,7 +70,10 @@ public final class DiskSpace {
     }
   }
 
-  /** Bytes that are free on the disk that has the fewest; 0 if none tells. */
+  /**
+   * Returns the smallest number of free bytes among the monitored disks, or 0 if no disk can be
+   * queried.
+   */
   public long freeBytes() {
     long least = Long.MAX_VALUE;
     for (Path directory : directories) {
@@ -83,11 +91,11 @@ public final class DiskSpace {
   }
 
   /**
-   * Checks that {@code bytes} can be written without using the reserve.
+   * Checks that {@code bytes} can be written without using the disk's reserve of free space.
    *
-   * @param directory exists
-   * @param what is to be written, for the message
-   * @throws DiskFullException if not
+   * @param directory an existing directory on the disk
+   * @param what describes the data in the error message
+   * @throws DiskFullException if there is too little space
    */
   public static void require(Path directory, long bytes, String what) throws IOException {
     require(new FileOperations(), directory, bytes, what);

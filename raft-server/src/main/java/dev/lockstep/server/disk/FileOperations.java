@@ -51,8 +51,8 @@ public class FileOperations {
 
   /** Bytes that may still be written to the disk of a directory. */
   public long usableBytes(Path directory) throws IOException {
-    // Finding the file store reads the table of mounts, but only it tells an error from a full
-    // disk.
+    // File.getUsableSpace is cheap, but returns 0 both for an error and for a full disk. Only then
+    // ask the FileStore, which tells the two apart but has to read the mount table.
     long bytes = directory.toFile().getUsableSpace();
     return bytes > 0 ? bytes : Files.getFileStore(directory).getUsableSpace();
   }
@@ -81,7 +81,7 @@ public class FileOperations {
     Files.deleteIfExists(path);
   }
 
-  /** Bytes of the directory's disk; 0 if that is not known. */
+  /** Returns the total size of the directory's disk, or 0 if unknown. */
   public long totalBytes(Path directory) {
     return directory.toFile().getTotalSpace();
   }

@@ -13,8 +13,8 @@ public final class Fsync {
   private Fsync() {}
 
   /**
-   * Forces the content of a file, or the names in a directory. Does nothing for a directory on
-   * Windows, where Java cannot open one.
+   * Fsyncs a file or directory. Does nothing for a directory on Windows, where Java cannot open
+   * directories.
    */
   public static void force(Path path) throws IOException {
     if (!Files.isDirectory(path)) {

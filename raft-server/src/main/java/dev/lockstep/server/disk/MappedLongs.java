@@ -8,16 +8,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Numbers in a small file that is mapped into memory, so that writing one takes no system call.
- * Safe for use by several threads.
+ * Stores long values in a small memory-mapped file, so that a write needs no system call.
+ * Thread-safe.
  */
 public final class MappedLongs implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MappedLongs.class);
 
-  /** After {@link #close} a copy in the heap: to touch what was unmapped would end the process. */
+  /**
+   * The mapped file. {@link #close} replaces this buffer with a heap copy, because accessing
+   * unmapped memory would crash the JVM.
+   */
   private ByteBuffer bytes;
 
-  /** The channel may be closed afterwards. */
+  /** Maps the whole file into memory. The caller may close the channel afterwards. */
   public MappedLongs(FileChannel file) throws IOException {
     bytes = file.map(FileChannel.MapMode.READ_WRITE, 0, file.size());
   }
@@ -30,7 +33,10 @@ public final class MappedLongs implements AutoCloseable {
     bytes.putLong(place, value);
   }
 
-  /** Unmaps the file, which would keep its disk busy until some garbage collection. Idempotent. */
+  /**
+   * Unmaps the file at once. Otherwise the mapping would keep the file system busy until it is
+   * garbage collected. Idempotent.
+   */
   @Override
   public synchronized void close() {
     ByteBuffer mapped = bytes;
@@ -39,7 +45,7 @@ public final class MappedLongs implements AutoCloseable {
     }
     bytes = ByteBuffer.allocate(mapped.capacity()).put(mapped);
     try {
-      // Java 17 has no other way.
+      // In Java 17, only Unsafe can unmap a buffer explicitly.
       Class<?> unsafe = Class.forName("sun.misc.Unsafe");
       Field instance = unsafe.getDeclaredField("theUnsafe");
       instance.setAccessible(true);

@@ -22,8 +22,10 @@ public final class NativeLibraries {
   /**
    * Loads SQLite's native library once per process, from the given directory if possible.
    *
-   * @param directory for this process alone; what a former one has left there is removed
-   * @throws IOException if it can be loaded from nowhere; the message says what to do
+   * @param directory a directory used only by this process; files left by an earlier process are
+   *     deleted
+   * @throws IOException if the library cannot be loaded from any directory; the message explains
+   *     the remedy
    */
   public static synchronized void load(Path directory) throws IOException {
     if (!isChosen()) {
@@ -34,7 +36,8 @@ public final class NativeLibraries {
       if (mayRunFrom(directory)) {
         System.setProperty(SQLITE, directory.toString());
         if (!mayRunFrom(system())) {
-          // Otherwise Netty would fall back to its slower Java transport.
+          // Unpack Netty's native library here too, or Netty would fall back to its slower Java
+          // transport.
           System.getProperties().putIfAbsent(NETTY, directory.toString());
         }
       } else if (!mayRunFrom(system())) {
@@ -81,12 +84,13 @@ public final class NativeLibraries {
     return Path.of(System.getProperty(SYSTEM));
   }
 
-  /** Whether files can be made there that the system would run. */
+  /** Whether executable files can be created in the directory. */
   public static boolean mayRunFrom(Path directory) {
     try {
       Path file = Files.createTempFile(directory, "lockstep-", ".so");
       try {
-        // Not allowed for any file on a disk that is mounted with noexec.
+        // On a file system mounted with noexec, a file is not executable even with the permission
+        // set.
         return file.toFile().setExecutable(true) && Files.isExecutable(file);
       } finally {
         Files.deleteIfExists(file);

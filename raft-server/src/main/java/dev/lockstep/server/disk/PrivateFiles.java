@@ -24,20 +24,20 @@ public final class PrivateFiles {
 
   private PrivateFiles() {}
 
-  /** Like {@link Files#createDirectories}. */
+  /** Like {@link Files#createDirectories}, but only the owner can access new directories. */
   public static Path createDirectories(Path directory) throws IOException {
     return Files.createDirectories(directory, permissions("rwx------"));
   }
 
-  /** Like {@link Files#newOutputStream}. */
+  /** Like {@link Files#newOutputStream}, but only the owner can access a new file. */
   public static OutputStream newOutputStream(Path file) throws IOException {
     return open(file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING);
   }
 
   /**
-   * Makes a file that does not exist.
+   * Creates a file that only its owner can access, and opens it for writing.
    *
-   * @throws java.nio.file.FileAlreadyExistsException if it does
+   * @throws java.nio.file.FileAlreadyExistsException if the file exists
    */
   public static OutputStream create(Path file) throws IOException {
     return open(file, StandardOpenOption.CREATE_NEW);

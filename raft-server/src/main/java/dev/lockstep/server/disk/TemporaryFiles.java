@@ -18,8 +18,9 @@ public final class TemporaryFiles {
   private TemporaryFiles() {}
 
   /**
-   * Has all connections of the process use this directory, if none of those that SQLite tries can
-   * be written. The files have no name there: SQLite removes them as soon as they are open.
+   * Makes all SQLite connections of this process keep temporary files in the directory, if none of
+   * SQLite's default directories is writable. The files are not visible there, because SQLite
+   * unlinks them right after opening.
    */
   public static synchronized void fallBackTo(Path directory) throws IOException {
     if (isAnyWritable()) {

@@ -22,10 +22,11 @@ public final class TransferThrottle {
   }
 
   /**
-   * Waits for the time owed by earlier calls, and charges these bytes to the next call. Sender and
-   * receiver thus do not both wait for the same bytes. Preserves the interrupt status.
+   * Waits until the rate limit has covered the bytes of earlier calls. The given bytes delay only
+   * the next call, so that sender and receiver do not both wait for the same bytes. Preserves the
+   * interrupt status.
    *
-   * @throws IOException if the transfer is to end, see {@link #end}
+   * @throws IOException if {@link #end} has been called
    */
   public void pass(long bytes) throws IOException {
     long until = reserve(bytes);
@@ -53,12 +54,12 @@ public final class TransferThrottle {
     return begin;
   }
 
-  /** Lets transfers go on after {@link #end}: the log is open again. */
+  /** Allows transfers again after {@link #end}. Called when the log is reopened. */
   public void begin() {
     ended = false;
   }
 
-  /** Has all transfers fail, those in progress too. */
+  /** Makes all waiting and future calls of {@link #pass} fail. */
   public void end() {
     ended = true;
   }

@@ -33,7 +33,8 @@ public final class Blocking {
           } catch (TimeoutException | ExecutionException | CancellationException e) {
             // The caller checks the state of the future.
           } catch (InterruptedException e) {
-            // Further timed waits would return at once, so this one lasts until the event.
+            // With the interrupt flag set, the caller's further timed waits would return at once.
+            // Wait for the event without a timeout instead, and then restore the flag.
             event.handle((result, failure) -> result).join();
             Thread.currentThread().interrupt();
           }

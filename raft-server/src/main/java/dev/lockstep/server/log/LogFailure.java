@@ -6,7 +6,7 @@ package dev.lockstep.server.log;
  * @param message a human-readable description
  */
 public record LogFailure(Kind kind, String message) {
-  /** What the caller can conclude. */
+  /** The kind of failure, which tells the caller whether the command may have entered the log. */
   public enum Kind {
     /** This member does not lead the term any more: nothing entered the log. */
     NOT_LEADER(false),

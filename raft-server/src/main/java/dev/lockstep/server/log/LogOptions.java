@@ -103,7 +103,7 @@ public record LogOptions(
      * All members bootstrap with the same list. Later starts read the configuration from the log.
      */
     TOGETHER,
-    /** The configuration is empty until the leader of an existing cluster adds this member. */
+    /** The Raft configuration is empty until the leader of an existing cluster adds this member. */
     ADDED,
     /**
      * This member is the only voter, whatever the log says. Used when the other members are lost,
@@ -115,7 +115,7 @@ public record LogOptions(
   /** A member and the address at which the others reach it. */
   public record Member(String id, String host, int port) {}
 
-  /** The name under which the members know the log. */
+  /** Returns the Raft group's name, followed by the cluster id if there is one. */
   public String qualifiedGroup() {
     return cluster.isEmpty() ? group : group + "-" + cluster;
   }

@@ -13,7 +13,7 @@ public record LogStatus(Role role, long term, String leader) {
     LEADER,
     FOLLOWER,
     CANDIDATE,
-    /** Broken or closed: takes part in nothing any more. */
+    /** The member has failed or is closed, and no longer takes part in elections or replication. */
     STOPPED
   }
 

@@ -20,9 +20,10 @@ public interface Proposal {
   }
 
   /**
-   * The command did not come back to this member. {@link LogFailure.Kind#outcomeUnknown} tells
-   * whether it may still be applied. Called on an engine's thread, or on the proposing thread
-   * before {@link ReplicatedLog#propose} returns; must not block.
+   * Called if the proposal will not be delivered to this member's state machine. {@link
+   * LogFailure.Kind#outcomeUnknown} tells whether the command may still be applied. Runs on a
+   * SOFAJRaft thread, or on the proposing thread before {@link ReplicatedLog#propose} returns, and
+   * must not block.
    */
   void failed(LogFailure failure);
 }

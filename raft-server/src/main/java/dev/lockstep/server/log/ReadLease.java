@@ -12,13 +12,19 @@ import java.util.function.LongSupplier;
  * {@link #VOTE_DELAY_MILLIS} after its arrival. By then the lease has expired.
  */
 public final class ReadLease {
-  /** The first format in which all members delay the counting of votes. */
+  /**
+   * The first cluster format version that allows read leases, because all members that support this
+   * version delay the counting of votes.
+   */
   public static final int FORMAT = 2;
 
   /** The lease duration. It is fixed by {@link #FORMAT}, as is the vote delay. */
   static final long MILLIS = 40;
 
-  /** Exceeds the lease by a margin for clock drift, and is below the shortest election timeout. */
+  /**
+   * How long a candidate waits before it counts a received vote. The delay exceeds the lease
+   * duration by a margin for clock drift, and is below the shortest election timeout.
+   */
   public static final long VOTE_DELAY_MILLIS = 60;
 
   private static final long NANOS = TimeUnit.MILLISECONDS.toNanos(MILLIS);
@@ -37,7 +43,10 @@ public final class ReadLease {
   private int changesOfMembers;
   private long resignedTerm;
 
-  /** Uses both clocks, because the monotonic clock stops while the machine is suspended. */
+  /**
+   * Creates a lease that is timed by both the monotonic clock and the wall clock, because the
+   * monotonic clock stops while the machine is suspended.
+   */
   public ReadLease(LongSupplier nanoTime, LongSupplier wallMillis) {
     this.nanoTime = nanoTime;
     this.wallMillis = wallMillis;
@@ -80,13 +89,19 @@ public final class ReadLease {
     return true;
   }
 
-  /** Gives up the lease for this term: the target of a leadership transfer does not delay votes. */
+  /**
+   * Gives up the lease for the rest of the term. A leadership transfer requires this, because the
+   * successor counts its votes without waiting for the lease to expire.
+   */
   public synchronized void resign(long term) {
     resignedTerm = Math.max(resignedTerm, term);
     confirmed = null;
   }
 
-  /** No lease until {@link #membersChanged}: majorities before and after need not overlap. */
+  /**
+   * Suspends the lease until {@link #membersChanged} is called, because the majorities before and
+   * after a membership change need not overlap.
+   */
   public synchronized void membersChanging() {
     changesOfMembers++;
     confirmed = null;

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A log that reopens automatically after a full disk has stopped the Raft engine. The engine cannot
+ * A log that reopens automatically after a full disk has stopped the Raft engine. SOFAJRaft cannot
  * continue after a failed write, so it is restarted from its files and loses only unacknowledged
  * entries. Thread-safe.
  *
@@ -28,7 +28,7 @@ public final class RecoveringLog implements ReplicatedLog {
   private static final long LOOK_MILLIS = 100;
   private static final long PROPOSERS_WAIT_NANOS = 50_000;
 
-  /** How many times to poll for a full disk before the engine's failure is considered permanent. */
+  /** How many times to poll for a full disk before SOFAJRaft's failure is considered permanent. */
   private static final int LOOKS_FOR_REASON = 10;
 
   /** The maximum number of attempts to reopen the log, since a failure may be transient. */
@@ -40,23 +40,29 @@ public final class RecoveringLog implements ReplicatedLog {
   private final Opening opening;
   private final StateMachine machine;
 
-  /** Held while the log is closed or opened. */
+  /** The lock that is held while the log is being opened or closed. */
   private final Object lifecycle = new Object();
 
   private volatile ReplicatedLog current;
 
-  /** The state machine wrapper of the current engine, or null if there is no engine. */
+  /**
+   * The state machine wrapper used by the current SOFAJRaft instance, or null if there is no
+   * instance.
+   */
   private volatile Driven driven;
 
-  /** Why the engine stopped, as long as recovery is still possible; otherwise null. */
+  /** Why SOFAJRaft stopped, as long as the log may still be reopened; otherwise null. */
   private volatile String pause;
 
   private volatile boolean closed;
 
-  /** The most recent hold, or null. */
+  /** The most recent barrier for proposals that {@link #hold(String)} has created, or null. */
   private volatile ProposalHold hold;
 
-  /** The threads that are handing a proposal to the hold or to the engine. */
+  /**
+   * The number of threads that are currently passing a proposal to the {@link ProposalHold} or to
+   * the underlying log.
+   */
   private final AtomicInteger proposing = new AtomicInteger();
 
   /**
@@ -64,7 +70,7 @@ public final class RecoveringLog implements ReplicatedLog {
    */
   private volatile List<LogOptions.Member> names;
 
-  /** Opens the engine's log. */
+  /** Opens the underlying log, both at startup and after a full disk. */
   public interface Opening {
     ReplicatedLog open(StateMachine machine) throws IOException;
   }
@@ -131,7 +137,8 @@ public final class RecoveringLog implements ReplicatedLog {
       throw new IllegalStateException("proposals are kept back already");
     }
     hold = new ProposalHold((term, proposal) -> current.propose(term, proposal), reason);
-    // A proposal that has not seen the hold must reach the log before those of the holder.
+    // Wait for threads that began proposing before the hold existed. Their proposals must reach the
+    // log before the proposals of the thread that owns the hold.
     while (proposing.get() > 0) {
       LockSupport.parkNanos(PROPOSERS_WAIT_NANOS);
     }
@@ -256,7 +263,10 @@ public final class RecoveringLog implements ReplicatedLog {
     }
   }
 
-  /** Also asks the engine, because disk space may have been freed since its write failed. */
+  /**
+   * Whether the disk is full now, or was full when a write of the log failed. Space may have been
+   * freed since that write.
+   */
   private boolean lacksRoom() {
     return current.ranOutOfRoom() || !machine.hasRoom();
   }
@@ -272,7 +282,7 @@ public final class RecoveringLog implements ReplicatedLog {
           LOG.info("{} is open again", group);
           return;
         } catch (BindException e) {
-          // The transport gives the port back a little later.
+          // The closed log has not released its port yet, so retry shortly.
           LOG.debug("{} is not open yet", group, e);
         } catch (IOException | RuntimeException e) {
           LOG.error("{} could not be opened again", group, e);
@@ -294,14 +304,17 @@ public final class RecoveringLog implements ReplicatedLog {
     machine.stopped(reason);
   }
 
-  /** Wraps the state machine for one engine instance, and intercepts that engine's stop. */
+  /**
+   * Wraps the state machine for one SOFAJRaft instance, and intercepts the notification that the
+   * instance has stopped.
+   */
   private final class Driven extends ForwardingStateMachine {
     private volatile boolean failed;
 
-    /** Whether this engine's log has finished opening. */
+    /** Whether the underlying log has finished opening. */
     private volatile boolean open;
 
-    /** Null while the engine runs. */
+    /** Why the SOFAJRaft instance stopped, or null while it is running. */
     private volatile String stopReason;
 
     private final AtomicBoolean told = new AtomicBoolean();

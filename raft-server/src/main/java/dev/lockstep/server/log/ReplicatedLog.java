@@ -7,11 +7,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One member's end of a replicated log. Commands that are proposed here come back, on every member
- * and in the same order, through {@link StateMachine#apply}.
+ * One member's interface to the replicated log. Proposed commands are delivered to {@link
+ * StateMachine#apply} on every member, in the same order.
  *
- * <p>All methods may be called by any thread, event loops included: none of them blocks, besides
- * {@link #close}. Completions are called on threads of the engine and must not block either.
+ * <p>Any thread may call these methods, including event loops. They do not block, except for {@link
+ * #close} and where noted. Completion callbacks run on SOFAJRaft's threads and must not block
+ * either.
  */
 public interface ReplicatedLog extends AutoCloseable {
 
@@ -38,10 +39,10 @@ public interface ReplicatedLog extends AutoCloseable {
   }
 
   /**
-   * Makes a linearizable read possible (Raft thesis, section 6.4: ReadIndex): finds the index that
-   * was committed when the read came, asking the leader on a follower, and waits until this member
-   * has applied everything up to it. That index may be one of the engine's own entries, which the
-   * state machine never sees: so the log waits, not the caller.
+   * Prepares a linearizable read (Raft thesis, section 6.4: ReadIndex). Determines the current
+   * commit index, which a follower requests from the leader, and calls the completion once this
+   * member has applied all entries up to that index. The caller could not do the waiting itself,
+   * because the index may belong to an internal Raft entry that the state machine never sees.
    */
   void readIndex(ReadIndexCompletion completion);
 
@@ -54,11 +55,11 @@ public interface ReplicatedLog extends AutoCloseable {
   }
 
   /**
-   * The command of an entry that is not applied yet. Unlike the other methods, it may block on the
-   * disk.
+   * Returns the command of a committed entry that is not applied yet. Unlike the other methods,
+   * this method may block on disk I/O.
    *
    * @return null unless this member has the entry and knows that it is committed; an empty buffer
-   *     for an entry of the engine's own
+   *     for an internal Raft entry
    */
   default ByteBuffer committedCommand(long index) {
     return null;
@@ -74,9 +75,9 @@ public interface ReplicatedLog extends AutoCloseable {
   void snapshot(Completion completion);
 
   /**
-   * Hands the leadership to another member that is caught up, if this member leads.
+   * Transfers leadership to another member that is caught up, if this member is the leader.
    *
-   * @param targetMember id of the member that is to lead, or the empty text for the best one
+   * @param targetMember the id of the new leader, or an empty string to choose the best candidate
    */
   void transferLeadership(String targetMember, Completion completion);
 
@@ -116,9 +117,9 @@ public interface ReplicatedLog extends AutoCloseable {
   }
 
   /**
-   * Stops the member: hands the leadership over first if it leads, waits for the state machine to
-   * finish what it is doing, fails all open proposals, gives back all threads and files.
-   * Idempotent.
+   * Stops the member. Transfers leadership if this member is the leader, waits for the state
+   * machine to finish its current work, fails all pending proposals, and releases all threads and
+   * files. Idempotent.
    */
   @Override
   void close();
@@ -172,15 +173,18 @@ public interface ReplicatedLog extends AutoCloseable {
   /** Receives the result of a read-index request, once. */
   interface ReadIndexCompletion {
     /**
-     * @param index the log index up to which this member has applied everything, if {@code failure}
-     *     is null: the read may run now
+     * Called when the read may run, or when the request has failed.
+     *
+     * @param index the log index up to which this member has applied all entries; valid only if
+     *     {@code failure} is null
      */
     void completed(long index, LogFailure failure);
 
     /**
-     * The read index is known, but not applied yet. A log need not tell this.
+     * Called when the read index is known but this member has not applied it yet. A log
+     * implementation may omit this call.
      *
-     * @param withdraw makes the log forget the read, which may then never be completed
+     * @param withdraw cancels the request, after which {@link #completed} may never be called
      */
     default void found(long index, Runnable withdraw) {}
   }

@@ -49,11 +49,11 @@ public record SnapshotRules(long entries, long logBytes, long bytesPerSecond) {
   }
 
   /**
-   * Whether a snapshot is due.
+   * Whether the log has grown enough for a new snapshot.
    *
-   * @param grownEntries entries since the last one
-   * @param grownCommandBytes bytes of their commands
-   * @param stateBytes size of the state; asked only where it matters
+   * @param grownEntries the number of entries since the last snapshot
+   * @param grownCommandBytes the total size of the commands in those entries
+   * @param stateBytes supplies the size of the state; called only when needed
    */
   public boolean due(long grownEntries, long grownCommandBytes, LongSupplier stateBytes) {
     long grownBytes = grownCommandBytes + grownEntries * ENTRY_BYTES;

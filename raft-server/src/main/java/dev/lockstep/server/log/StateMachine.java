@@ -5,12 +5,12 @@ import java.util.Iterator;
 import java.util.Optional;
 
 /**
- * The state machine to which the log applies its entries. One engine thread calls its methods in
+ * The state machine to which the log applies its entries. One SOFAJRaft thread calls its methods in
  * sequence. Only {@link SnapshotWriter} and methods marked "any thread" run concurrently.
  */
 public interface StateMachine {
   /**
-   * Applies committed entries in log order. The engine's internal entries are omitted, so indexes
+   * Applies committed entries in log order. SOFAJRaft's internal entries are omitted, so indexes
    * may have gaps. The state machine must complete each entry's proposal after storing its effect.
    *
    * <p>A batch is bounded in count and bytes, and must be consumed entirely. After a restart the
@@ -41,33 +41,42 @@ public interface StateMachine {
   default void checkSnapshot(Path directory) throws Exception {}
 
   /**
-   * Replaces the state by a snapshot, unless the state is as new already. The directory stays the
-   * log's. Also called on start, if there is a snapshot: a state that has applied at least its
-   * index is kept.
+   * Replaces the state with a snapshot, unless the state has already applied the snapshot's last
+   * index. Also called at startup if a snapshot exists. The log keeps ownership of the directory.
    *
-   * @param index last index that the snapshot holds
-   * @throws Exception if the snapshot cannot be loaded: the member stops, its old state kept
+   * @param index the last log index that the snapshot includes
+   * @throws Exception if the snapshot cannot be loaded; the member then stops and keeps its old
+   *     state
    */
   void loadSnapshot(Path directory, long index, long term) throws Exception;
 
   /**
-   * Size of the state, as far as a snapshot of it must copy it; cheap. The log compares its own
-   * growth with it.
+   * Returns the number of bytes that a snapshot would have to copy. The log uses this size to
+   * decide when a snapshot is due. Must be cheap.
    */
   default long stateBytes() {
     return 0;
   }
 
-  /** This member leads the term from now on, all entries before it being applied. */
+  /**
+   * Called when this member has become the leader of the term and has applied all entries of
+   * earlier terms.
+   */
   void leadershipGained(long term);
 
-  /** This member does not lead any more. */
+  /** Called when this member stops being the leader. */
   void leadershipLost(LogStatus status);
 
-  /** This member follows another leader, or the leader is unknown (empty text). */
+  /**
+   * Called when this member starts or stops following a leader. The leader's id is empty if no
+   * leader is known.
+   */
   void leaderChanged(String leader, long term);
 
-  /** Whether somebody has read this member's state since the last call, and wants it fresh. */
+  /**
+   * Whether this member's state has been read since the last call. If so, entries should be applied
+   * without delay, so that readers see fresh data.
+   */
   default boolean wasRead() {
     return true;
   }
@@ -89,8 +98,9 @@ public interface StateMachine {
   }
 
   /**
-   * Why an entry must not enter the log yet, or empty: a member may not be able to read it. Called
-   * by any thread, for each proposal; must not block.
+   * Returns why the entry must not be appended yet, or empty if it may be. An entry is refused
+   * while some member might be unable to read it. Called by any thread, for each proposal; must not
+   * block.
    */
   default Optional<String> refusal(byte[] entry) {
     return Optional.empty();
@@ -102,8 +112,8 @@ public interface StateMachine {
   }
 
   /**
-   * Index of the first entry that is wanted again after a restart, at most {@link #appliedIndex}; 0
-   * for all since the last snapshot. Cheap.
+   * Returns the index from which the log must replay entries after a restart, at most {@link
+   * #appliedIndex}. Returns 0 to replay all entries since the last snapshot. Must be cheap.
    */
   default long resumeIndex() {
     return 0;
@@ -118,7 +128,10 @@ public interface StateMachine {
    */
   default void closing() {}
 
-  /** The engine or the state machine failed: the member takes part in nothing any more. */
+  /**
+   * Called when Raft or the state machine has failed. The member no longer takes part in elections
+   * or replication.
+   */
   void stopped(String reason);
 
   /** Copies a pinned state. Used by a single thread other than the apply thread. */

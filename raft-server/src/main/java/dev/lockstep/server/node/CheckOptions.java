@@ -1,15 +1,15 @@
 package dev.lockstep.server.node;
 
 /**
- * How often the replicas compare themselves, and how much of the content each time. A cluster of
- * one node does not.
+ * Settings for checkpoints, the log entries at which replicas compare digests of their data. A
+ * one-node cluster makes no checkpoints.
  *
- * @param commands entries of the log after which the leader adds a checkpoint
- * @param millis time after which it adds one although there were fewer, as long as anything has
- *     changed since the whole content was last compared
- * @param millisMin time between two checkpoints at least, however many entries there are
- * @param rows rows of the content that a checkpoint compares, about
- * @param bytes bytes of the content that a checkpoint compares, about
+ * @param commands the number of log entries after which the leader adds a checkpoint
+ * @param millis the time after which the leader adds a checkpoint despite fewer entries, provided
+ *     that data has changed since the whole database was last compared
+ * @param millisMin the minimum time between checkpoints
+ * @param rows the approximate number of rows that one checkpoint compares
+ * @param bytes the approximate number of bytes that one checkpoint compares
  */
 public record CheckOptions(int commands, int millis, int millisMin, int rows, int bytes) {
   public static final int DEFAULT_COMMANDS = 10_000;

@@ -46,7 +46,10 @@ public final class LockstepNode implements AutoCloseable {
   private final CondemnedStates condemnedStates;
   private final Rebuild rebuild;
 
-  /** Replaced under this node's lock; null only before the start is done. */
+  /**
+   * The node's open components, which a rebuild replaces under this object's lock. Null until
+   * startup completes.
+   */
   private volatile Node parts;
 
   private volatile boolean stopping;
@@ -85,18 +88,18 @@ public final class LockstepNode implements AutoCloseable {
   }
 
   /**
-   * Starts a node and returns as soon as it accepts clients; it may not know a leader yet.
+   * Starts a node, and returns as soon as the node accepts clients. A leader may not be known yet.
    *
-   * @throws NodeStartException if it cannot start; everything taken is given back then
+   * @throws NodeStartException if the node cannot start; all resources are then released
    */
   public static LockstepNode start(NodeConfig config) throws NodeStartException {
     return start(config, Measurements.NONE);
   }
 
   /**
-   * As {@link #start(NodeConfig)}.
+   * Starts a node like {@link #start(NodeConfig)}, and collects timings.
    *
-   * @param measurements is told how long things take, from the beginning on
+   * @param measurements receives the durations of operations from startup on
    */
   public static LockstepNode start(NodeConfig config, Measurements measurements)
       throws NodeStartException {
@@ -114,7 +117,9 @@ public final class LockstepNode implements AutoCloseable {
         measurements);
   }
 
-  /** As {@link #start(NodeConfig)}, on another log than SOFAJRaft's: for tests. */
+  /**
+   * Starts a node like {@link #start(NodeConfig)}, but with a custom log implementation. For tests.
+   */
   public static LockstepNode start(NodeConfig config, LogFactory logs) throws NodeStartException {
     return start(config, members -> logs, Measurements.NONE);
   }
@@ -141,7 +146,8 @@ public final class LockstepNode implements AutoCloseable {
           e);
     }
     try {
-      // A rebuild may finish its download before the components are open.
+      // Hold the lock, so that a rebuild that finishes its download early waits until the
+      // components are open.
       synchronized (node) {
         node.parts = node.open();
       }
@@ -176,7 +182,8 @@ public final class LockstepNode implements AutoCloseable {
         throw failed(
             "its state is to be replaced (" + condemned + "), but there is no other node", null);
       }
-      // The log is intact, so the node still votes and acknowledges entries, but serves no clients.
+      // Set the wrong database aside and open without it. The log is intact, so the node still
+      // votes and acknowledges entries, but serves no clients.
       condemnedStates.setAside(condemned);
       return openParts(condemned);
     } catch (IOException e) {
@@ -223,12 +230,14 @@ public final class LockstepNode implements AutoCloseable {
     return values;
   }
 
-  /** The port that clients are accepted at. */
+  /** Returns the port on which this node accepts clients. */
   public int clientPort() {
     return parts.clientPort();
   }
 
-  /** The node's file with the replicated state, to be looked at when the node is stopped. */
+  /**
+   * Returns the path of the node's SQLite file, which can be inspected after the node has stopped.
+   */
   public Path databaseFile() {
     return parts.database().replica().currentFile();
   }
@@ -262,8 +271,8 @@ public final class LockstepNode implements AutoCloseable {
   }
 
   /**
-   * Installs a state from another node. After a crash, the node either has the new state or still
-   * has the rebuild mark and starts over.
+   * Installs a copy of another node's database. After a crash, this node either has the new
+   * database, or still has the {@link RebuildMark} file and repeats the rebuild.
    */
   private synchronized void replaceState(StateCopy copy, String reason) throws IOException {
     if (stopping) {
@@ -277,8 +286,8 @@ public final class LockstepNode implements AutoCloseable {
     long bytes = Files.size(copy.file());
     parts.stop();
     try {
-      // Replace the snapshot of the wrong state first: an empty state is then loaded from the new
-      // snapshot. Remove the mark last.
+      // Replace the log's snapshot before setting the wrong database aside, because a node without
+      // a database loads the snapshot. Remove the rebuild marker file last.
       logs.replaceSnapshot(
           PartOptions.log(config, members, directory),
           copy.directory(),
@@ -294,7 +303,7 @@ public final class LockstepNode implements AutoCloseable {
   }
 
   /**
-   * Waits until this member's log reaches the index of the new snapshot. Otherwise the engine
+   * Waits until this member's log reaches the index of the new snapshot. Otherwise SOFAJRaft
    * (1.4.1) would drop the log, the leader would backtrack to entries before the snapshot, and this
    * member would reject them as conflicts.
    */
@@ -320,16 +329,16 @@ public final class LockstepNode implements AutoCloseable {
   }
 
   /**
-   * Stops gracefully: the leadership is handed over, pending requests are answered, everything is
-   * given back. Idempotent.
+   * Stops the node gracefully: transfers leadership, answers pending requests, and releases all
+   * resources. Idempotent.
    */
   public void stop() {
     stop(Node::stop);
   }
 
   /**
-   * Stops like a process that is killed, as far as that is possible within one: clients are cut off
-   * first, no leadership is handed over. For tests. Idempotent.
+   * Simulates a killed process for tests: disconnects the clients first, and does not transfer
+   * leadership. Idempotent.
    */
   public void kill() {
     stop(Node::kill);

@@ -8,22 +8,25 @@ import dev.lockstep.server.log.jraft.JRaftLog;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Opens a node's end of the log: SOFAJRaft's, or another one in tests. */
+/**
+ * Opens a node's replicated log. Production code uses SOFAJRaft, and tests may substitute another
+ * implementation.
+ */
 public interface LogFactory {
   /**
-   * Starts the member; the state machine may be called from within already.
+   * Opens the log. The state machine may be called before this method returns.
    *
-   * @throws IOException if its address or its files cannot be used
+   * @throws IOException if the member's address or files cannot be used
    */
   ReplicatedLog open(LogOptions options, StateMachine machine) throws IOException;
 
   /**
-   * Replaces the snapshot of this node's member, which is closed, by a newer state.
+   * Installs a newer snapshot while this node's log is closed.
    *
-   * @param state directory with the state's files; they are moved away
-   * @param index the last entry that it holds
-   * @param members as of that entry
-   * @throws IOException if the member has one that is as new, or the disk fails
+   * @param state the directory with the state's files, which are moved into the snapshot
+   * @param index the last log index that the snapshot includes
+   * @param members the Raft configuration at that index
+   * @throws IOException if the existing snapshot is at least as new, or an I/O error occurs
    */
   default void replaceSnapshot(
       LogOptions options, Path state, long index, long term, LogMembers members)

@@ -18,25 +18,26 @@ import java.util.regex.Pattern;
 /**
  * A node's startup configuration, which is fully validated on construction.
  *
- * @param cluster name of the cluster; a data directory belongs to one for good
- * @param node id of this node, one of {@code members}
- * @param members all nodes as far as they are known; counts until the data directory knows better
- * @param origin how the node comes to its cluster when its data directory is new
- * @param dataDirectory where the node keeps everything; made if it does not exist
- * @param database name of the database that the cluster keeps
- * @param bindHost address that clients are accepted at; the empty text for the member's own host
- * @param electionTimeoutMillis silence of the leader after which the others elect a new one
+ * @param cluster the cluster's name, to which the data directory is permanently bound
+ * @param node the id of this node, one of {@code members}
+ * @param members the known nodes; used until the data directory has a stored member list
+ * @param origin how the node becomes a member if its data directory is new
+ * @param dataDirectory the directory for all of the node's files; created if missing
+ * @param database the name of the cluster's database
+ * @param bindHost the bind address for clients; empty to use this member's host
+ * @param electionTimeoutMillis how long the leader may be silent before an election starts
  * @param snapshots when snapshots are taken, and how fast they are copied
- * @param limits what clients may take of the node
- * @param checks how often the replicas compare themselves
- * @param transactions how transactions are run before their commit, while the node leads
- * @param security how the node knows whom it talks to
+ * @param limits the limits on the resources that clients may use
+ * @param checks how often the replicas compare their data
+ * @param transactions how the leader runs transactions before their commit
+ * @param security the TLS and authentication settings
  * @param archive whether the node archives its log, and where
- * @param formatMax the newest format that the node reads: {@link Command#FORMAT_VERSION}, but in
- *     tests
- * @param nodeBind address, and port if it is another one, that the other nodes are accepted at; the
- *     empty text for the member's own
- * @param readLease whether a leader that holds a lease answers linearizable reads alone
+ * @param formatMax the newest format version that the node can read; {@link Command#FORMAT_VERSION}
+ *     except in tests
+ * @param nodeBind the bind address and optional port for other nodes; empty to use this member's
+ *     address
+ * @param readLease whether a leader with a valid lease serves linearizable reads without contacting
+ *     followers
  */
 public record NodeConfig(
     String cluster,
@@ -58,12 +59,15 @@ public record NodeConfig(
     boolean readLease) {
   public static final String DEFAULT_DATABASE = "shop";
 
-  /** Shorter timeouts would cause constant elections. */
+  /** The shortest allowed election timeout. Shorter timeouts would cause constant elections. */
   public static final int ELECTION_TIMEOUT_MILLIS_MIN = 100;
 
   public static final int ELECTION_TIMEOUT_MILLIS_MAX = 60_000;
 
-  /** Names are restricted because they appear in directory names and URLs. */
+  /**
+   * The pattern of valid cluster, node and database names. It is strict because names appear in
+   * paths and URLs.
+   */
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,62}");
 
   public NodeConfig {
@@ -95,7 +99,7 @@ public record NodeConfig(
     }
   }
 
-  /** A node with default settings. */
+  /** Creates a configuration with default settings. */
   public NodeConfig(String cluster, String node, List<Member> members, Path dataDirectory) {
     this(
         cluster,
@@ -157,7 +161,10 @@ public record NodeConfig(
     return changed(copy -> copy.archive = newArchive);
   }
 
-  /** Simulates a version that reads up to another format, for upgrade tests. */
+  /**
+   * Returns a copy with a different newest readable format, so that upgrade tests can simulate
+   * other Lockstep versions.
+   */
   NodeConfig withFormatMax(int newFormatMax) {
     return changed(copy -> copy.formatMax = newFormatMax);
   }
@@ -259,13 +266,15 @@ public record NodeConfig(
       return new Origin(clusterId, joins, learner, waits, newNodes);
     }
 
-    /** The first node of a new cluster. */
+    /** Returns the origin for the first node of a new cluster, with a random cluster id. */
     public static Origin founder() {
       return new Origin(UUID.randomUUID().toString(), false, false, false, List.of());
     }
   }
 
-  /** The members, with one of them at another address. */
+  /**
+   * Returns a copy of the member list in which {@code moved} replaces the member with the same id.
+   */
   public List<Member> with(Member moved) {
     List<Member> changed = new ArrayList<>(members);
     changed.removeIf(member -> member.id().equals(moved.id()));
@@ -273,7 +282,7 @@ public record NodeConfig(
     return changed;
   }
 
-  /** The member that this node is. */
+  /** Returns this node's entry in the member list. */
   public Member self() {
     return members.stream().filter(member -> member.id().equals(node)).findFirst().orElseThrow();
   }
@@ -281,9 +290,9 @@ public record NodeConfig(
   /**
    * A node of the cluster.
    *
-   * @param host name or address at which the other nodes and the clients reach it
-   * @param raftPort port for the other nodes
-   * @param clientPort port for clients; 0 for any free one, which only a node alone can have
+   * @param host the name or address at which clients and other nodes reach the node
+   * @param raftPort the port for other nodes
+   * @param clientPort the port for clients; in a one-node cluster, 0 selects any free port
    */
   public record Member(String id, String host, int raftPort, int clientPort) {
     /** Wildcard addresses, which are valid for binding but not for connecting. */
@@ -314,7 +323,7 @@ public record NodeConfig(
       return new Member(newId, host, raftPort, clientPort);
     }
 
-    /** Reads {@code id=host:raftPort:clientPort}; an IPv6 address stands in brackets. */
+    /** Parses {@code id=host:raftPort:clientPort}. An IPv6 host is written in brackets. */
     public static Member parse(String text) {
       int equals = text.indexOf('=');
       int clientColon = text.lastIndexOf(':');

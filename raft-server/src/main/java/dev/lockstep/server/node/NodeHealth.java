@@ -53,7 +53,10 @@ public record NodeHealth(boolean live, boolean ready, List<String> reasons) {
     return new NodeHealth(true, behind == null, reasons);
   }
 
-  /** Why the node does not know, or have, all that is committed; null if it does. */
+  /**
+   * Waits for this node to apply all committed entries. Returns null on success, or the reason for
+   * the failure or timeout.
+   */
   private static String behind(ReplicatedLog log, int lagMillisMax) {
     CompletableFuture<String> answer = new CompletableFuture<>();
     log.readIndex((index, failure) -> answer.complete(failure == null ? "" : text(log, failure)));

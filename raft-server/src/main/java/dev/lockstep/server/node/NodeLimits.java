@@ -3,18 +3,19 @@ package dev.lockstep.server.node;
 /**
  * Limits on the resources that clients may use on a node.
  *
- * @param connectionsMax client connections
- * @param requestsPerConnectionMax requests of one connection that wait for their answer; more are
- *     not read from its socket
- * @param handshakeTimeoutMillis time that a new connection has to say Hello
- * @param proposalsMax writes that wait for consensus at the same time
- * @param proposalBytesMax bytes of these writes
- * @param workersMax threads for reads, steps of transactions and the analysis of new statements
- * @param workQueueMax work that waits for such a thread
- * @param readersMax read-only connections to the database's file, open cursors included
- * @param cursorsPerConnectionMax open cursors of one connection
- * @param cursorIdleMillis time after which a cursor that nobody fetches from is closed
- * @param work what one statement, and all data together, may take
+ * @param connectionsMax the number of client connections
+ * @param requestsPerConnectionMax the number of unanswered requests at which reading from a
+ *     connection pauses
+ * @param handshakeTimeoutMillis the time within which a new connection must send its Hello message
+ * @param proposalsMax the number of writes that may wait for consensus at once
+ * @param proposalBytesMax the total size of those writes
+ * @param workersMax the number of worker threads, which run reads, requests within transactions and
+ *     the analysis of new statements
+ * @param workQueueMax the number of tasks that may wait for a worker thread
+ * @param readersMax the number of read-only SQLite connections, including those held by cursors
+ * @param cursorsPerConnectionMax the number of open cursors per client connection
+ * @param cursorIdleMillis the time after which an unused cursor is closed
+ * @param work the limits for statements, results and the database's size
  */
 public record NodeLimits(
     int connectionsMax,

@@ -10,14 +10,14 @@ import dev.lockstep.server.tls.NodeTls;
 /**
  * A node's TLS and authentication settings.
  *
- * @param tls certificates for both ports; null for plain text
- * @param clusterSecret by which nodes know each other, at both ports, where there is no TLS; null
- *     for none
- * @param adminPassword of the user {@code admin}, who is made if the cluster has no administrator;
- *     null for none
- * @param loginRequired whether clients must log in although the cluster has no users yet
+ * @param tls the certificates for the client port and the Raft port; null to disable TLS
+ * @param clusterSecret the secret with which nodes authenticate each other on both ports when TLS
+ *     is off; null for none
+ * @param adminPassword the password of the user {@code admin}, which is created if the cluster has
+ *     no administrator; null for none
+ * @param loginRequired whether clients must log in even if the cluster has no users yet
  * @param secretRequired whether clients must know {@code clusterSecret} while the cluster has no
- *     users: for a node that belongs to one process
+ *     users; meant for a node that is private to one process
  */
 public record NodeSecurity(
     NodeTls tls,
@@ -25,7 +25,7 @@ public record NodeSecurity(
     Secret adminPassword,
     boolean loginRequired,
     boolean secretRequired) {
-  /** Plain text; no passwords, until the cluster has users. */
+  /** Settings without TLS, under which clients need no password until the cluster has users. */
   public static final NodeSecurity NONE = new NodeSecurity(null, null, null, false);
 
   public NodeSecurity {
@@ -70,7 +70,8 @@ public record NodeSecurity(
     if (tls == null && clusterSecret != null) {
       secret = PeerSecret.of(clusterSecret.text());
     } else if (tls == null && loginRequired) {
-      // No other node could log in, so reject every connection that claims to be a peer.
+      // Without TLS or a cluster secret no other node can authenticate, so reject every peer
+      // connection.
       secret = PeerSecret.ofNobody();
     }
     return new PeerAccess(tls, secret, filter);

@@ -1,6 +1,9 @@
 package dev.lockstep.server.node;
 
-/** Why a node did not start: a message of one line for a person, and the kind for a program. */
+/**
+ * Signals that a node could not start. Carries a one-line message for the user, and a {@link
+ * Reason} for calling code.
+ */
 public final class NodeStartException extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -8,15 +11,18 @@ public final class NodeStartException extends Exception {
   public enum Reason {
     /** The data directory belongs to another cluster, node or database, or to a newer format. */
     FOREIGN_DATA_DIRECTORY,
-    /** The state, or the cluster to join, is of a format that only newer versions read. */
+    /**
+     * The stored database, or the cluster to join, uses a format that only newer Lockstep versions
+     * can read.
+     */
     NEWER_FORMAT,
     /** Another process uses the data directory. */
     DATA_DIRECTORY_IN_USE,
-    /** A port is taken, or the address is not one of this machine. */
+    /** A port is in use, or the bind address does not belong to this machine. */
     ADDRESS_NOT_AVAILABLE,
     /** The node was removed from its cluster. */
     REMOVED,
-    /** Anything else: the disk, the state, the engine. */
+    /** Any other failure, for example of the disk, the database or SOFAJRaft. */
     FAILED
   }
 

@@ -8,12 +8,12 @@ import java.util.Map;
 /**
  * A node's status at one moment.
  *
- * @param role the node's part in the term
- * @param leader id of the leading node, or the empty text
- * @param appliedIndex last log index whose effect is in the database
- * @param digest running digest of the results of all commands up to it, in hexadecimal
- * @param fault why the node does not serve the database any more, or the empty text
- * @param values everything, also what is only of interest to people, by name
+ * @param role the node's Raft role
+ * @param leader the leader's id, or an empty string if unknown
+ * @param appliedIndex the last log index applied to the database
+ * @param digest the running digest of the results of all applied commands, in hexadecimal
+ * @param fault why the node no longer serves the database, or an empty string
+ * @param values all status values by name, including purely informational values
  */
 public record NodeStatus(
     String node,

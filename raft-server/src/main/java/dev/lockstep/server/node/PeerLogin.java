@@ -5,9 +5,10 @@ import javax.net.ssl.SSLSocketFactory;
 /**
  * The credentials for connecting to a node's client port.
  *
- * @param user name of a user; empty for none
- * @param password of the user; null without one
- * @param sockets for TLS, perhaps with a certificate; null for plain text
+ * @param user the user name; empty for none
+ * @param password the user's password, or null
+ * @param sockets creates TLS sockets, optionally with a client certificate; null to connect without
+ *     TLS
  */
 public record PeerLogin(String user, Secret password, SSLSocketFactory sockets) {
   /** An anonymous login without TLS. */

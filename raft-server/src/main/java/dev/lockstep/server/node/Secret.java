@@ -10,9 +10,10 @@ public record Secret(String text) {
   private static final int CHARACTERS_MAX = 1_024;
 
   /**
-   * Reads the first line of a file.
+   * Reads a secret from the first line of a file.
    *
-   * @throws IOException if there is none; the message names the file
+   * @throws IOException if the file cannot be read, or the line is blank or too long; the message
+   *     names the file
    */
   public static Secret read(Path file) throws IOException {
     try (var lines = Files.lines(file)) {

@@ -5,14 +5,15 @@ import dev.lockstep.server.command.Command;
 /**
  * Resource limits for statements, results and the size of the database.
  *
- * @param statementMillisMax time of a read, or of a request in a transaction; 0 for as long as the
- *     client allows
- * @param writeBytesMax size of a write's entry in the log
- * @param resultBytesMax memory for large answers on their way to slow clients, of all connections
- *     together
- * @param databaseBytesMax size of the database's content; 0 for as much as the disk has
- * @param slowStatementMillis time after which a request is logged as slow; 0 for never
- * @param slowStatementParameters whether with its literals and parameters
+ * @param statementMillisMax the time limit for a read or for a request in a transaction; 0 leaves
+ *     the limit to the client
+ * @param writeBytesMax the maximum size of a write's log entry
+ * @param resultBytesMax the total memory for large results that slow clients have not read yet
+ * @param databaseBytesMax the maximum size of the database's content; 0 for no limit
+ * @param slowStatementMillis the time after which a request is logged as slow; 0 disables this
+ *     logging
+ * @param slowStatementParameters whether slow requests are logged with their literals and
+ *     parameters
  */
 public record WorkLimits(
     long statementMillisMax,
@@ -36,8 +37,8 @@ public record WorkLimits(
   }
 
   /**
-   * An eighth of the heap, but room for two of the largest rows, unless that were more than a
-   * quarter.
+   * Returns the default memory limit for results: an eighth of the heap, raised if necessary to
+   * hold two rows of maximum size, but never more than a quarter of the heap.
    */
   private static long defaultResultBytesMax() {
     long heap = Runtime.getRuntime().maxMemory();

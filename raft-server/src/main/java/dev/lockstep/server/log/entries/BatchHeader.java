@@ -3,12 +3,15 @@ package dev.lockstep.server.log.entries;
 import java.nio.ByteBuffer;
 
 /**
- * The block before the records of one write. Every change of the log is a batch: it drops the
- * entries before {@code firstKept} and those from {@code index} on, and appends its own, if any.
+ * The header of a batch, which is one atomic write to the log. Every change to the log is a batch.
+ * A batch drops the entries before {@code firstKept} and the entries from {@code index} on, and
+ * then appends its own entries, if any.
  *
- * @param position of this header. All before it was synced when the batch was written
- * @param bytes of the batch, with header and padding
- * @param checksum of the records' headers, so that two torn writes never add up to one batch
+ * @param position the file offset of this header; all earlier bytes were fsynced before the batch
+ *     was written
+ * @param bytes the size of the batch, including header and padding
+ * @param checksum the checksum of the record headers, which prevents the remains of two torn writes
+ *     from passing as one batch
  */
 record BatchHeader(int position, int bytes, long firstKept, long index, int count, int checksum) {
   ByteBuffer encode(long generation) {
@@ -23,7 +26,10 @@ record BatchHeader(int position, int bytes, long firstKept, long index, int coun
             .putInt(checksum));
   }
 
-  /** Returns null unless the block is a header that was written in this generation and place. */
+  /**
+   * Decodes a batch header. Returns null unless the block is intact, and was written at this offset
+   * during the current use (generation) of the segment file.
+   */
   static BatchHeader decode(ByteBuffer block, long generation, int position) {
     if (block.getLong() != generation || block.getInt() != position || !Blocks.isIntact(block)) {
       return null;

@@ -5,8 +5,9 @@ import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
 /**
- * The headers of segments and batches, and seals, are blocks: 64 bytes that end with their CRC-32C.
- * They begin at multiples of 64, so none crosses a sector. All numbers are little-endian.
+ * Utilities for the 64-byte blocks that hold segment headers, batch headers and segment footers
+ * ({@link Seal}). A block ends with its CRC-32C, and starts at a multiple of 64 so that it never
+ * crosses a disk sector. All numbers are little-endian.
  */
 final class Blocks {
   static final int BYTES = 64;

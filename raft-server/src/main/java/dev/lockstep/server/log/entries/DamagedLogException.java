@@ -2,7 +2,10 @@ package dev.lockstep.server.log.entries;
 
 import java.io.IOException;
 
-/** Something that was synced is missing or changed. No crash can cause this. */
+/**
+ * Signals that log data is missing or corrupt although it had been fsynced. A crash alone cannot
+ * cause this.
+ */
 public final class DamagedLogException extends IOException {
   private static final long serialVersionUID = 1;
 

@@ -19,7 +19,7 @@ public interface Disk {
 
   void delete(String name) throws IOException;
 
-  /** Makes the names of the files durable. */
+  /** Fsyncs the directory, which makes the creation, renaming and deletion of files durable. */
   void syncDirectory() throws IOException;
 
   /** Whether there is enough free space to preallocate segments. */
@@ -40,7 +40,7 @@ public interface Disk {
     /** Makes content and length durable. */
     void sync() throws IOException;
 
-    /** Never throws, because all needed data has already been synced. */
+    /** Closes the file. Never throws, because all needed data has already been fsynced. */
     @Override
     void close();
 

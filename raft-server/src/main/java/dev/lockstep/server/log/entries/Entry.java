@@ -6,7 +6,8 @@ import java.util.List;
 /**
  * One entry of the log.
  *
- * @param data shared, not copied: nobody changes its content or its position
+ * @param data the payload, which is shared rather than copied; its content and position must not be
+ *     modified
  */
 public record Entry(long index, long term, Type type, ByteBuffer data) {
   /** What an entry holds. */
@@ -23,7 +24,7 @@ public record Entry(long index, long term, Type type, ByteBuffer data) {
       this.code = code;
     }
 
-    /** Returns null for an unknown code. */
+    /** Returns the type with the given on-disk code, or null if the code is unknown. */
     static Type of(int code) {
       return code >= 1 && code <= ALL.size() ? ALL.get(code - 1) : null;
     }

@@ -12,12 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The entries of one member. Each change is one batch at the end of the newest segment: it happens
- * whole or not at all, and is durable when its method returns. After a failed write the log takes
- * no further change until it is opened again.
+ * Stores one member's log entries in segment files. Each change is appended to the newest segment
+ * as one atomic batch, and is durable when its method returns. After a failed write, the log
+ * rejects changes until it is reopened.
  *
- * <p>Safe for use by several threads. Changes hold this object's lock, and readers never take it.
- * The log has no thread and no clock: {@link LogMaintenance} has both.
+ * <p>Thread-safe. Writers hold this object's lock, and readers never take it. {@link
+ * LogMaintenance} provides the thread and the clock for background work.
  */
 public final class EntryLog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EntryLog.class);
@@ -34,13 +34,19 @@ public final class EntryLog implements AutoCloseable {
   private volatile long firstIndex;
   private volatile long lastIndex;
 
-  /** Dropped entries from here on can be read as long as their segments are open. */
+  /**
+   * The lowest index that may be read. It can be below {@link #firstIndex}, because entries
+   * truncated from the start of the log stay readable while their segment files are open.
+   */
   private volatile long readableFrom;
 
   private SegmentWriter writer;
   private boolean writable;
 
-  /** Whether the last batch has entries, so that nothing on the disk proves that it was synced. */
+  /**
+   * Whether the last batch on disk contains entries. Until another batch follows, recovery could
+   * not tell corruption of those entries from a torn write.
+   */
   private boolean unconfirmed;
 
   private boolean writtenSinceLook = true;
@@ -54,8 +60,10 @@ public final class EntryLog implements AutoCloseable {
   /**
    * Opens a log, or creates an empty one. A torn last write is dropped.
    *
-   * @param appliedIndex the entries after it are verified now, the others in the background
-   * @throws DamagedLogException if something synced is missing or changed; no file is touched then
+   * @param appliedIndex entries after this index are verified now, and older entries in the
+   *     background
+   * @throws DamagedLogException if fsynced data is missing or corrupt; no file is modified in that
+   *     case
    */
   public static EntryLog open(Disk disk, long appliedIndex) throws IOException {
     return open(disk, appliedIndex, SegmentSizes.DEFAULT, new SecureRandom()::nextLong);
@@ -104,17 +112,20 @@ public final class EntryLog implements AutoCloseable {
     return firstIndex;
   }
 
-  /** One less than the first index if the log is empty. */
+  /** Returns the index of the last entry, or {@code firstIndex() - 1} if the log is empty. */
   public long lastIndex() {
     return lastIndex;
   }
 
-  /** The indexes of the configuration entries, rising. */
+  /** Returns the indexes of the Raft configuration entries, in ascending order. */
   public List<Long> configurations() {
     return segments.configurationsFrom(firstIndex);
   }
 
-  /** About how much room the entries from the first index up to before the next one take. */
+  /**
+   * Returns the approximate disk space used by the entries from {@code first} (inclusive) to {@code
+   * next} (exclusive).
+   */
   public long bytesBetween(long first, long next) {
     return segments.all().stream()
         .mapToLong(segment -> segment.bytesBefore(next) - segment.bytesBefore(first))
@@ -122,7 +133,7 @@ public final class EntryLog implements AutoCloseable {
   }
 
   /**
-   * Reads an entry. One that {@link #truncatePrefix} has dropped stays readable for some seconds.
+   * Reads an entry. Entries dropped by {@link #truncatePrefix} stay readable for some seconds.
    *
    * @return null if there is no such entry, or the log is closed
    */
@@ -132,7 +143,7 @@ public final class EntryLog implements AutoCloseable {
       return segment == null ? null : segment.read(index);
     } catch (IOException e) {
       if (segments.of(index) == null) {
-        // Its file was closed meanwhile.
+        // Another thread closed the entry's segment file during the read.
         return null;
       }
       throw e;
@@ -201,14 +212,20 @@ public final class EntryLog implements AutoCloseable {
     writer = SegmentWriter.at(disk, next, Blocks.BYTES);
   }
 
-  /** Appends an empty batch. From then on, damage to the last entries is not taken for a crash. */
+  /**
+   * Appends an empty batch as proof that the previous batch was fsynced. Recovery then reports
+   * damage to the last entries as corruption, instead of dropping them as a torn write.
+   */
   private void confirm() throws IOException {
     if (writable && unconfirmed) {
       write(firstIndex, lastIndex + 1, List.of());
     }
   }
 
-  /** Confirms the last batch of an idle log, recycles segments, and preallocates the next one. */
+  /**
+   * Does the periodic work: calls {@link #confirm} if the log is idle, recycles unused segment
+   * files, and preallocates the next segment.
+   */
   void maintain(long nowNanos) throws IOException {
     SegmentHeader halfFull;
     long oldestNeeded;

@@ -17,7 +17,9 @@ public final class FileDisk implements Disk {
   private static final Logger LOG = LoggerFactory.getLogger(FileDisk.class);
 
   /**
-   * This and {@link #FREE_PART} double the node's reserve, so preallocation never blocks writes.
+   * The free space that preallocation leaves, capped at 1/{@link #FREE_PART} of the disk. This is
+   * twice the reserve below which the node refuses writes, so preallocation never causes such a
+   * refusal.
    */
   private static final long FREE_BYTES_MIN = 512L << 20;
 
@@ -32,7 +34,9 @@ public final class FileDisk implements Disk {
     this.directory = directory;
   }
 
-  /** Creates the directory if it is missing. Its parent must exist. */
+  /**
+   * Returns a disk for the directory, which is created if missing. The parent directory must exist.
+   */
   public static FileDisk in(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       Files.createDirectory(directory);
@@ -81,8 +85,8 @@ public final class FileDisk implements Disk {
   }
 
   /**
-   * Reads and writes avoid the channel: it needs direct memory, and an interrupt of one reader
-   * would close it for all.
+   * A handle that reads and writes through {@link RandomAccessFile}. A {@code FileChannel} would
+   * need direct memory, and interrupting one reader would close the channel for all threads.
    */
   private static final class OpenFile implements Handle {
     private final RandomAccessFile file;

@@ -11,16 +11,19 @@ import java.util.function.Consumer;
 public final class LogMaintenance implements AutoCloseable {
   private static final long TICK_MILLIS = 100;
 
-  /** Old segments are verified at 16 MiB/s. */
+  /**
+   * The number of ticks between the verifications of two old segments, which limits the rate to 16
+   * MiB/s.
+   */
   private static final int TICKS_PER_SEGMENT = 5;
 
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Thread thread;
 
   /**
-   * Starts the thread.
+   * Starts the maintenance thread.
    *
-   * @param whenFailed is told once if the log is damaged or cannot be written; the thread ends then
+   * @param whenFailed called once if the log is damaged or cannot be written; the thread then exits
    */
   public LogMaintenance(EntryLog log, String name, Consumer<Exception> whenFailed) {
     thread = DaemonThreads.create("lockstep-segments-" + name, () -> run(log, whenFailed));
@@ -46,7 +49,10 @@ public final class LogMaintenance implements AutoCloseable {
     }
   }
 
-  /** Waits for the thread's end. An interrupt would close the file that it syncs. */
+  /**
+   * Stops the thread and waits for it to exit. The thread is not interrupted, because an interrupt
+   * during an fsync would close the file.
+   */
   @Override
   public void close() {
     closed.countDown();

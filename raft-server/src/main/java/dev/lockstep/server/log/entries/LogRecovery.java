@@ -17,7 +17,9 @@ final class LogRecovery {
   record Tail(Segment segment, BatchHeader batch) {}
 
   /**
-   * @param segments gets the segments of the log; the caller closes it, after a failure too
+   * Prepares the recovery of the segment files with the given numbers.
+   *
+   * @param segments receives the opened segments; the caller must close it, even after a failure
    */
   LogRecovery(Disk disk, NavigableSet<Long> numbers, Segments segments) {
     this.disk = disk;
@@ -63,9 +65,11 @@ final class LogRecovery {
   }
 
   /**
-   * The newest file has no batch: it is a spare, or its first write was torn.
+   * Finds the end of the log in the second newest segment. Used when the newest file has no batch,
+   * because it was only preallocated or its first write was torn.
    *
-   * @param spare null if it has no header, which it must have once a seal names it
+   * @param spare the newest segment, or null if its header is invalid, which is an error if the
+   *     previous segment is already sealed
    */
   private Tail tailBefore(long spareNumber, Segment spare) throws IOException {
     Segment segment = require(spareNumber - 1);
@@ -99,7 +103,10 @@ final class LogRecovery {
     return segment;
   }
 
-  /** Adds a file to the segments. Returns null if it has no valid header. */
+  /**
+   * Opens a segment file and adds it to {@link #segments}. Returns null if the file has no valid
+   * header.
+   */
   private Segment open(long number) throws IOException {
     Disk.Handle file = disk.open(Segment.nameOf(number));
     Segment segment = null;

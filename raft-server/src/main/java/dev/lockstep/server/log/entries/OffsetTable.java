@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Where the entries of one segment are: four bytes for each. A later segment may have replaced some
- * of them. Safe for use by several threads.
+ * Maps the log indexes of one segment to file offsets, using four bytes per entry. A later segment
+ * may have superseded some of the entries. Thread-safe.
  */
 final class OffsetTable {
   /** Index of the first entry; greater than any index until the segment has a batch. */
@@ -48,7 +48,7 @@ final class OffsetTable {
     count += slots.length;
   }
 
-  /** Returns -1 if the entry is not here. */
+  /** Returns the file offset of the entry, or -1 if the entry is not in this segment. */
   synchronized int positionOf(long index) {
     return index >= base && index < next() ? Math.abs(offsets[(int) (index - base)]) : -1;
   }

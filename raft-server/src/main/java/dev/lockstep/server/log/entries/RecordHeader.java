@@ -26,7 +26,10 @@ record RecordHeader(int length, long index, long term, Entry.Type type, int chec
     out.putInt(length).putLong(index).putLong(term).put((byte) type.code).putInt(checksum);
   }
 
-  /** Returns null unless the header has this index and its record fits in {@code bytesMax}. */
+  /**
+   * Decodes a record header. Returns null unless it has the expected index and the record fits in
+   * {@code bytesMax}.
+   */
   static RecordHeader decode(ByteBuffer in, long index, int bytesMax) {
     RecordHeader header =
         new RecordHeader(
@@ -35,7 +38,10 @@ record RecordHeader(int length, long index, long term, Entry.Type type, int chec
     return fits && header.index == index && header.type != null ? header : null;
   }
 
-  /** The checksum of all but the data. */
+  /**
+   * Starts the record's checksum with the segment's generation and the header fields. The caller
+   * adds the entry's data.
+   */
   CRC32C beginChecksum(long generation) {
     ByteBuffer fields = Blocks.allocate(Long.BYTES + BYTES).putLong(generation);
     encode(fields);

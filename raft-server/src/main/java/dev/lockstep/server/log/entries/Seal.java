@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The end of a full segment: its offset table behind the last batch, and a last block that points
- * to the table. It is written when the next segment exists, and synced before that gets a batch.
+ * The footer of a full segment file. It consists of the offset table, stored after the last batch,
+ * and a block at the end of the file that points to the table. The seal is written once the next
+ * segment exists, and fsynced before any batch is written to the next segment.
  *
- * @param end of the last batch
- * @param nextGeneration of the next segment
+ * @param end the file offset at which the last batch ends
+ * @param nextGeneration the generation (random id) in the next segment's header
  */
 record Seal(int end, long nextGeneration, ByteBuffer table) {
   void write(Disk.Handle file, SegmentHeader segment) throws IOException {
@@ -24,7 +25,7 @@ record Seal(int end, long nextGeneration, ByteBuffer table) {
     file.write(segment.sealPosition(), Blocks.withChecksum(block));
   }
 
-  /** Returns null unless the segment has an intact seal. */
+  /** Reads the seal (footer) of a segment. Returns null if the seal is missing or corrupt. */
   static Seal read(Disk.Handle file, SegmentHeader segment) throws IOException {
     ByteBuffer block = file.read(segment.sealPosition(), Blocks.BYTES);
     if (!Blocks.isIntact(block) || block.getLong() != segment.generation()) {

@@ -13,7 +13,10 @@ record Segment(SegmentHeader header, Disk.Handle file, OffsetTable table) {
   private static final String SUFFIX = ".segment";
   private static final Pattern NAME = Pattern.compile("[0-9]{12}\\" + SUFFIX);
 
-  /** Most records are shorter, and take one read. */
+  /**
+   * How many bytes are read before a record's length is known. Most records are shorter, and so
+   * need only one read.
+   */
   private static final int FIRST_READ_BYTES = 512;
 
   static String nameOf(long number) {
@@ -34,7 +37,10 @@ record Segment(SegmentHeader header, Disk.Handle file, OffsetTable table) {
     return header.number();
   }
 
-  /** How much of this file lies before an entry, which may be in another segment. */
+  /**
+   * Returns the entry's offset in this file, 0 if the entry precedes this segment, or the file size
+   * if the entry follows this segment.
+   */
   int bytesBefore(long index) {
     int position = table.positionOf(index);
     return position >= 0 ? position : index < table.base() ? 0 : header.bytes();
@@ -64,7 +70,7 @@ record Segment(SegmentHeader header, Disk.Handle file, OffsetTable table) {
     return new Entry(index, record.term(), record.type(), ByteBuffer.wrap(data));
   }
 
-  /** The seal of a segment that must have one. */
+  /** Reads the seal (footer) of this full segment, and throws if the seal is missing or corrupt. */
   Seal seal() throws IOException {
     Seal seal = Seal.read(file, header);
     if (seal == null) {

@@ -4,18 +4,18 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The first block of a segment.
+ * The first block of a segment file.
  *
- * @param number 1, 2, 3 and so on, as in the file's name
- * @param generation random for each use of a file, and part of all checksums in it. So neither what
- *     is left of an earlier use nor a client's BLOB is mistaken for a record
- * @param bytes length of the file
+ * @param number the sequence number from 1, as in the file's name
+ * @param generation a random id chosen each time the file is used or reused. It is part of the
+ *     file's checksums, so that neither stale data nor a client's BLOB is mistaken for a record
+ * @param bytes the length of the file
  */
 record SegmentHeader(long number, long generation, int bytes) {
-  /** "LOCKSTEP". */
+  /** The magic number of a segment file: "LOCKSTEP" in little-endian ASCII. */
   private static final long MAGIC = 0x504554534b434f4cL;
 
-  /** Format 1 is a RocksDB. */
+  /** The version of the log's file format. Version 1 stored the log in RocksDB. */
   private static final int FORMAT = 2;
 
   ByteBuffer encode() {
@@ -28,7 +28,10 @@ record SegmentHeader(long number, long generation, int bytes) {
             .putInt(bytes));
   }
 
-  /** Returns null unless the file has an intact header with this number and with its length. */
+  /**
+   * Reads a segment's header. Returns null unless the header is intact and matches both the given
+   * number and the file's length.
+   */
   static SegmentHeader read(Disk.Handle file, long number) throws IOException {
     long length = file.length();
     if (length < Blocks.BYTES) {
@@ -51,7 +54,9 @@ record SegmentHeader(long number, long generation, int bytes) {
     return header.number == number && header.bytes == length ? header : null;
   }
 
-  /** The last block is kept for the seal. */
+  /**
+   * Returns the offset of the file's last block, which is reserved for the footer ({@link Seal}).
+   */
   int sealPosition() {
     return bytes - Blocks.BYTES;
   }

@@ -7,8 +7,9 @@ import java.util.zip.CRC32C;
 
 /**
  * Reads a segment's batches, and distinguishes a torn write from corruption. A batch is written
- * only when all before it is synced. So a broken batch with the header of another one anywhere
- * behind it was once whole, in whatever order the disk writes sectors.
+ * only after all earlier batches are fsynced. If a valid batch header appears anywhere after a
+ * broken batch, the broken batch was therefore once complete and is now corrupt. This holds in
+ * whatever order the disk writes sectors.
  */
 final class SegmentScan {
   private static final int WINDOW_BYTES = 64 << 10;
@@ -26,10 +27,10 @@ final class SegmentScan {
   }
 
   /**
-   * Puts the entries of all whole batches into the table.
+   * Scans a segment, and adds the entry offsets of all intact batches to the table.
    *
-   * @return the last whole batch, or null if there is none
-   * @throws DamagedLogException if a batch is broken that is known to have been synced
+   * @return the last intact batch, or null if there is none
+   * @throws DamagedLogException if a batch that is known to have been fsynced is corrupt
    */
   static BatchHeader run(Segment segment, OffsetTable table) throws IOException {
     return new SegmentScan(segment).fill(table);
@@ -66,7 +67,10 @@ final class SegmentScan {
     return fits ? batch : null;
   }
 
-  /** Returns null if the batch is not whole. */
+  /**
+   * Verifies the batch's records and returns their offsets in the form that {@link OffsetTable}
+   * stores. Returns null if the batch is incomplete or corrupt.
+   */
   private int[] slotsOf(BatchHeader batch) throws IOException {
     int[] slots = new int[batch.count()];
     CRC32C headers = new CRC32C();
@@ -92,7 +96,10 @@ final class SegmentScan {
     return record.matches(crc);
   }
 
-  /** The result is valid until the next call. */
+  /**
+   * Returns a range of the file as a view of the read buffer. The view is valid until the next
+   * call.
+   */
   private ByteBuffer bytesAt(int position, int length) throws IOException {
     if (position < windowStart || position + length > windowEnd) {
       windowStart = position;

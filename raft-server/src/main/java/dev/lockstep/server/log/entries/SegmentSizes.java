@@ -1,6 +1,9 @@
 package dev.lockstep.server.log.entries;
 
-/** Segments grow from small to large, so that a log with few entries is cheap to create. */
+/**
+ * The sizes of the first and of the largest segment files. Successive segments grow, so that a log
+ * with few entries is cheap to create.
+ */
 record SegmentSizes(int firstBytes, int bytesMax) {
   static final SegmentSizes DEFAULT = new SegmentSizes(128 << 10, 8 << 20);
 

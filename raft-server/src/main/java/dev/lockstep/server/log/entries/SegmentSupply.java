@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the next segment, from a file that is no longer needed or from a new one. A file is filled
- * with zeros in advance: a sync of blocks that exist needs no commit of the file system's journal.
- * Safe for use by several threads.
+ * Provides new segment files, reusing obsolete files where possible. Files are filled with zeros in
+ * advance, because an fsync of already allocated blocks needs no commit of the file system's
+ * journal. Thread-safe.
  */
 final class SegmentSupply {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentSupply.class);
@@ -20,7 +20,10 @@ final class SegmentSupply {
   private static final int FREE_FILES_MAX = 4;
   private static final byte[] ZEROS = new byte[16 << 10];
 
-  /** Limits the unsynced zeros that an fsync of the writer may have to wait for. */
+  /**
+   * How many zero bytes preallocation writes between fsyncs. This limits the dirty data that an
+   * fsync of new log entries may have to wait for.
+   */
   private static final int UNSYNCED_BYTES_MAX = 1 << 20;
 
   private final Disk disk;
@@ -30,7 +33,10 @@ final class SegmentSupply {
   /** Numbers of the files that the log no longer needs, the oldest first. */
   private final Deque<Long> free = new ArrayDeque<>();
 
-  /** The highest number that was taken, or that preallocation was tried for. */
+  /**
+   * The highest segment number that has been handed out, or for which preallocation has been
+   * attempted.
+   */
   private long begun;
 
   /** The next segment, if it is ready; else null. */
@@ -104,7 +110,7 @@ final class SegmentSupply {
     return header;
   }
 
-  /** Stops early if others take the free space meanwhile. */
+  /** Extends the file with zeros to the given size. Stops early if free disk space runs low. */
   private void fillWithZeros(Disk.Handle file, int bytes) throws IOException {
     long start = file.length();
     for (long at = start; at < bytes && disk.hasSpaceToSpare(); at += ZEROS.length) {

@@ -5,11 +5,13 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Appends batches to the newest segment. It has a handle of its own, so that no reader waits for
- * it. For one thread at a time.
+ * Appends batches to the newest segment. Uses its own file handle, so that writes do not block
+ * readers. Not thread-safe.
  */
 final class SegmentWriter implements AutoCloseable {
-  /** Larger batches take several writes, and still one sync. */
+  /**
+   * The size of the write buffer. A larger batch takes several writes, but still only one fsync.
+   */
   private static final int BUFFER_BYTES = 256 << 10;
 
   /** Space kept free after entries, so that an empty batch seldom needs a new segment. */
@@ -73,7 +75,10 @@ final class SegmentWriter implements AutoCloseable {
     return Blocks.roundUp(bytes);
   }
 
-  /** Writes and syncs a batch that fits, and then shows it to readers. See {@link BatchHeader}. */
+  /**
+   * Writes and fsyncs a batch, and then makes its entries visible to readers. The batch must fit in
+   * the segment. See {@link BatchHeader} for the parameters.
+   */
   void write(long firstKept, long index, List<Entry> entries) throws IOException {
     int count = entries.size();
     ByteBuffer headers = Blocks.allocate(count * RecordHeader.BYTES);
@@ -115,9 +120,9 @@ final class SegmentWriter implements AutoCloseable {
   }
 
   /**
-   * Makes durable what a start has found. After a failed sync, Linux keeps pages that look written
-   * and are not on the disk, so the last batch is written again. A torn batch and a seal behind it
-   * are erased.
+   * Makes the recovered end of the log durable at startup. Rewrites the last intact batch, because
+   * after a failed fsync Linux keeps cached pages that look written but are not on disk. Also
+   * erases any torn batch after it, and the segment's seal.
    */
   void repairTail(BatchHeader last) throws IOException {
     for (int at = last.position(); at < last.end(); at += buffer.capacity()) {

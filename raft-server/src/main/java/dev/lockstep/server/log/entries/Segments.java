@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The open segments of a log, and which of them has an entry. Safe for use by several threads. */
+/** Holds a log's open segment files, and finds the segment for a log index. Thread-safe. */
 final class Segments implements AutoCloseable {
-  /** How long dropped segments stay readable: the engine may read an index after it was dropped. */
+  /** How long dropped segments stay readable: SOFAJRaft may read an index after it was dropped. */
   static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** The oldest first. */
+  /** The open segments, oldest first. */
   private final List<Segment> open = new ArrayList<>();
 
   /** The time at which each segment became unused, by segment number. */
@@ -29,7 +29,10 @@ final class Segments implements AutoCloseable {
     return List.copyOf(open);
   }
 
-  /** The newest segment that begins at or before an index, or null: it has replaced older ones. */
+  /**
+   * Returns the newest segment that starts at or before the index, or null if there is none. Where
+   * segments overlap, the newer segment has the valid entries.
+   */
   synchronized Segment of(long index) {
     for (int i = open.size() - 1; i >= 0; i--) {
       if (open.get(i).table().base() <= index) {
@@ -39,7 +42,10 @@ final class Segments implements AutoCloseable {
     return null;
   }
 
-  /** The indexes of the configurations from this index on, rising. */
+  /**
+   * Returns the indexes of the Raft configuration entries from {@code firstIndex} on, in ascending
+   * order.
+   */
   synchronized List<Long> configurationsFrom(long firstIndex) {
     List<Long> indexes = new ArrayList<>();
     for (Segment segment : open) {
@@ -52,7 +58,10 @@ final class Segments implements AutoCloseable {
     return indexes;
   }
 
-  /** Closes the segments before a number whose grace period is over, and returns their numbers. */
+  /**
+   * Closes the segments numbered below {@code oldestNeeded} once they have been unused for the
+   * grace period. Returns the numbers of the closed segments.
+   */
   synchronized List<Long> retireBefore(long oldestNeeded, long nowNanos) {
     for (int i = 0; open.get(i).number() < oldestNeeded; i++) {
       unusedSinceNanos.putIfAbsent(open.get(i).number(), nowNanos);

@@ -22,7 +22,7 @@ final class Acknowledgements {
     indexes.keySet().retainAll(others);
     for (PeerId other : others) {
       ThreadId replicator = replicators.getReplicator(other);
-      // 0 as long as the member has acknowledged nothing.
+      // The next index is 0 until the follower has acknowledged something.
       long next = replicator == null ? 0 : Replicator.getNextIndex(replicator);
       if (next > 1) {
         indexes.merge(other, Math.min(next - 1, committedIndex), Math::max);
@@ -30,7 +30,7 @@ final class Acknowledgements {
     }
   }
 
-  /** {@code HOST:PORT=INDEX} for each member, with spaces between them. */
+  /** Returns a space-separated list with {@code HOST:PORT=INDEX} for each member. */
   @Override
   public String toString() {
     return indexes.entrySet().stream()

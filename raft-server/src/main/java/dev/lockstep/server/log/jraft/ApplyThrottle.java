@@ -5,8 +5,9 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Lets a follower whose state nobody reads apply in larger batches. A batch costs a SQLite commit,
- * which is as much as ten small writes. For the engine's thread that applies.
+ * Delays the applying of entries on a follower that serves no reads, so that batches become larger.
+ * Each batch needs a SQLite commit, which costs as much as ten small writes. Used only by
+ * SOFAJRaft's apply thread.
  */
 final class ApplyThrottle {
   /** The minimum interval between throttled batches. */

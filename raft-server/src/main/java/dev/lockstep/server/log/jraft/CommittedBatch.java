@@ -12,9 +12,8 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * Splits the engine's committed entries into bounded batches. The engine's iterator advances
- * lazily, so at the end of a batch it still points to the last entry, which can then be marked as
- * applied.
+ * Splits SOFAJRaft's committed entries into bounded batches. SOFAJRaft's iterator advances lazily,
+ * so at the end of a batch it still points to the last entry, which can then be marked as applied.
  */
 final class CommittedBatch implements Iterator<CommittedEntry> {
   static final int ENTRIES_MAX = 1_024;
@@ -91,17 +90,17 @@ final class CommittedBatch implements Iterator<CommittedEntry> {
     return copy;
   }
 
-  /** Index of the last entry given out, 0 if none was. */
+  /** Returns the index of the last entry returned by {@link #next}, or 0 if there was none. */
   long lastIndex() {
     return lastIndex;
   }
 
-  /** Bytes of all commands given out. */
+  /** Returns the total size of the commands returned by {@link #next}. */
   long commandBytes() {
     return commandBytes;
   }
 
-  /** Tells the engine that nothing of this batch is applied and that this member must stop. */
+  /** Tells SOFAJRaft that nothing of this batch is applied and that this member must stop. */
   void fail(String reason) {
     boolean standsOnWaiting = !standsOnGiven && engine.hasNext();
     engine.setErrorAndRollback(

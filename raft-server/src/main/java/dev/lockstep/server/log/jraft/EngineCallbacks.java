@@ -53,14 +53,17 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   /** The size of the state, cached to avoid a system call per batch. */
   private final Supplier<Long> stateBytes;
 
-  /** Set once the engine has started: from then on a loaded snapshot came from the leader. */
+  /** Set once SOFAJRaft has started: from then on a loaded snapshot came from the leader. */
   private volatile boolean started;
 
   private volatile Throwable failure;
   private volatile EngineFailure onFailure = reason -> {};
   private volatile LongConsumer onApplied = index -> {};
 
-  /** Index of the last snapshot that was begun or loaded; the next one is counted from it. */
+  /**
+   * The index of the last snapshot that was started or loaded. Log growth since this index
+   * determines when the next snapshot is due.
+   */
   private long snapshotIndex;
 
   /** The total size of the commands applied since {@link #snapshotIndex}. */
@@ -85,7 +88,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
         Suppliers.memoizeWithExpiration(machine::stateBytes, 100, TimeUnit.MILLISECONDS);
   }
 
-  /** Stops the engine because a callback failed. */
+  /** Stops SOFAJRaft because a callback failed. */
   interface EngineFailure {
     void fail(RaftException reason);
   }
@@ -110,7 +113,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     return machine.hasRoom();
   }
 
-  /** The log is about to be closed. */
+  /** Notifies the state machine that the log is about to be closed. */
   void closing() {
     machine.closing();
   }
@@ -131,7 +134,8 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
         onApplied.accept(batch.lastIndex());
       }
     } catch (Throwable t) {
-      // Errors too: whatever it was, going on could skip an entry. The engine stops the member.
+      // Catch Errors too, because continuing after any failure could skip an entry. Failing the
+      // batch makes SOFAJRaft stop this member.
       fail("apply after index " + batch.lastIndex(), t);
       batch.fail(String.valueOf(t));
       return;
@@ -154,8 +158,9 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   }
 
   /**
-   * Staggers snapshots by raising the threshold by a quarter for each position in the member list.
-   * Members then do not all copy at once, and a majority's disks stay free for commits.
+   * Whether this member should take a snapshot now. The threshold rises by a quarter for each
+   * position in the member list, so that members do not all copy at once and a majority's disks
+   * stay free for commits.
    */
   private boolean isSnapshotDue(long index) {
     int quarters = 4 + peers.position();
@@ -199,7 +204,10 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     }
   }
 
-  /** Not EIO, for which the engine would stop the member: the next snapshot may succeed. */
+  /**
+   * Logs a failed snapshot and returns its error status. Avoids the code EIO, on which SOFAJRaft
+   * would stop the member although the next snapshot may succeed.
+   */
   private static Status snapshotFailed(Throwable cause) {
     LOG.warn("no snapshot could be taken", cause);
     return new Status(RaftError.EINTERNAL, "no snapshot could be taken: %s", cause);
@@ -211,7 +219,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
     Path directory = Path.of(reader.getPath());
     try {
       if (started) {
-        // The engine does not fsync a snapshot that it has received.
+        // SOFAJRaft does not fsync a snapshot that it has received.
         SnapshotFiles.force(directory);
       }
       machine.loadSnapshot(
@@ -232,7 +240,7 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
   }
 
   /**
-   * Closes the reader of a received snapshot. The engine leaks it, and would never delete the
+   * Closes the reader of a received snapshot. SOFAJRaft leaks it, and would never delete the
    * snapshot's files.
    */
   private static void closeReceived(SnapshotReader reader) {
@@ -291,10 +299,10 @@ final class EngineCallbacks extends StateMachineAdapter implements EntryAdmissio
 
   @Override
   public void onShutdown() {
-    // JRaftLog does the notifying when it closes the engine.
+    // Nothing to do: JRaftLog notifies the state machine itself when it shuts SOFAJRaft down.
   }
 
-  /** Stops the member if the callback throws. The engine would only log the exception. */
+  /** Stops the member if the callback throws. SOFAJRaft would only log the exception. */
   private void guarded(String callback, Runnable call) {
     try {
       call.run();

@@ -15,10 +15,16 @@ import java.nio.file.Path;
 
 /** Configures the Raft engine for one member. */
 final class EngineOptions {
-  /** Commands that the engine appends and replicates together; more save rounds under load. */
+  /**
+   * The maximum number of commands that SOFAJRaft appends and replicates as one batch. Larger
+   * batches save round trips under load.
+   */
   private static final int APPEND_ENTRIES_MAX = 128;
 
-  /** Entries not yet applied that may be kept in memory before new ones are refused. */
+  /**
+   * The memory limit for entries that are not applied yet. New entries are refused above this
+   * limit.
+   */
   private static final long ENTRIES_IN_MEMORY_BYTES_MAX =
       Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 4);
 
@@ -57,21 +63,23 @@ final class EngineOptions {
     engine.setRaftMetaUri(EngineStorage.metaIn(directory).toString());
     engine.setSnapshotUri(snapshotsOf(options).toString());
     engine.setElectionTimeoutMs(options.electionTimeoutMillis());
-    // Snapshots are begun by the log, see SnapshotRules.
+    // Disable SOFAJRaft's periodic snapshots. Lockstep triggers snapshots according to
+    // SnapshotRules.
     engine.setSnapshotIntervalSecs(0);
     engine.setSnapshotThrottle(new SnapshotRateLimiter(pace));
-    // The engine's CLI service would let anyone who reaches the port change the membership.
+    // SOFAJRaft's CLI service would let anyone who reaches the port change the membership.
     engine.setDisableCli(true);
     engine.setEnableMetrics(false);
-    // A full queue refuses, and never blocks an event loop. The log counts proposals itself, so
-    // that this queue does not fill up before.
+    // Reject proposals when the queue is full, instead of blocking an event loop. JRaftLog's own
+    // limit on pending proposals is reached before the queue fills up.
     engine.setApplyTaskMode(ApplyTaskMode.NonBlocking);
     engine.setSharedElectionTimer(true);
     engine.setSharedVoteTimer(true);
     engine.setSharedStepDownTimer(true);
     engine.setSharedSnapshotTimer(true);
     engine.setSharedTimerPool(true);
-    // While it asks for votes the engine connects to the others one by one, holding its lock.
+    // Keep the connect timeout short: during an election, SOFAJRaft connects to the other members
+    // one by one while holding its lock.
     engine.setRpcConnectTimeoutMs(Math.max(100, options.electionTimeoutMillis() / 2));
     engine.setRpcDefaultTimeout(RPC_TIMEOUT_MILLIS);
     engine.setRpcInstallSnapshotTimeout(RECEIVE_SNAPSHOT_TIMEOUT_MILLIS);
@@ -83,7 +91,8 @@ final class EngineOptions {
     RaftOptions raft = new SendWindow();
     // An entry is acknowledged when a majority has it on disk.
     raft.setSync(true);
-    // A vote that a power failure takes back could be cast twice: two leaders in one term.
+    // Fsync votes. A member that lost its vote in a power failure could vote again, which could
+    // elect two leaders in one term.
     raft.setSyncMeta(true);
     raft.setReplicatorPipeline(true);
     raft.setMaxReplicatorInflightMsgs(REQUESTS_MAX);
@@ -92,11 +101,12 @@ final class EngineOptions {
     raft.setDisruptorBufferSize(Math.max(QUEUE_MIN, powerOfTwoFrom(options.proposalsMax())));
     raft.setMaxLogsInMemoryBytes(ENTRIES_IN_MEMORY_BYTES_MAX);
     raft.setMaxElectionDelayMs(Math.max(50, options.electionTimeoutMillis() / 2));
-    // A round of heartbeats for each read index; a lease would depend on clocks.
+    // Confirm each read index with a round of heartbeats. SOFAJRaft's lease-based alternative would
+    // depend on clocks.
     raft.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe);
     raft.setOpenStatistics(false);
-    // The engine computes its checksum byte by byte, repeatedly, under locks that heartbeats need:
-    // 100 ms for 12 MB. Messages and log files have their own checksums.
+    // Disable SOFAJRaft's entry checksum, which is computed byte by byte, repeatedly, under locks
+    // that heartbeats need (100 ms for 12 MB). Messages and log files have their own checksums.
     raft.setEnableLogEntryChecksum(false);
     return raft;
   }

@@ -74,10 +74,13 @@ public final class JRaftLog implements ReplicatedLog {
 
   private static final long SWEEP_MILLIS = 500;
 
-  /** How long closing waits for commands that are on their way. */
+  /** How long closing the log waits for pending proposals to complete. */
   private static final long DRAIN_MILLIS = 1_000;
 
-  /** Caps the wait before the quorum check, to stay below the timeouts for membership changes. */
+  /**
+   * The longest wait before checking that a live majority remains after voters are removed. It
+   * stays below the timeouts for membership changes.
+   */
   private static final int LOOK_FOR_MAJORITY_MILLIS_MAX = 5_000;
 
   private static final long THREAD_IDLE_SECONDS = 30;
@@ -100,7 +103,10 @@ public final class JRaftLog implements ReplicatedLog {
   private final EngineStorage storage;
   private final RaftNode node;
 
-  /** This field and {@link #stalled} are used only by the sweep thread. */
+  /**
+   * Tracks unresponsive followers. Like {@link #stalled}, it is used only by the thread that runs
+   * {@link #sweep}.
+   */
   private final SilentMembers silent = new SilentMembers();
 
   private final StalledMembers stalled;
@@ -114,7 +120,10 @@ public final class JRaftLog implements ReplicatedLog {
   private final AtomicBoolean closing = new AtomicBoolean();
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  /** Set during shutdown, when the engine might drop new proposals. */
+  /**
+   * Whether new requests are rejected. Set during shutdown, when SOFAJRaft might silently drop
+   * proposals.
+   */
   private volatile boolean refusing;
 
   private JRaftLog(LogOptions options, StateMachine machine, PeerAccess access) throws IOException {
@@ -191,8 +200,8 @@ public final class JRaftLog implements ReplicatedLog {
   }
 
   /**
-   * Starts the member: loads its snapshot, replays its log and takes part in elections. The state
-   * machine is called from within already.
+   * Starts the member, which loads its snapshot, replays its log and takes part in elections. The
+   * state machine may be called before this method returns.
    *
    * @throws IOException if the address cannot be listened on, or the member's files cannot be used
    */
@@ -227,10 +236,10 @@ public final class JRaftLog implements ReplicatedLog {
    * Installs a newer snapshot in a closed member, as if the leader had sent it. The replacement is
    * atomic, even across a crash.
    *
-   * @param state directory with the state machine's files of the snapshot; they are moved away
-   * @param index the last entry that they hold
-   * @param members as of that entry
-   * @throws IOException if the member has a snapshot that is as new, or the disk fails
+   * @param state the directory with the state machine's files, which are moved into the snapshot
+   * @param index the last log index that the snapshot includes
+   * @param members the Raft configuration at that index
+   * @throws IOException if the existing snapshot is at least as new, or an I/O error occurs
    */
   public static void replaceSnapshot(
       LogOptions options, Path state, long index, long term, LogMembers members)
@@ -258,7 +267,10 @@ public final class JRaftLog implements ReplicatedLog {
     }
   }
 
-  /** Cleans up after a failed start. Joining an engine that never started would hang. */
+  /**
+   * Cleans up after a failed start. Does not join the SOFAJRaft node, because joining a node that
+   * never started would hang.
+   */
   private void shutDownFailedStart() {
     callbacks.closing();
     CountDownLatch done = new CountDownLatch(1);
@@ -290,7 +302,8 @@ public final class JRaftLog implements ReplicatedLog {
     proposals.sweep();
     lookAtOthers();
     LogStatus known = board.get();
-    // The engine reports leader changes on the apply thread, which blocks while the disk is full.
+    // Correct the status by polling. SOFAJRaft reports leader changes on the apply thread, which is
+    // blocked while the disk is full.
     if (known.leads() && !node.isLeader(false)) {
       board.replace(known, new LogStatus(LogStatus.Role.FOLLOWER, known.term(), leader()));
     } else if (known.role() == LogStatus.Role.FOLLOWER && !known.leader().equals(leader())) {
@@ -298,12 +311,12 @@ public final class JRaftLog implements ReplicatedLog {
     }
   }
 
-  /** For tests. */
+  /** Returns the underlying SOFAJRaft node, for tests. */
   RaftNode member() {
     return node;
   }
 
-  /** Returns the engine's replicators, which exist while this member leads. */
+  /** Returns SOFAJRaft's replicators, which exist while this member leads. */
   List<ThreadId> replicators() {
     return connections.replicators().listReplicators();
   }
@@ -317,7 +330,7 @@ public final class JRaftLog implements ReplicatedLog {
           .look(names(node.listPeers()), names(node.listAlivePeers()), System.nanoTime())
           .forEach(news -> LOG.warn("{}: {}", options.group(), news));
     } catch (IllegalStateException e) {
-      // The engine lists peers only on the leader.
+      // This member is not the leader: SOFAJRaft lists peers only on the leader.
       silent.forget();
     }
   }
@@ -347,7 +360,10 @@ public final class JRaftLog implements ReplicatedLog {
     return answer instanceof TimeoutNowResponse refusal ? refusal.getTerm() : term;
   }
 
-  /** Id of the leader as the engine knows it, unless it is this member; else the empty text. */
+  /**
+   * Returns the leader's id according to SOFAJRaft, or an empty string if the leader is unknown or
+   * is this member.
+   */
   private String leader() {
     PeerId leader = node.getLeaderId();
     return leader == null || leader.equals(peers.self()) ? "" : peers.memberOf(leader);
@@ -367,7 +383,7 @@ public final class JRaftLog implements ReplicatedLog {
     append(term, proposal);
   }
 
-  /** Proposes without checking leadership first; the engine does that check. */
+  /** Proposes without checking leadership first; SOFAJRaft does that check. */
   public void append(long term, Proposal proposal) {
     PendingProposal open = proposals.add(term, proposal);
     if (open == null) {
@@ -383,7 +399,10 @@ public final class JRaftLog implements ReplicatedLog {
     proposals.pass(open);
   }
 
-  /** Schedules on the event loop, because {@link #background} may block on the engine's locks. */
+  /**
+   * Runs a task after a delay. Uses the event loop, because the {@link #background} thread may be
+   * blocked on SOFAJRaft's locks.
+   */
   private void after(long nanos, Runnable task) {
     try {
       var unused = alarms.schedule(task, nanos, TimeUnit.NANOSECONDS);
@@ -445,14 +464,14 @@ public final class JRaftLog implements ReplicatedLog {
       storage.log().describe(values);
       storage.snapshots().describe(values);
     } catch (IllegalStateException e) {
-      // The engine has stopped. Other status values give the reason.
+      // SOFAJRaft has stopped. Other status values give the reason.
       LOG.debug("the indexes of {} are not available", options.group(), e);
     }
   }
 
   @Override
   public void snapshot(Completion completion) {
-    // Run in the background: the engine takes locks and blocks if its queue is full.
+    // Run in the background: SOFAJRaft takes locks and blocks if its queue is full.
     inBackground(completion, () -> node.snapshot(status -> end(completion, status)));
   }
 
@@ -500,7 +519,8 @@ public final class JRaftLog implements ReplicatedLog {
     if (!asked.isOk()) {
       return EngineFailures.ofTask(asked);
     }
-    // The engine gives up after the election timeout and leads again.
+    // SOFAJRaft abandons the transfer after one election timeout, and this member then resumes
+    // leading.
     long patience = 2L * options.electionTimeoutMillis();
     board.await(status -> !status.leads(), patience);
     LogStatus after = board.await(status -> !status.leader().isEmpty(), patience);
@@ -513,7 +533,7 @@ public final class JRaftLog implements ReplicatedLog {
     try {
       return Optional.of(Peers.members(node.listPeers(), node.listLearners()));
     } catch (IllegalStateException e) {
-      // The engine lists peers only on the leader.
+      // This member is not the leader: SOFAJRaft lists peers only on the leader.
       return Optional.empty();
     }
   }
@@ -528,7 +548,8 @@ public final class JRaftLog implements ReplicatedLog {
       node.changePeers(next, status -> end(completion, status));
       return;
     }
-    // Wait first: a peer that has just connected or disconnected counts as alive for this long.
+    // Wait before counting the live members: a peer that has just connected or disconnected counts
+    // as alive for one election timeout.
     int waitMillis = Math.min(options.electionTimeoutMillis(), LOOK_FOR_MAJORITY_MILLIS_MAX);
     inBackground(
         completion,
@@ -564,7 +585,7 @@ public final class JRaftLog implements ReplicatedLog {
               .count();
       return answering <= next.getPeers().size() / 2;
     } catch (IllegalStateException e) {
-      // This member no longer leads, which the engine will report.
+      // This member no longer leads, which SOFAJRaft will report.
       return false;
     }
   }
@@ -597,7 +618,9 @@ public final class JRaftLog implements ReplicatedLog {
   }
 
   /**
-   * @param graceful whether to wait for open proposals and to hand the leadership over first
+   * Closes the log, or waits for a concurrent close to finish.
+   *
+   * @param graceful whether to wait for pending proposals and transfer leadership first
    */
   void close(boolean graceful) {
     if (!closing.compareAndSet(false, true)) {
@@ -644,7 +667,7 @@ public final class JRaftLog implements ReplicatedLog {
         node.join();
         break;
       } catch (InterruptedException e) {
-        // The engine uses its files until it ends, so keep waiting and restore the interrupt later.
+        // SOFAJRaft uses its files until it ends, so keep waiting and restore the interrupt later.
         interrupted = true;
       }
     }

@@ -26,13 +26,19 @@ import org.slf4j.LoggerFactory;
 final class LeaderFailureDetector {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderFailureDetector.class);
 
-  /** The number of probes, since the port may close slightly after the connections. */
+  /**
+   * How many times the leader's port is probed. The port of a dying process may close slightly
+   * later than its connections.
+   */
   private static final int LOOKS = 6;
 
   private static final int LOOK_MILLIS = 50;
   private static final int CONNECT_MILLIS = 100;
 
-  /** A second attempt covers the case that the preceding member loses its election. */
+  /**
+   * How many times this member tries to start an election. The second attempt is needed if the
+   * preceding member in the list loses its election.
+   */
   private static final int ATTEMPTS = 2;
 
   private final Supplier<LogStatus> known;
@@ -45,15 +51,18 @@ final class LeaderFailureDetector {
   /** Begins an election. */
   interface Candidate {
     /**
-     * Stands for election, if the member follows and is in this term.
+     * Starts an election if this member is a follower in the given term.
      *
-     * @return the term that the member is in, if it is another one; else the given one
+     * @return the member's current term if that differs, otherwise the given term
      */
     long stand(long term);
   }
 
   /**
-   * @param staggerMillis how long a member gives the one before it to be elected
+   * Creates a detector.
+   *
+   * @param staggerMillis how long each member waits for the preceding member in the list to win an
+   *     election
    */
   LeaderFailureDetector(
       Supplier<LogStatus> known,
@@ -68,7 +77,10 @@ final class LeaderFailureDetector {
     this.staggerMillis = staggerMillis;
   }
 
-  /** Some member's connection to this one has ended. */
+  /**
+   * Starts probing the leader's port. Called when an incoming connection from any member has
+   * closed.
+   */
   void connectionClosed() {
     if (looking.compareAndSet(false, true) && !later(() -> look(LOOKS), 0)) {
       looking.set(false);
@@ -106,7 +118,7 @@ final class LeaderFailureDetector {
     }
   }
 
-  /** Null if this member leads, or knows no leader. */
+  /** Returns the leader's address, or null unless this member follows a known leader. */
   private Endpoint addressOfLeader(LogStatus status) {
     return status.role() == LogStatus.Role.FOLLOWER && peers.peerOf(status.leader()) != null
         ? peers.peerOf(status.leader()).getEndpoint()
@@ -121,7 +133,8 @@ final class LeaderFailureDetector {
     } catch (ConnectException e) {
       return true;
     } catch (IOException e) {
-      // No answer in time, no route: it may be the network.
+      // A timeout or a missing route may be a network problem, and does not show that the process
+      // is dead.
       return false;
     }
   }

@@ -14,7 +14,10 @@ import java.util.concurrent.TimeUnit;
  * once. Not thread-safe.
  */
 final class SilentMembers {
-  /** Longer than a restart of the process or a pause of its machine should take. */
+  /**
+   * How long a follower must be silent before it is reported. A process restart or a machine pause
+   * should take less time.
+   */
   static final long NEWS_SECONDS = 10;
 
   private final Map<String, Long> silentSinceNanos = new HashMap<>();

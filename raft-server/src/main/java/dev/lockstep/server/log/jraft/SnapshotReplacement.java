@@ -22,13 +22,13 @@ final class SnapshotReplacement {
   private SnapshotReplacement() {}
 
   /**
-   * Replaces the snapshot: on failure, or a crash at any point, the member has the former one or
-   * the new one, whole.
+   * Replaces the snapshot atomically. After a failure or crash, the member has either the old or
+   * the new snapshot.
    *
-   * @param state directory with the state machine's files, which are moved away from there
-   * @param index the last entry that they hold
-   * @param members as of that entry
-   * @throws IOException if the member has a snapshot that is as new already, or the disk fails
+   * @param state the directory with the state machine's files, which are moved into the snapshot
+   * @param index the last log index that the snapshot includes
+   * @param members the Raft configuration at that index
+   * @throws IOException if the existing snapshot is at least as new, or an I/O error occurs
    */
   static void run(LogOptions options, Path state, long index, long term, LogMembers members)
       throws IOException {
@@ -57,7 +57,7 @@ final class SnapshotReplacement {
       fill(writer, state, index, term, members);
       complete = true;
     } finally {
-      // Not kept unless it is complete.
+      // Keep the new snapshot only if it was written completely.
       if (complete) {
         writer.close();
       } else {

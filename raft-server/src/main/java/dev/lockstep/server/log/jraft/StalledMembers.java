@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Restarts stalled replication. If the engine throws while building a request, for example on
+ * Restarts stalled replication. If SOFAJRaft throws while building a request, for example on
  * running out of memory, it never sends entries to that follower again, although heartbeats
  * continue. Writes then hang, or the follower lags forever. Not thread-safe.
  */
@@ -56,7 +56,7 @@ final class StalledMembers {
         }
       }
     } catch (IllegalStateException e) {
-      // The engine lists peers only on the leader.
+      // This member is no longer the leader: SOFAJRaft lists peers only on the leader.
       seen.clear();
     }
   }

@@ -4,7 +4,7 @@ import dev.lockstep.server.log.LogStatus;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Holds this member's Raft status. The engine's thread writes it; any thread may read or wait. */
+/** Holds this member's Raft status. SOFAJRaft's thread writes it; any thread may read or wait. */
 final class StatusTracker {
   private volatile LogStatus status = new LogStatus(LogStatus.Role.FOLLOWER, 0, "");
 

@@ -6,8 +6,8 @@ import org.rocksdb.NativeLibraryLoader;
 import org.slf4j.LoggerFactory;
 
 /**
- * RocksDB's native library, from a file in the member's own directory, where the next start deletes
- * it. RocksDB's own way leaves 15 MB in the system's directory for temporary files whenever a
+ * Loads RocksDB's native library by unpacking it into the member's directory, where the next start
+ * deletes it. RocksDB's default loader leaves 15 MB in the system's temporary directory whenever a
  * process is killed.
  */
 public final class RocksDbLibrary {
@@ -18,7 +18,8 @@ public final class RocksDbLibrary {
     try {
       NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
     } catch (IOException | RuntimeException | UnsatisfiedLinkError e) {
-      // For example on a noexec mount. RocksDB then falls back to its default location.
+      // Loading can fail, for example on a noexec mount. RocksDB then falls back to its default
+      // location.
       LoggerFactory.getLogger(RocksDbLibrary.class)
           .debug("RocksDB is not loaded from {}", directory, e);
     }

@@ -67,14 +67,18 @@ public final class RocksDbLog implements AutoCloseable {
       options.setCreateIfMissing(true).setCreateMissingColumnFamilies(true);
       database = RocksDB.open(options, path, descriptors, families);
     } else {
-      // Ends at the first broken record. WriteAheadLog has made sure that this is a torn write.
+      // This recovery mode stops at the first broken record. WriteAheadLog has already verified
+      // that such a record is only a torn last write.
       options.setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery);
       database = RocksDB.openReadOnly(options, path, descriptors, families);
       database.verifyChecksum();
     }
   }
 
-  /** The stored first index, if there is one: keys before it are deleted without a sync. */
+  /**
+   * Returns the log's first index. An explicitly stored value takes precedence over the lowest key,
+   * because earlier keys are deleted without an fsync.
+   */
   public long firstIndex() throws IOException {
     try (RocksIterator keys = database.newIterator()) {
       byte[] stored = database.get(families.get(0), FIRST_INDEX);
@@ -89,7 +93,7 @@ public final class RocksDbLog implements AutoCloseable {
     }
   }
 
-  /** Less than the first index if the log is empty. */
+  /** Returns the index of the last entry, or a value below the first index if the log is empty. */
   public long lastIndex() throws IOException {
     try (RocksIterator keys = database.newIterator()) {
       keys.seekToLast();
@@ -100,7 +104,7 @@ public final class RocksDbLog implements AutoCloseable {
     }
   }
 
-  /** Returns null if the entry is missing. */
+  /** Returns the encoded entry at the index, or null if it is missing. */
   public byte[] get(long index) throws IOException {
     try {
       return database.get(keyOf(index));

@@ -13,14 +13,15 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * Tells a write-ahead log of RocksDB whose last record was cut off by a power failure from one that
- * is damaged before its end. RocksDB takes a record whose length was changed for one that goes on
- * beyond the end of the file, and drops it with all that follows, without a word.
+ * Checks RocksDB's write-ahead log, distinguishing a last record torn by a power failure from
+ * earlier corruption. RocksDB itself mistakes a record with a corrupt length for a torn record, and
+ * silently drops it and all later records.
  *
- * <p>Source: RocksDB's wiki, Write Ahead Log File Format: blocks of 32 KiB, records of a checksum
- * (masked CRC-32C of type and payload), a length, a type, and the payload. What does not fit into a
- * block goes on in the next ones, in fragments that are records too. The blocks of one write reach
- * the disk in any order: so only the beginning of another write tells that it came later.
+ * <p>Source: RocksDB's wiki, Write Ahead Log File Format. A file consists of 32 KiB blocks. A
+ * record has a checksum (masked CRC-32C of type and payload), a length, a type and the payload. A
+ * write that does not fit in a block is split into fragments, which are records too. The blocks of
+ * one write reach the disk in any order, so only a record that starts another write proves that the
+ * earlier write was complete.
  */
 final class WriteAheadLog {
   private static final int BLOCK_BYTES = 32 << 10;
@@ -36,8 +37,9 @@ final class WriteAheadLog {
   private WriteAheadLog() {}
 
   /**
-   * @throws IOException if a file in the directory is damaged otherwise than by a last record that
-   *     was cut off, or cannot be read
+   * Checks all write-ahead log files in the directory.
+   *
+   * @throws IOException if a file cannot be read, or has any damage other than a torn last record
    */
   static void check(Path directory) throws IOException {
     List<Path> files;
@@ -45,7 +47,8 @@ final class WriteAheadLog {
       files = list.filter(file -> file.toString().endsWith(".log")).sorted().toList();
     }
     for (int i = 0; i < files.size(); i++) {
-      // RocksDB makes the next file, still empty, before it deletes one with an unfinished end.
+      // A file must be complete only if a later file has data: RocksDB creates the next, empty file
+      // before it deletes a file with a torn end.
       boolean complete = false;
       for (Path later : files.subList(i + 1, files.size())) {
         complete |= Files.size(later) > 0;
@@ -58,8 +61,11 @@ final class WriteAheadLog {
   }
 
   /**
-   * @param complete whether nothing may be cut off, because a later file has something in it
-   * @return where the damage is, or -1
+   * Searches a file for corruption.
+   *
+   * @param complete whether a torn last record also counts as corruption, because a later file has
+   *     data
+   * @return the offset of the corruption, or -1 if there is none
    */
   private long damageIn(Path file, boolean complete) throws IOException {
     long damage = -1;
@@ -71,7 +77,7 @@ final class WriteAheadLog {
           int next = recordEnd(position, length);
           if (next < 0) {
             if (isZero(position, length)) {
-              // Space that was reserved, or a block that never reached the disk.
+              // Zeros are either preallocated space or a block that never reached the disk.
               damage = start + BLOCK_BYTES < channel.size() ? start + position : -1;
               break;
             }
@@ -113,7 +119,9 @@ final class WriteAheadLog {
     return false;
   }
 
-  /** Where the record at the position ends, or -1 if none is there that is whole. */
+  /**
+   * Returns the end offset of the record at the position, or -1 if no intact record starts there.
+   */
   private int recordEnd(int position, int length) {
     ByteBuffer header = ByteBuffer.wrap(block).order(ByteOrder.LITTLE_ENDIAN);
     int masked = header.getInt(position);

@@ -51,12 +51,12 @@ public final class AdminClient implements Closeable {
   }
 
   /**
-   * Connects.
+   * Connects to a node and logs in.
    *
-   * @param login who connects
-   * @param database the database that all requests mean; empty for status alone
-   * @param timeoutMillis time for each answer
-   * @throws IOException if the node does not answer, or refuses
+   * @param login the credentials
+   * @param database the database for all requests; empty if only the status is needed
+   * @param timeoutMillis the timeout for each response
+   * @throws IOException if the node does not respond, or refuses the connection
    */
   public static Opened open(
       PeerLogin login, String host, int port, String database, int timeoutMillis)
@@ -142,16 +142,16 @@ public final class AdminClient implements Closeable {
         : Optional.empty();
   }
 
-  /** Sets the time for each further answer. */
+  /** Sets the timeout for subsequent responses. */
   void timeout(int timeoutMillis) throws IOException {
     socket.setSoTimeout(timeoutMillis);
   }
 
   /**
-   * Asks, and waits for the answer.
+   * Sends a request and waits for the response.
    *
-   * @throws RefusedException if the answer is a Failure
-   * @throws IOException if there is none, or it is not what was expected
+   * @throws RefusedException if the node responds with a failure
+   * @throws IOException if no response arrives, or the response has an unexpected type
    */
   public <T extends ServerMessage> T ask(Class<T> expected, ClientMessage request)
       throws IOException {

@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a file of a running cluster's database as it is at one moment, while clients go on writing.
- * The file is there whole, with its manifest, or not at all.
+ * Writes a consistent copy of a running cluster's database to a file, while clients continue
+ * writing. The file appears only once it and its manifest are complete.
  */
 public final class ClusterBackup {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterBackup.class);
@@ -59,12 +59,12 @@ public final class ClusterBackup {
   /**
    * The parameters of a backup.
    *
-   * @param login of an administrator, if the cluster has users
-   * @param address any node's address for clients
-   * @param target the file to make; it must not exist
-   * @param anyState whether the state of the node at the address will do, however old: for a
+   * @param login an administrator's credentials, if the cluster has users
+   * @param address the client address of any node
+   * @param target the file to create, which must not exist
+   * @param anyState whether to copy the node at {@code address} however stale its data is; for a
    *     cluster without a majority
-   * @param bytesPerSecond that are read at most
+   * @param bytesPerSecond the rate limit for the download
    */
   public record Request(
       PeerLogin login,
@@ -78,8 +78,11 @@ public final class ClusterBackup {
   /** Receives frequent progress reports. */
   public interface Progress {
     /**
-     * @param doing in words
-     * @param done bytes; 0 with a total of 0 where there is nothing to count
+     * Reports the backup's progress.
+     *
+     * @param doing a description of the current phase
+     * @param done the number of bytes processed; both this and {@code total} are 0 if the phase has
+     *     no byte count
      */
     void at(String doing, long done, long total);
   }
@@ -90,9 +93,10 @@ public final class ClusterBackup {
   }
 
   /**
-   * Makes the backup. It holds at least what was committed when this was called.
+   * Creates the backup, which includes everything committed before this call unless {@code
+   * anyState} was requested.
    *
-   * @throws IOException if no node gives its state, or the file cannot be written
+   * @throws IOException if no node can provide a copy, or the file cannot be written
    */
   public BackupManifest run() throws IOException {
     Path target = request.target().toAbsolutePath();
@@ -156,7 +160,7 @@ public final class ClusterBackup {
       for (Path file : files.toList()) {
         if (left.matcher(file.getFileName().toString()).matches()
             && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-            // Does not throw if a concurrent backup has removed the file.
+            // File.lastModified does not throw if a concurrent backup has removed the file.
             && file.toFile().lastModified() < old) {
           Files.deleteIfExists(file);
         }
@@ -166,7 +170,7 @@ public final class ClusterBackup {
     }
   }
 
-  /** Removes a database file with what SQLite has beside it. */
+  /** Deletes a database file and its SQLite journal, WAL and shared-memory files. */
   private static void remove(Path file) throws IOException {
     for (String suffix : List.of("", "-journal", "-wal", "-shm")) {
       Files.deleteIfExists(file.resolveSibling(file.getFileName() + suffix));

@@ -9,7 +9,10 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Has all nodes that answer pin their content at one log index, and compares it. Blocks. */
+/**
+ * Compares the databases of all reachable nodes as of the same log index. The comparison blocks the
+ * calling thread.
+ */
 public final class ClusterComparison {
   private final PeerLogin login;
   private final String database;
@@ -18,13 +21,15 @@ public final class ClusterComparison {
   /**
    * The outcome of a comparison.
    *
-   * @param text the outcome in words, with the first row that differs
-   * @param missing why nodes were left out, by their ids
+   * @param text a human-readable summary, which shows the first differing row if there is one
+   * @param missing the error for each node that could not be reached, by node id
    */
   public record Result(boolean same, String text, Map<String, String> missing) {}
 
   /**
-   * @param timeoutMillis time for each answer of a node
+   * Prepares a comparison of the given database.
+   *
+   * @param timeoutMillis the timeout for each response from a node
    */
   public ClusterComparison(PeerLogin login, String database, int timeoutMillis) {
     this.login = login;
@@ -33,7 +38,7 @@ public final class ClusterComparison {
   }
 
   /**
-   * Compares the members that a node knows.
+   * Fetches the member list from the given node, and compares the members' databases.
    *
    * @throws IOException if there is no leader, or too few nodes answer
    */
@@ -81,7 +86,7 @@ public final class ClusterComparison {
     try {
       client.close();
     } catch (IOException e) {
-      // The socket is released nevertheless.
+      // Ignore the error: the socket is released even if closing fails.
     }
   }
 }

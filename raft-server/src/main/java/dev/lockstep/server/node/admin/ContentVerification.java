@@ -17,8 +17,10 @@ public final class ContentVerification {
   private final long index;
 
   /**
-   * @param nodes connections to all of them, by id
-   * @param index at which they have kept their content
+   * Prepares a comparison.
+   *
+   * @param nodes a connection to each node to compare, by node id
+   * @param index the log index at which the nodes have pinned their content
    */
   public ContentVerification(Map<String, AdminClient> nodes, long index) {
     this.nodes = new LinkedHashMap<>(nodes);

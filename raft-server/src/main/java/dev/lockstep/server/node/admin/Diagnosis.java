@@ -20,10 +20,16 @@ import java.util.TreeMap;
 
 /** Collects diagnostic files about a node. They contain no user data or secrets. */
 public final class Diagnosis {
-  /** Which ports of the other nodes this one reaches: lines of {@link PeerPorts#report}. */
+  /**
+   * The name of the diagnostic file that lists which ports of other nodes are reachable; see {@link
+   * PeerPorts#report}.
+   */
   public static final String REACH = "reach.txt";
 
-  /** The digests of results after the latest commands: lines of an index and a digest. */
+  /**
+   * The name of the diagnostic file that has a line for each recent command, with its log index and
+   * the running digest of results.
+   */
   private static final String DIGESTS = "digests.txt";
 
   private Diagnosis() {}
@@ -40,14 +46,14 @@ public final class Diagnosis {
     return files;
   }
 
-  /** The name of the file that the part {@code name#n} belongs to. */
+  /** Returns the file name for a chunk named {@code name#n}, by removing the chunk number. */
   private static String whole(String part) {
     int number = part.lastIndexOf('#');
     return number < 0 ? part : part.substring(0, number);
   }
 
   /**
-   * The digests of results in a node's answer, by index.
+   * Parses the digests of command results from a node's diagnostic files, keyed by log index.
    *
    * @throws IllegalArgumentException if a line is not an index and a digest
    */

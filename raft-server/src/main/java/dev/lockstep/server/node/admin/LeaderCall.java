@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** A request to the node that leads, which is found by way of any other. Blocks. */
+/** Finds the leader by asking any node, and sends a blocking request to the leader. */
 public final class LeaderCall {
   private LeaderCall() {}
 
@@ -27,7 +27,10 @@ public final class LeaderCall {
     return ask(PeerLogin.NOBODY, nodes, expected, request, timeoutMillis);
   }
 
-  /** Nodes answer, but none leads at the moment: nothing was done. */
+  /**
+   * Signals that some nodes responded but none is currently the leader. The request was not
+   * executed.
+   */
   public static final class NoLeaderException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -37,14 +40,15 @@ public final class LeaderCall {
   }
 
   /**
-   * Asks the leader.
+   * Sends a request to the leader and returns the response.
    *
-   * @param login who asks
-   * @param nodes addresses for clients, of any nodes; each stands for all machines of its name
-   * @param timeoutMillis time for each answer
-   * @throws AdminClient.RefusedException if the leader does not do it
-   * @throws NoLeaderException if none leads
-   * @throws IOException if no node answers; or the leader does not, and nobody knows what it did
+   * @param login the credentials
+   * @param nodes the client addresses of any nodes; all IP addresses of each host name may be tried
+   * @param timeoutMillis the timeout for each response
+   * @throws AdminClient.RefusedException if the leader rejects the request
+   * @throws NoLeaderException if there is no leader
+   * @throws IOException if no node responds, or if the leader's response is missing and the outcome
+   *     is unknown
    */
   public static <T extends ServerMessage> T ask(
       PeerLogin login,

@@ -14,11 +14,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * Whether ports accept connections from this machine. All are tried at once, each by a thread of
- * its own, {@code lockstep-reach-<address>}, which lives for a second at most.
+ * Checks whether ports accept connections from this machine. The ports are probed in parallel, each
+ * on a thread {@code lockstep-reach-<address>} with a one-second timeout.
  */
 public final class PeerPorts {
-  /** The result of a port that accepts, in a report. */
+  /** The word that a report shows for a port that accepted the connection. */
   public static final String REACHED = "reached";
 
   private static final int CONNECT_MILLIS = 1_000;
@@ -62,7 +62,9 @@ public final class PeerPorts {
     }
   }
 
-  /** For a diagnosis: a line for each port of the other nodes, {@code node address result}. */
+  /**
+   * Probes the ports of the other nodes, and returns one line {@code node address result} per port.
+   */
   static String report(List<NodeConfig.Member> others) {
     Map<InetSocketAddress, String> owners = new LinkedHashMap<>();
     for (NodeConfig.Member other : others) {

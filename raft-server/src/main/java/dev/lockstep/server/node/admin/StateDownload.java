@@ -14,13 +14,16 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** Reads a node's whole state into a file, part by part. For one thread. */
+/** Downloads a node's entire database to a file, in chunks. Not thread-safe. */
 public final class StateDownload {
   private static final int PART_BYTES = 1 << 20;
 
   private static final int ANSWER_MILLIS = 30_000;
 
-  /** The sender copies its whole state, at its pace, before it answers for the first time. */
+  /**
+   * The timeout for the first chunk. It is long because the sender first makes a rate-limited copy
+   * of its entire database.
+   */
   private static final int FIRST_ANSWER_MILLIS = 1_800_000;
 
   private final AdminClient client;
@@ -41,7 +44,9 @@ public final class StateDownload {
   }
 
   /**
-   * @param sender the node's name, for messages
+   * Prepares a download over the given connection.
+   *
+   * @param sender the sending node's name, for error messages
    */
   public StateDownload(
       AdminClient client, String sender, TransferThrottle pace, Progress progress) {
@@ -52,11 +57,11 @@ public final class StateDownload {
   }
 
   /**
-   * Reads the state.
+   * Downloads the database.
    *
-   * @param target a file that does not exist; what is there after a failure is not to be used
-   * @param indexMin the state is to hold this entry of the log
-   * @return what the sender says that the file holds
+   * @param target the file to create; its content must not be used after a failure
+   * @param indexMin the log index that the copy must include
+   * @return the log position and digest of the copy, as reported by the sender
    */
   public AppliedState run(Path target, long indexMin) throws IOException {
     client.timeout(FIRST_ANSWER_MILLIS);

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * node.properties} on the first start, and checked before anything is modified.
  */
 public final class DataDirectory implements AutoCloseable {
-  /** Layout of the directory; a node refuses a newer one. */
+  /** The version of the directory layout. A node refuses a directory with a newer version. */
   static final int FORMAT_VERSION = 1;
 
   static final String IDENTITY_FILE = "node.properties";
@@ -48,9 +48,10 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Opens the directory of a node, and makes it on the node's first start.
+   * Opens and locks a node's data directory, creating it on the first start.
    *
-   * @throws NodeStartException if it belongs to somebody else, is in use, or cannot be written
+   * @throws NodeStartException if the directory belongs to another node, is in use, or cannot be
+   *     written
    */
   public static DataDirectory open(NodeConfig config) throws NodeStartException {
     Path path = config.dataDirectory();
@@ -81,9 +82,10 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Opens the directory of a stopped node, without checking which node owns it.
+   * Opens the data directory of a stopped node, without checking which node owns it.
    *
-   * @throws NodeStartException if it is not a node's, does not keep the database, or is in use
+   * @throws NodeStartException if the path is not a data directory, lacks the database, or is in
+   *     use
    */
   public static DataDirectory openStopped(Path path, String database) throws NodeStartException {
     try {
@@ -102,9 +104,10 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /**
-   * Opens an empty directory for a new node. It has no identity until {@link #become} is called.
+   * Opens an empty directory for a new node. The directory records no owner until {@link #become}
+   * is called.
    *
-   * @throws NodeStartException if there is something in it, it is in use, or cannot be written
+   * @throws NodeStartException if the directory is not empty, is in use, or cannot be written
    */
   public static DataDirectory openNew(Path path) throws NodeStartException {
     try {
@@ -142,12 +145,12 @@ public final class DataDirectory implements AutoCloseable {
     return path.resolve(LIBRARIES);
   }
 
-  /** Where the database with this name keeps everything. */
+  /** Returns the directory that holds all files of the named database. */
   public Path databaseOf(String database) {
     return path.resolve(database);
   }
 
-  /** The database that a node's directory keeps; null if it has none yet. */
+  /** Returns the name of the database in a data directory, or null if there is none yet. */
   public static String databaseIn(Path path) throws NodeStartException {
     try (Stream<Path> entries = Files.list(path)) {
       return entries
@@ -183,17 +186,17 @@ public final class DataDirectory implements AutoCloseable {
     return path.resolve(database).resolve("members");
   }
 
-  /** As {@link #membersOf(Path, String)}, of this directory. */
+  /** Returns the path of the file with the last known member list, within this data directory. */
   public Path membersOf(String database) {
     return membersOf(path, database);
   }
 
-  /** Where the database with this name keeps its state. */
+  /** Returns the directory that holds the named database's SQLite files. */
   public Path stateOf(String database) {
     return path.resolve(database).resolve("state");
   }
 
-  /** Where the database with this name keeps its log. */
+  /** Returns the directory that holds the named database's Raft log. */
   public Path logOf(String database) {
     return path.resolve(database).resolve("log");
   }
@@ -203,12 +206,17 @@ public final class DataDirectory implements AutoCloseable {
     return path.resolve(database).resolve("received");
   }
 
-  /** Where states are kept that were replaced by another node's. */
+  /**
+   * Returns the directory that keeps wrong database files after a copy from another node has
+   * replaced them.
+   */
   public Path condemnedOf(String database) {
     return path.resolve(database).resolve("condemned");
   }
 
-  /** Where copies of the state are made that other nodes read. */
+  /**
+   * Returns the directory in which copies of the database are prepared for download by other nodes.
+   */
   public Path copiesOf(String database) {
     return path.resolve(database).resolve("copies");
   }
@@ -218,12 +226,15 @@ public final class DataDirectory implements AutoCloseable {
     return path.resolve(database).resolve("spool");
   }
 
-  /** The mark of a state that is to be replaced. */
+  /**
+   * Returns the path of the marker file which says that the database must be rebuilt from another
+   * node.
+   */
   public Path rebuildMarkOf(String database) {
     return path.resolve(database).resolve("rebuild");
   }
 
-  /** Lets other processes use the directory; idempotent. */
+  /** Releases the directory's lock, so that other processes can use it. Idempotent. */
   @Override
   public void close() throws IOException {
     lockChannel.close();
@@ -242,7 +253,7 @@ public final class DataDirectory implements AutoCloseable {
         FileChannel.open(
             path.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {
-      // Released with the channel, or by the system when the process ends.
+      // The lock is released when the channel is closed or the process exits.
       FileLock lock = channel.tryLock();
       if (lock != null) {
         return channel;
@@ -310,7 +321,7 @@ public final class DataDirectory implements AutoCloseable {
         return version;
       }
     } catch (NumberFormatException e) {
-      // Reported below.
+      // The exception below reports the invalid version.
     }
     throw foreign(path, "its " + IDENTITY_FILE + " has no format version: '" + format + "'");
   }
@@ -336,7 +347,10 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  /** Rejects a different database name: the node would start empty, next to its real data. */
+  /**
+   * Throws if the directory holds only databases with other names. Otherwise the node would start
+   * with an empty database next to its real data.
+   */
   private static void checkDatabase(Path path, String database)
       throws IOException, NodeStartException {
     if (Files.exists(path.resolve(database))) {

@@ -7,14 +7,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** Prepares the data directory of a stopped node for a version that reads only format 1. */
+/**
+ * Prepares the data directory of a stopped node for an older Lockstep version that reads only log
+ * format 1 (RocksDB).
+ */
 public final class Downgrade {
   private Downgrade() {}
 
   /**
-   * Converts the node's log back to format 1.
+   * Converts the node's log back to format 1 (RocksDB).
    *
-   * @throws NodeStartException if the directory is not a node's, or the node runs
+   * @throws NodeStartException if the path is not a data directory, or the node is running
    */
   public static void run(Path data) throws NodeStartException, IOException {
     String database =

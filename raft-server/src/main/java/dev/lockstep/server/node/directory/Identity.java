@@ -64,7 +64,10 @@ public record Identity(
         cluster, node, UUID.randomUUID().toString(), former, incarnation, joined, true);
   }
 
-  /** Clears {@code alone}, once the log has recorded the one-node configuration. */
+  /**
+   * Returns a copy with {@code alone} cleared. Used once the log has recorded the one-node
+   * configuration after a quorum loss.
+   */
   public Identity settled() {
     return new Identity(cluster, node, clusterId, formerIds, incarnation, joined, false);
   }
@@ -81,7 +84,10 @@ public record Identity(
         || formerIds.contains(stateClusterId);
   }
 
-  /** Whether a member of a list is this very node, and not another one that had its name. */
+  /**
+   * Whether a member with this id and incarnation (the random id of its data directory) is this
+   * node, rather than another node that had the same id.
+   */
   public boolean is(String id, String otherIncarnation) {
     return node.equals(id)
         && (incarnation.equals(otherIncarnation) || otherIncarnation.isEmpty() && !joined);
@@ -98,7 +104,10 @@ public record Identity(
   }
 
   /**
-   * @throws IllegalArgumentException if something is missing; the message names it
+   * Reads an identity from the properties.
+   *
+   * @throws IllegalArgumentException if a required property is missing; the message names the
+   *     property
    */
   static Identity read(Properties properties) {
     return new Identity(

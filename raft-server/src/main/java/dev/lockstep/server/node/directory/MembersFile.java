@@ -30,9 +30,7 @@ public final class MembersFile {
    */
   public record Content(MemberList list, boolean seen) {}
 
-  /**
-   * @return null if there is none yet
-   */
+  /** Reads the stored member list. Returns null if the file does not exist yet. */
   public Content read() throws IOException {
     try {
       List<String> lines = Files.readAllLines(file);

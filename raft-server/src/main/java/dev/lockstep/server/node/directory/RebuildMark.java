@@ -8,8 +8,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * A file that says that a database's state is wrong and is to be replaced by another node's. It
- * outlives a crash: a node that finds it serves nothing before that is done.
+ * A marker file which records that the local database is wrong and must be replaced by a copy from
+ * another node. The file survives a crash, and a node that finds it serves no clients until the
+ * replacement is complete.
  */
 public final class RebuildMark {
   private final Path file;
@@ -18,7 +19,7 @@ public final class RebuildMark {
     this.file = file;
   }
 
-  /** Why the state is to be replaced; null if it is not. */
+  /** Returns why the database must be rebuilt, or null if the marker file does not exist. */
   public String read() throws IOException {
     try {
       String reason = Files.readString(file).strip();
@@ -38,7 +39,7 @@ public final class RebuildMark {
     return file.resolveSibling(file.getFileName() + ".new");
   }
 
-  /** Removes what a crash has left of a mark that was being set. */
+  /** Deletes the temporary file that a crash during {@link #write} may have left. */
   public void removeUnfinished() throws IOException {
     Files.deleteIfExists(unfinished());
   }

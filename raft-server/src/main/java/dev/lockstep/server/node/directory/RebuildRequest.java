@@ -5,14 +5,15 @@ import dev.lockstep.server.node.NodeStartException.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** An operator's request to a stopped node to take its state from the others. */
+/** Lets an operator make a stopped node replace its database with a copy from another node. */
 public final class RebuildRequest {
   private RebuildRequest() {}
 
   /**
-   * Marks the state for replacement at the node's next start.
+   * Marks the database for replacement at the node's next start.
    *
-   * @throws NodeStartException if the directory is not a node's, the node runs, or the disk fails
+   * @throws NodeStartException if the path is not a data directory, the node is running, or an I/O
+   *     error occurs
    */
   public static void write(Path data, String database) throws NodeStartException {
     try (DataDirectory directory = DataDirectory.openStopped(data, database)) {

@@ -13,7 +13,10 @@ import java.util.Optional;
  * with it entries that only an absent member still has. An operator must decide.
  */
 final class BootstrapCheck {
-  /** A log that ends at this index has no client data, so any member may vote for its owner. */
+  /**
+   * The index of a new cluster's first entry, which holds no client data. Even a member with an
+   * empty log may vote for a candidate whose log ends here.
+   */
   private static final long BEGINNING = 1;
 
   private BootstrapCheck() {}

@@ -68,7 +68,7 @@ public final class ClockSkewMonitor implements AutoCloseable {
         look();
       } while (!closing.await(LOOK_MILLIS, TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {
-      // Closed while it waited for an answer.
+      // close() has interrupted this thread, so let it exit.
     }
   }
 
@@ -83,9 +83,11 @@ public final class ClockSkewMonitor implements AutoCloseable {
   }
 
   private boolean isDue() {
-    // A single node has no peers to ask, and waits to see whether its clock jumps back.
+    // Only a node with peers checks a suspect clock at once. A single node has nobody to ask, and
+    // waits to see whether its clock jumps back.
     boolean doubtful = !members.isAlone() && clock.isDoubtful();
-    // To ask the others keeps all of them busy, so an idle leader with a right clock seldom does.
+    // A comparison causes work on every node, so an idle leader whose clock was correct compares as
+    // rarely as a follower.
     boolean matters = members.isAlone() || wrong != 0 || appliedIndex.getAsLong() != comparedIndex;
     return isDue(log.status().leads() && matters, doubtful, System.nanoTime() - comparedNanos);
   }
@@ -123,7 +125,10 @@ public final class ClockSkewMonitor implements AutoCloseable {
     wrong = side;
   }
 
-  /** Ends the thread; one that waits for another node's answer ends by itself. Idempotent. */
+  /**
+   * Stops the thread and waits briefly for it. If the thread is blocked on another node's response,
+   * it exits later on its own. Idempotent.
+   */
   @Override
   public void close() throws InterruptedException {
     closing.countDown();

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which format the cluster can agree on: the newest that every member reads, learners and those who
- * are leaving too, because all of them are sent the log.
+ * The newest format version that every member can read. Learners and leaving members count too,
+ * because they also receive the log.
  *
- * @param format never older than the one that is agreed on
- * @param holding who keeps the cluster from a newer one, and why
+ * @param format that version, but never older than the cluster's current version
+ * @param holding a message for each member that prevents a newer version
  */
 public record FormatPlan(int format, List<String> holding) {
   public FormatPlan {
@@ -18,11 +18,11 @@ public record FormatPlan(int format, List<String> holding) {
   }
 
   /**
-   * Computes the plan.
+   * Determines the format version to which the cluster can upgrade.
    *
-   * @param agreed the format that the cluster has agreed on
-   * @param newest the format that the leader reads
-   * @param reads the newest format that each member reads, by its id; of those that answer
+   * @param agreed the cluster's current version
+   * @param newest the newest version that the leader can read
+   * @param reads the newest version that each responding member can read, by member id
    */
   public static FormatPlan of(
       int agreed, int newest, List<ClusterMember> members, Map<String, Integer> reads) {

@@ -42,7 +42,10 @@ public final class FormatUpgrader {
     return String.join(", ", waitsFor);
   }
 
-  /** Asks the members, if this node reads a newer format than the cluster has agreed on. */
+  /**
+   * If this node supports a newer format than the cluster uses, polls the members and upgrades to
+   * the newest format that they all support.
+   */
   void look() throws MemberChangeException {
     int agreed = replica.format();
     int newest = config.formatMax();

@@ -45,12 +45,13 @@ public final class KnownCluster {
   /**
    * Fetches a joining node's configuration from any member, retrying for up to 30 seconds.
    *
-   * @param login how the node makes itself known to the others
-   * @param nodes addresses for clients of any members; each stands for all machines of its name
-   * @param self the new node, where the others reach it
-   * @param learner whether it is to have no vote
-   * @param waits whether an operator adds it, and not the node itself
-   * @throws NodeStartException if nobody answers, or the cluster has such a member already
+   * @param login the new node's credentials
+   * @param nodes the client addresses of any members; all IP addresses of each host name may be
+   *     tried
+   * @param self the new node's id and advertised address
+   * @param learner whether the node joins without a vote
+   * @param waits whether the node waits for an operator to add it
+   * @throws NodeStartException if no member responds, or the cluster already has such a member
    */
   public static NodeConfig join(
       PeerLogin login,
@@ -180,8 +181,8 @@ public final class KnownCluster {
   /**
    * Reads a node's configuration from its data directory.
    *
-   * @return null if the directory is no node's yet
-   * @throws NodeStartException if it cannot be read
+   * @return null if no node has initialized the directory yet
+   * @throws NodeStartException if the directory cannot be read
    */
   public static NodeConfig stored(Path dataDirectory) throws NodeStartException {
     Identity identity = DataDirectory.identityIn(dataDirectory);

@@ -12,9 +12,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * A change of the leader that an operator asks for. The engine asks the successor only once, and a
- * request is lost with its connection, which a new member closes when it learns of its cluster. So
- * it is asked a second time.
+ * Transfers leadership at an operator's request, with one retry. SOFAJRaft contacts the successor
+ * only once, and that request is lost if the connection closes. A new member closes its connections
+ * when it learns its cluster's identity.
  */
 final class LeadershipTransfer {
   private static final int SECONDS_MAX = 30;
@@ -23,14 +23,19 @@ final class LeadershipTransfer {
   private final Supplier<LogStatus> status;
 
   /**
-   * @param transfer asks a member to lead, and completes with null if it does
+   * Creates a transfer without starting it.
+   *
+   * @param transfer attempts a transfer to the given member, and completes with null on success
    */
   LeadershipTransfer(BiConsumer<String, Completion> transfer, Supplier<LogStatus> status) {
     this.transfer = transfer;
     this.status = status;
   }
 
-  /** Waits until the member leads; any other one, if its id is empty. */
+  /**
+   * Transfers leadership, and waits until the successor leads. An empty id selects any other
+   * member.
+   */
   void to(String successor) throws MemberChangeException {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
     LogFailure failure = ask(successor, deadline);
@@ -43,7 +48,10 @@ final class LeadershipTransfer {
     }
   }
 
-  /** The first request may have taken effect after it was given up. */
+  /**
+   * Whether the successor is now the leader. A transfer may take effect even after it was reported
+   * as failed.
+   */
   private boolean hasTakenOver(String successor) {
     LogStatus now = status.get();
     return successor.isEmpty()

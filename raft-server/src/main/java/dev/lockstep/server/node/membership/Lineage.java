@@ -19,7 +19,10 @@ import java.util.stream.Collectors;
  * member could destroy the cluster.
  */
 public final class Lineage implements ClusterIdentityCheck {
-  /** The length of an incarnation prefix, which is unique enough and keeps the lineage short. */
+  /**
+   * How many leading characters of each data directory id are sent. This length is unique enough,
+   * and keeps the encoded lineage short.
+   */
   private static final int PREFIX_LENGTH = 13;
 
   private static final int COUNT_MAX = 70;
@@ -27,7 +30,9 @@ public final class Lineage implements ClusterIdentityCheck {
   private final Supplier<MemberList> list;
 
   /**
-   * @param list the members as far as this node knows them
+   * Creates a lineage that follows the member list.
+   *
+   * @param list supplies the latest member list known to this node
    */
   Lineage(Supplier<MemberList> list) {
     this.list = list;
@@ -48,7 +53,10 @@ public final class Lineage implements ClusterIdentityCheck {
     return mayInclude(text(version, members));
   }
 
-  /** Encodes a lineage. Returns "" until a member list has been committed. */
+  /**
+   * Returns the shortened data directory ids of the members, separated by spaces. Returns "" until
+   * a member list has been committed.
+   */
   private static String text(long version, List<ClusterMember> members) {
     if (version == 0) {
       return "";

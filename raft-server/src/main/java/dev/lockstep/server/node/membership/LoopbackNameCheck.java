@@ -13,15 +13,17 @@ import java.util.Optional;
 final class LoopbackNameCheck {
   private LoopbackNameCheck() {}
 
-  /** Looks up names. */
+  /** Resolves host names to IP addresses. */
   interface Names {
     InetAddress find(String host) throws UnknownHostException;
   }
 
   /**
-   * @param names may wait for a name server
-   * @return what is wrong, and what to do; empty if the others can reach this node, or there are
-   *     none on other machines
+   * Checks whether this node's host name resolves to a loopback address although some peer is on
+   * another machine.
+   *
+   * @param names resolves host names, and may block
+   * @return a message with the problem and its remedy, or empty if there is no such problem
    */
   static Optional<String> trouble(NodeConfig config, List<NodeConfig.Member> others, Names names) {
     String host = config.self().host();
@@ -44,7 +46,7 @@ final class LoopbackNameCheck {
         }
       }
     } catch (UnknownHostException e) {
-      // A different problem, which is reported when the ports are used.
+      // An unknown host is a different problem, which is reported when binding or connecting fails.
     }
     return Optional.empty();
   }

@@ -168,7 +168,10 @@ public final class MemberChanges implements Membership {
                     new LogFailure(Kind.NOT_LEADER, "this node does not lead any more")));
   }
 
-  /** Rejects a move while the old instance runs: the two would displace each other forever. */
+  /**
+   * Rejects an address change while the member still runs at its old address. The two processes
+   * would otherwise keep replacing each other in the member list.
+   */
   private void checkGone(ClusterMember former, ClusterMember moved) throws MemberChangeException {
     PeerStatus there = statusOf(former);
     boolean runs =
@@ -353,8 +356,8 @@ public final class MemberChanges implements Membership {
    * Verifies that the node is reachable from here at its advertised address, before that address
    * enters the Raft configuration.
    *
-   * @param status the status of the node that answers at the address
-   * @return the member, with its incarnation
+   * @param status the status of the node that responds at the address
+   * @return the member, with its incarnation (the random id of its data directory) filled in
    */
   private ClusterMember answering(ClusterMember member, PeerStatus status)
       throws MemberChangeException {

@@ -20,7 +20,9 @@ sealed interface MemberPlan {
   /** Change the Raft configuration to these members. */
   record Change(LogMembers members) implements MemberPlan {}
 
-  /** Another member is to lead, because this one does not belong to the cluster (any more). */
+  /**
+   * Transfer leadership, because the current leader is being removed or is not in the member list.
+   */
   record HandOver() implements MemberPlan {}
 
   /** Remove these members from the list, since they have left the Raft configuration. */
@@ -61,7 +63,8 @@ sealed interface MemberPlan {
         return Optional.of(new Change(present.withLearner(address)));
       }
     }
-    // All at once: a cluster of one that grows to three should not be one of two in between.
+    // Add all caught-up voters in one change, so that a cluster growing from one to three voters
+    // never has just two.
     List<ClusterMember> ready = waiting.stream().filter(isCaughtUp).toList();
     if (ready.isEmpty()) {
       return Optional.empty();
@@ -71,11 +74,12 @@ sealed interface MemberPlan {
             .map(MemberPlan::address)
             .collect(Collectors.toCollection(LinkedHashSet::new));
     if (addresses.stream().anyMatch(present.learners()::contains)) {
-      // Remove the learners first. After a direct promotion the engine would ignore their
-      // acknowledgements.
+      // Remove the learners now, and add them back as voters in a later change. After a direct
+      // promotion, SOFAJRaft would ignore their acknowledgements.
       return Optional.of(new Change(present.without(addresses)));
     }
-    // With the last new voters, also drop unlisted addresses, such as those of moved members.
+    // If no other voter is still waiting to be added, also remove the addresses that are not in the
+    // member list, such as the old addresses of moved members.
     LogMembers next = ready.size() == waiting.size() ? present.without(strangers) : present;
     for (Address address : addresses) {
       next = next.withVoter(address);

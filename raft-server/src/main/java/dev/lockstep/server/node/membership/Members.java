@@ -44,7 +44,7 @@ public final class Members implements ReplicaListener {
   private final DataDirectory directory;
   private final MembersFile file;
 
-  /** Notified of each change. Replaced when the node is reopened. */
+  /** The listener for changes to the member list. It is replaced when the node is reopened. */
   private volatile Runnable listener = () -> {};
 
   private final String start = UUID.randomUUID().toString();
@@ -54,10 +54,13 @@ public final class Members implements ReplicaListener {
   private volatile MemberList list;
   private final Lineage lineage = new Lineage(() -> list);
 
-  /** Whether the cluster has counted this node among its members. */
+  /** Whether this node has ever appeared in a committed member list. */
   private volatile boolean seen;
 
-  /** The port that clients are accepted at, which may be any free one. */
+  /**
+   * The actual client port. It differs from the configured port if that is 0, meaning any free
+   * port.
+   */
   private volatile int clientPort;
 
   /** Why this node does not belong to the cluster any more; null while it does. */
@@ -127,9 +130,10 @@ public final class Members implements ReplicaListener {
   }
 
   /**
-   * Checks whether a bootstrapping node has in fact lost its data. Such a node has forgotten its
-   * acknowledgements and its vote, and must not take part. Asks each peer, with a half-second
-   * timeout, for the incarnation it has on record.
+   * Checks whether a node that seems to be bootstrapping has in fact lost its data. Such a node has
+   * forgotten its acknowledgements and its vote, and must not take part in Raft. Asks each peer,
+   * with a half-second timeout, which data directory id (incarnation) the peer has recorded for
+   * this node.
    *
    * @return the problem and its remedy; empty unless a member list has another incarnation of this
    *     node, or lacks the node
@@ -151,7 +155,8 @@ public final class Members implements ReplicaListener {
             && known.members().stream().anyMatch(member -> member.id().equals(config.node()));
     List<List<ClusterMember>> lists = new ArrayList<>(List.of(known.members()));
     for (ServerMessage.Members answer : answers(config.members())) {
-      // What a member of a former cluster says counts for nothing.
+      // Ignore uncommitted lists, and lists from an earlier cluster with the same name and
+      // addresses.
       if (answer.version() > 0 && lineage.mayInclude(answer.version(), answer.members())) {
         lists.add(answer.members());
       }
@@ -247,7 +252,10 @@ public final class Members implements ReplicaListener {
         self.id(), self.host(), self.raftPort(), clientPort, role, identity().incarnation());
   }
 
-  /** Why this node does not belong to the cluster by this list; null if it does, or never did. */
+  /**
+   * Returns an error message if the list shows that this node was removed or is leaving. Returns
+   * null if the node is still a member or never was one.
+   */
   private String removalBy(MemberList newest) {
     Optional<ClusterMember> own = rowIn(newest);
     if (own.isPresent() ? own.get().role() != Role.LEAVING : !seen) {
@@ -278,8 +286,9 @@ public final class Members implements ReplicaListener {
   }
 
   /**
-   * Whether the new list reveals that the entry with this node's id, so far without an incarnation,
-   * belongs to a lost data directory. See {@link #loss}.
+   * Whether the new list shows that this node's id belongs to another, lost data directory. That
+   * can be discovered late if the current list has no data directory id (incarnation) for this
+   * node. See {@link #loss}.
    */
   private boolean isFormerSelf(MemberList changed) {
     return rowIn(list).filter(member -> member.incarnation().isEmpty()).isPresent()
@@ -287,14 +296,18 @@ public final class Members implements ReplicaListener {
         && changed.members().stream().anyMatch(member -> member.id().equals(config.node()));
   }
 
-  /** Takes a list over if it is this cluster's, and newer. */
+  /**
+   * Adopts and persists the member list if it is newer and belongs to this cluster. Returns whether
+   * the list was adopted.
+   */
   private synchronized boolean update(MemberList changed) {
     if (changed.version() <= list.version()
         || !changed.clusterId().equals(identity().clusterId())) {
       return false;
     }
     if (identity().joined() && !seen && rowIn(changed).isEmpty()) {
-      // A snapshot from before this node was added: it does not say that the node was removed.
+      // The list comes from a snapshot taken before this node joined, so the node's absence does
+      // not mean that it was removed.
       return false;
     }
     if (isFormerSelf(changed)) {
@@ -327,12 +340,15 @@ public final class Members implements ReplicaListener {
     newListener.run();
   }
 
-  /** Says at which port clients reach this node. */
+  /** Records the port on which this node actually accepts clients. */
   public void clientPort(int port) {
     clientPort = port;
   }
 
-  /** Returns a random id that distinguishes this process from one using a copy of its data. */
+  /**
+   * Returns a random id chosen at startup. It tells apart two processes that run on copies of the
+   * same data directory.
+   */
   public String start() {
     return start;
   }
@@ -359,7 +375,10 @@ public final class Members implements ReplicaListener {
     return Optional.ofNullable(removal);
   }
 
-  /** Returns this node's entry if the committed list lacks it or has an outdated address. */
+  /**
+   * Returns this node's up-to-date member entry if the committed list lacks the node or has an
+   * outdated address; otherwise empty.
+   */
   Optional<ClusterMember> unpublished() {
     Optional<ClusterMember> row = rowIn(list);
     Role role = config.origin().learner() ? Role.LEARNER : Role.VOTER;
@@ -375,7 +394,7 @@ public final class Members implements ReplicaListener {
         && row.clientPort() == ownClientPort;
   }
 
-  /** Whether the cluster has counted this node among its members. */
+  /** Whether this node has ever appeared in a committed member list. */
   boolean isKnown() {
     return seen;
   }
@@ -430,7 +449,7 @@ public final class Members implements ReplicaListener {
         .toList();
   }
 
-  /** All nodes with their addresses for each other. */
+  /** Returns all members with their Raft addresses. */
   public List<LogOptions.Member> forLog() {
     return all().stream()
         .map(member -> new LogOptions.Member(member.id(), member.host(), member.raftPort()))

@@ -31,7 +31,10 @@ public final class MembershipProposer {
   private final ReplicatedLog log;
   private final Replica replica;
 
-  /** The latest change. No new change may start while its outcome is unknown. */
+  /**
+   * The outcome of the most recently proposed change. No new change may start until this future
+   * completes.
+   */
   private CompletableFuture<LogFailure> last = CompletableFuture.completedFuture(null);
 
   public MembershipProposer(String database, ReplicatedLog log, Replica replica) {
@@ -43,17 +46,19 @@ public final class MembershipProposer {
   /** Computes a new member list from the committed one. */
   interface Change {
     /**
-     * @return null to leave it as it is
-     * @throws MemberChangeException if the change makes no sense
+     * Computes the new member list from the committed list.
+     *
+     * @return the new members, or null to leave the list unchanged
+     * @throws MemberChangeException if the change is invalid
      */
     List<ClusterMember> of(MemberList agreed) throws MemberChangeException;
   }
 
   /**
-   * Changes the list; it is stored on a majority, and applied here, when this returns.
+   * Changes the member list, and waits until the change is committed and applied on this node.
    *
-   * @param clusterId id of the cluster from now on
-   * @throws MemberChangeException if this node does not lead, or the change fails
+   * @param clusterId the cluster id to store with the new list
+   * @throws MemberChangeException if this node is not the leader, or the change fails
    */
   synchronized void write(String clusterId, Change change) throws MemberChangeException {
     long term = termToWrite();
@@ -64,11 +69,11 @@ public final class MembershipProposer {
   }
 
   /**
-   * Raises the cluster's format. Does nothing if the member list has changed since the members were
-   * polled; the caller will check again soon.
+   * Raises the cluster's format version. Does nothing if the member list has changed since the
+   * members were polled; the caller will check again soon.
    *
-   * @param listVersion of the list whose members read the format
-   * @throws MemberChangeException if this node does not lead, or the change fails
+   * @param listVersion the version of the member list that was polled
+   * @throws MemberChangeException if this node is not the leader, or the change fails
    */
   synchronized void raise(int format, long listVersion) throws MemberChangeException {
     long term = termToWrite();
@@ -77,7 +82,10 @@ public final class MembershipProposer {
     }
   }
 
-  /** The format that is agreed on; within a {@link Change} it does not change. */
+  /**
+   * Returns the cluster's current format version, which stays constant while a {@link Change} is
+   * computed.
+   */
   int format() {
     return replica.format();
   }

@@ -59,13 +59,16 @@ public final class MembershipReconciler implements AutoCloseable {
   /** After this time without a leader, a member asks its peers whether it was removed. */
   private static final long LEADERLESS_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  /** How often the leader polls members for missing incarnations and supported formats. */
+  /**
+   * How often the leader asks members for their supported formats, and for data directory ids
+   * (incarnations) missing from the member list.
+   */
   private static final long QUESTIONS_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   /** How often a follower checks whether it has lost its data; see {@link Members#loss}. */
   private static final long LOSS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Entries that a member may lack when it begins to vote. */
+  /** The maximum number of entries by which a member may lag when it is made a voter. */
   private static final long LAG_MAX = 1_000;
 
   private static final String STRANGER =
@@ -96,7 +99,10 @@ public final class MembershipReconciler implements AutoCloseable {
   /** The current membership problem, or an empty string. */
   private volatile String trouble = "";
 
-  /** Why this node has stopped to take part, if it has lost its data; else the empty text. */
+  /**
+   * Why this node has permanently stopped participating, for example after losing its data;
+   * otherwise empty.
+   */
   private volatile String loss = "";
 
   public MembershipReconciler(
@@ -202,7 +208,8 @@ public final class MembershipReconciler implements AutoCloseable {
     }
     if (replica.fault().isPresent()) {
       if (leads && members.removal().isPresent()) {
-        // It was elected after it had stopped serving: its vote was still needed.
+        // This removed node stayed in Raft because its vote was still needed, and has been elected.
+        // It serves no clients, so transfer the leadership.
         carryOut(new MemberPlan.HandOver());
       }
       return;
@@ -244,7 +251,8 @@ public final class MembershipReconciler implements AutoCloseable {
       carryOut(plan.get());
     } else if (!members.isSettled(log.status().term())
         && MemberPlan.isSettled(agreed.members(), present.get())) {
-      // The engine reports a new configuration before it commits. Requesting it again confirms it.
+      // SOFAJRaft reports a new configuration before that configuration is committed. Request the
+      // same configuration again: success proves that it is committed.
       long term = log.status().term();
       await(completion -> log.changeMembers(present.get(), completion));
       members.settle(term, agreed.version());
@@ -259,7 +267,8 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   /**
-   * Records the incarnations of bootstrap members, which do not know each other's at first.
+   * Fetches the data directory ids (incarnations) missing from the member list, and commits them.
+   * Members that bootstrap together do not know each other's ids at first.
    *
    * @return a message if a member has another cluster's data
    */
@@ -294,7 +303,10 @@ public final class MembershipReconciler implements AutoCloseable {
     return stranger;
   }
 
-  /** Whether a member has this cluster's lineage; empty if it does not respond. */
+  /**
+   * Whether a member's data belongs to this cluster, according to {@link Lineage}; empty if the
+   * member does not respond.
+   */
   private Optional<Boolean> isKin(ClusterMember member) {
     try {
       ServerMessage.Members said = members.ask(member.host(), member.clientPort());
@@ -312,8 +324,8 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   /**
-   * Corrects the committed list: entirely after bootstrap or quorum loss, otherwise only this
-   * node's address.
+   * Returns a corrected member list to commit. After bootstrap or quorum loss the whole list is
+   * replaced; otherwise only this node's address is updated.
    *
    * @return null if the list needs no correction
    */
@@ -337,6 +349,8 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   /**
+   * Whether a member is healthy and has applied enough of the log to become a voter.
+   *
    * @param waiting receives the download progress of a member that responds but lags
    */
   private boolean isCaughtUp(ClusterMember member, long version, Map<String, String> waiting) {
@@ -401,7 +415,8 @@ public final class MembershipReconciler implements AutoCloseable {
     if (!log.status().leader().isEmpty()) {
       leaderSeenNanos = now;
       if (now - lossNanos > LOSS_NANOS) {
-        // Nobody may have answered when this node was started.
+        // Repeat the startup check for lost data, because no peer may have been reachable at
+        // startup.
         Optional<String> lost = members.loss();
         if (lost.isPresent()) {
           giveUp(lost.get());
@@ -435,7 +450,7 @@ public final class MembershipReconciler implements AutoCloseable {
                 members.identity().clusterId(), joins ? Change.ADD : Change.MOVE, own.get(), false),
             ANSWER_MILLIS);
       } catch (AdminClient.RefusedException e) {
-        // It may have been removed while it was away.
+        // This node may have been removed while it was offline, so fetch the current member list.
         askOthers();
         throw e;
       }
@@ -444,7 +459,7 @@ public final class MembershipReconciler implements AutoCloseable {
         // the list would otherwise keep asking to be added.
         askOthers();
       }
-      // The list comes through the log.
+      // Give the updated member list time to arrive through the log.
       pace.pause(PAUSE_MILLIS);
     } else if (now - leaderSeenNanos > LEADERLESS_NANOS) {
       Optional<String> hidden =
@@ -461,7 +476,7 @@ public final class MembershipReconciler implements AutoCloseable {
     }
   }
 
-  /** Stops to serve, and to take part, for good. */
+  /** Permanently stops serving clients and closes the Raft log. */
   private void giveUp(String why) {
     LOG.error("{}: {}", config.node(), why);
     loss = why;
@@ -513,8 +528,9 @@ public final class MembershipReconciler implements AutoCloseable {
   }
 
   /**
-   * Explains that this node's lineage does not match the cluster's. That also happens to a first
-   * leader that was removed before it had learned the other incarnations.
+   * Returns the error message for a node whose data does not belong to the running cluster,
+   * according to {@link Lineage}. The mismatch also occurs if the cluster's first leader was
+   * removed before it had learned the other members' data directory ids.
    */
   static String strangerText(Identity own, ServerMessage.Members said) {
     if (said.members().stream().noneMatch(member -> member.id().equals(own.node()))) {
@@ -528,7 +544,7 @@ public final class MembershipReconciler implements AutoCloseable {
         + EMPTY_IT;
   }
 
-  /** Why another node is of another cluster than this one, and what to do. */
+  /** Returns a message that explains why a peer has a different cluster id, and how to fix that. */
   private String elsewhere(Member other, ServerMessage.Members said) {
     if (!said.cluster().equals(config.cluster())) {
       return "at %s:%d, where %s should be, is a node of cluster %s; check the addresses"
@@ -549,7 +565,10 @@ public final class MembershipReconciler implements AutoCloseable {
         + "; to join it, start this node with an empty data directory and --join";
   }
 
-  /** Ends the thread; one that waits for another node's answer ends by itself. Idempotent. */
+  /**
+   * Stops the thread and waits briefly for it. If the thread is blocked on another node's response,
+   * it exits later on its own. Idempotent.
+   */
   @Override
   public void close() throws InterruptedException {
     pace.close();

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The statuses and clients of the other nodes, asked for at their client ports: all at once, each
- * by a thread of its own, {@code lockstep-ask-<node>}, which lives for 3 s at most. Safe for use by
- * several threads.
+ * Fetches the status and the client connections of the other nodes through their client ports. The
+ * nodes are queried in parallel, each on a thread {@code lockstep-ask-<node>} that lives for at
+ * most 3 seconds. Thread-safe.
  */
 public final class PeerStatuses implements NodeStatuses {
   private static final Logger LOG = LoggerFactory.getLogger(PeerStatuses.class);
@@ -40,7 +40,7 @@ public final class PeerStatuses implements NodeStatuses {
     this.security = security;
   }
 
-  /** Something that is asked of a node. */
+  /** Sends a request to one node and returns the result. */
   private interface Question<T> {
     T ask(AdminClient client) throws IOException;
   }

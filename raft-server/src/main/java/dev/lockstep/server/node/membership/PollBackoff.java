@@ -15,10 +15,10 @@ public class PollBackoff implements ReplicaListener {
 
   private final long briskMillis;
 
-  /** Short pauses that are left since the last event. */
+  /** The number of fast polls that remain before the long interval applies again. */
   private volatile int brisk = BRISK_LOOKS;
 
-  // Guarded by this.
+  // Whether polling should stop. Guarded by this object's lock.
   private boolean closed;
 
   public PollBackoff(long briskMillis) {
@@ -38,9 +38,10 @@ public class PollBackoff implements ReplicaListener {
   }
 
   /**
-   * Pauses until something happens, and only shortly if something has just happened.
+   * Waits until the next poll. After recent activity the wait is short; otherwise it lasts until
+   * new activity or for {@code millisMax}.
    *
-   * @return false if the thread is to end
+   * @return false if the polling thread should exit
    */
   public final synchronized boolean rest(long millisMax) {
     if (brisk > 0) {
@@ -69,7 +70,7 @@ public class PollBackoff implements ReplicaListener {
       }
       return !closed;
     } catch (InterruptedException e) {
-      // Nobody interrupts the thread but its end, or the JVM's.
+      // The thread is interrupted only when its owner or the JVM shuts down, so stop polling.
       return false;
     }
   }

@@ -22,7 +22,7 @@ public final class CondemnedLeader implements ReplicaListener, AutoCloseable {
   private final ReplicatedLog log;
   private final ScheduledExecutorService timer;
 
-  /** Null until the state is condemned. */
+  /** The periodic check for leadership; null until this node's database is known to be wrong. */
   private Future<?> looks;
 
   private boolean closed;

@@ -6,19 +6,22 @@ import java.util.Map;
 import java.util.NavigableMap;
 
 /**
- * Where a replica began to differ from the majority: at an index from {@code first} to {@code
- * last}. The two are equal if the entry is known.
+ * The range of log indexes in which a replica began to differ from the majority. {@code first}
+ * equals {@code last} if the exact entry is known.
  */
 record Divergence(Kind kind, long first, long last) {
-  /** What differs. */
+  /** The way in which the replica differs from the majority. */
   enum Kind {
-    /** The result of a command: counts, returned rows, or an error. */
+    /** The result of a command differs: its update counts, returned rows or error. */
     RESULTS,
-    /** Stored rows, although all results were the same. */
+    /** The stored rows differ, although all commands had the same results. */
     CONTENT
   }
 
-  /** Whether this node was the leader, and so has answered clients from its own results. */
+  /**
+   * Whether this node was the leader when it diverged, and so may have sent wrong results to
+   * clients.
+   */
   enum Led {
     YES,
     NO,
@@ -26,8 +29,8 @@ record Divergence(Kind kind, long first, long last) {
   }
 
   /**
-   * Narrows the range by the running digests of results of two replicas. Once such digests differ,
-   * all later ones do.
+   * Returns a narrower index range, found by comparing two replicas' running digests of command
+   * results. Once the digests differ at one index, they differ at all later indexes.
    */
   Divergence narrowed(NavigableMap<Long, Digest> own, NavigableMap<Long, Digest> other) {
     long from = first;
@@ -35,7 +38,7 @@ record Divergence(Kind kind, long first, long last) {
       long index = entry.getKey();
       Digest theirs = other.get(index);
       if (entry.getValue().equals(theirs)) {
-        // The indexes between two commands are the engine's, and have no result.
+        // Skip to the next command. Any entries in between are internal to Raft and have no result.
         from = Math.min(commandAfter(index, own), commandAfter(index, other));
       } else if (theirs != null) {
         return new Divergence(kind, Math.min(from, index), index);
@@ -49,7 +52,7 @@ record Divergence(Kind kind, long first, long last) {
     return next == null ? index + 1 : next;
   }
 
-  /** For the node's status. */
+  /** Returns the node status values that describe this divergence. */
   Map<String, String> values(Led led) {
     return Map.of(
         "divergence", inWords(led),

@@ -28,8 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares this replica with the others at the checkpoints in the log, and adds these checkpoints
- * while this node leads. Has a thread of its own, which asks the other nodes for their status.
+ * Detects whether this replica's data differs from the other replicas. The leader adds checkpoint
+ * entries to the log, at which each replica computes digests. A background thread fetches the other
+ * nodes' digests from their status and compares them.
  */
 public final class DivergenceDetector implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DivergenceDetector.class);
@@ -40,7 +41,7 @@ public final class DivergenceDetector implements AutoCloseable {
 
   private static final int ANSWER_MILLIS = 2_000;
 
-  /** How long the others are waited for at one checkpoint. */
+  /** How long to wait for the other members' digests of one checkpoint. */
   private static final long PATIENCE_NANOS = 10_000_000_000L;
 
   /** The longest time a checkpoint is postponed for open transactions on an otherwise idle node. */
@@ -69,7 +70,10 @@ public final class DivergenceDetector implements AutoCloseable {
   /** The number of checkpoints at which all members reported the same digests. */
   private final AtomicLong alike = new AtomicLong();
 
-  /** The last checkpoint of this node as a leader; 0 while its index is not known. */
+  /**
+   * The log index of the last checkpoint that this node proposed as leader; 0 until that index is
+   * known.
+   */
   private volatile long proposedIndex;
 
   private volatile boolean proposalOpen;
@@ -79,10 +83,13 @@ public final class DivergenceDetector implements AutoCloseable {
   private long proposedTerm = -1;
   private byte[] proposedPlace = new byte[0];
 
-  /** The index of the last write that the current pass over the content covers. */
+  /**
+   * The index of the last write before the current pass began. A pass is a series of checkpoints
+   * that together compare the whole database.
+   */
   private long passIndex = -1;
 
-  /** The index of the last write that a completed pass has covered. */
+  /** The index of the last write that a completed comparison of the whole database has covered. */
   private long coveredIndex = -1;
 
   private final PollBackoff pace =
@@ -191,7 +198,8 @@ public final class DivergenceDetector implements AutoCloseable {
       }
       case DIVERGED -> {
         replica.condemn(verdict.reason());
-        // The state is not replaced meanwhile, because that closes this watch first.
+        // The rebuild cannot replace the database during this search, because it first closes this
+        // detector and waits for this thread.
         search.diverged(open, verdict.digests(), holders(all, verdict.digests()));
       }
       case NO_MAJORITY -> replica.suspend(verdict.reason());
@@ -205,7 +213,10 @@ public final class DivergenceDetector implements AutoCloseable {
   }
 
   /**
-   * @param done whether to finish this checkpoint without waiting for more members
+   * Records why the current checkpoint's comparison is undecided, if it is, and optionally ends the
+   * comparison.
+   *
+   * @param done whether to stop waiting for more members
    */
   private void settle(boolean done, String why) {
     if (!why.equals(undecided)) {
@@ -221,7 +232,8 @@ public final class DivergenceDetector implements AutoCloseable {
   }
 
   /**
-   * @return null if the member does not answer, or has no digests of this checkpoint (yet)
+   * Fetches a member's digests for the checkpoint at the index. Returns null if the member does not
+   * respond or does not have them.
    */
   private String ask(Member member, long index) {
     try (AdminClient client =
@@ -285,12 +297,13 @@ public final class DivergenceDetector implements AutoCloseable {
   }
 
   /**
-   * Whether a checkpoint is put off. Like any entry it makes an open transaction run its steps
-   * again, and counts as a write that waits for it: the checkpoints of a pass over a large database
-   * would end a long transaction although nobody else writes.
+   * Whether to postpone a checkpoint in favor of open transactions. Like any log entry, a
+   * checkpoint forces an open transaction to rerun its requests, and counts as a write that waits
+   * for the transaction. The many checkpoints needed for a large database would thus abort a long
+   * transaction even if no other client writes.
    *
    * @param changed whether anything was written since the last checkpoint
-   * @param millis since the last checkpoint
+   * @param millis the time since the last checkpoint
    */
   static boolean yields(boolean changed, int openTransactions, long millis) {
     return !changed && openTransactions > 0 && millis < YIELDS_MILLIS_MAX;
@@ -336,7 +349,7 @@ public final class DivergenceDetector implements AutoCloseable {
 
           @Override
           public void failed(LogFailure failure) {
-            // The next look proposes anew, if this node still leads.
+            // A later poll proposes the checkpoint again, if this node is still the leader.
             LOG.debug("a checkpoint did not enter the log: {}", failure);
             proposalOpen = false;
           }

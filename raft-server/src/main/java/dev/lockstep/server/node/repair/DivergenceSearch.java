@@ -33,16 +33,28 @@ public final class DivergenceSearch {
   private final LedTerms terms;
   private final CondemnedStates condemned;
 
-  /** The last checkpoint at which this replica was like the majority; 0 for none. */
+  /**
+   * The index of the last checkpoint at which this replica matched the majority; 0 if there is
+   * none.
+   */
   private long resultsAlikeIndex;
 
-  /** The first checkpoint of the last pass whose slices were all alike; 0 for none. */
+  /**
+   * The index at which the last complete and matching comparison of the whole database began; 0 if
+   * there is none.
+   */
   private long contentAlikeIndex;
 
-  /** The first checkpoint of the present pass; 0 if a slice of it was not compared. */
+  /**
+   * The index at which the current comparison of the whole database began. Each checkpoint compares
+   * one slice of the rows; the value is 0 if a slice was missed.
+   */
   private long passIndex;
 
-  /** Where the next slice of the present pass begins. */
+  /**
+   * The encoded position in the database at which the next checkpoint should continue comparing
+   * rows.
+   */
   private byte[] passPlace = new byte[0];
 
   public DivergenceSearch(
@@ -71,9 +83,9 @@ public final class DivergenceSearch {
   }
 
   /**
-   * This replica differs at a checkpoint.
+   * Determines and records where this replica began to diverge, after a mismatch at a checkpoint.
    *
-   * @param digests what the majority has there
+   * @param digests the majority's digests at that checkpoint
    */
   void diverged(CheckpointReport report, String digests, List<Member> majority) {
     Divergence divergence =
@@ -88,7 +100,8 @@ public final class DivergenceSearch {
   }
 
   /**
-   * Fetches the result digests of any of the members. Empty if none sends them, as in old versions.
+   * Fetches the digests of recent command results from the first member that provides them. Returns
+   * an empty map if no member does; old versions do not send them.
    */
   private NavigableMap<Long, Digest> digestsOfOne(List<Member> members) {
     for (Member member : members) {

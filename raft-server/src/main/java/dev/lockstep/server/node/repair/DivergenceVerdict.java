@@ -24,9 +24,11 @@ record DivergenceVerdict(Kind kind, String reason, String digests) {
   }
 
   /**
-   * @param self this node, which is one of those heard
-   * @param heard the digests by member
-   * @param members count of all members
+   * Compares this node's digests with the majority's digests at one checkpoint.
+   *
+   * @param self this node's id, which must be a key of {@code heard}
+   * @param heard the reported digests, by member id
+   * @param members the total number of members
    */
   static DivergenceVerdict of(long index, String self, Map<String, String> heard, int members) {
     String own = heard.get(self);

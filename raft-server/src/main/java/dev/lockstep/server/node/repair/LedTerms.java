@@ -15,7 +15,9 @@ public final class LedTerms implements ReplicaListener {
   private final String node;
   private final NavigableSet<Long> led = new TreeSet<>();
 
-  /** From this term on, {@link #led} is complete. */
+  /**
+   * The first term from which {@link #led} contains every term in which this node was the leader.
+   */
   private long knownFrom = Long.MAX_VALUE;
 
   LedTerms(String node) {
@@ -25,7 +27,7 @@ public final class LedTerms implements ReplicaListener {
   public static LedTerms watch(String node, Replica replica, ReplicatedLog log) {
     LedTerms terms = new LedTerms(node);
     replica.addListener(terms);
-    // The log runs already, and may have told of a leader.
+    // The log is already running, and may have announced a leader before the listener was added.
     LogStatus status = log.status();
     terms.leaderChanged(status.leader(), status.term());
     return terms;
@@ -48,9 +50,9 @@ public final class LedTerms implements ReplicaListener {
   }
 
   /**
-   * Whether this node led in one of these terms.
+   * Whether this node was the leader in any term from {@code first} to {@code last}, inclusive.
    *
-   * @param first 0 if it is not known
+   * @param first the first term, or 0 if unknown
    */
   synchronized Led within(long first, long last) {
     Long latest = led.floor(last);

@@ -12,16 +12,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces a condemned state by another node's, on a thread of its own that lives while there is
- * something to replace. Tries again until it succeeds or the node stops. Safe for use by several
- * threads.
+ * Replaces a database that is known to be wrong with a copy from another node. Runs on a thread
+ * that exists only during a rebuild, and retries until the rebuild succeeds or the node stops.
+ * Thread-safe.
  */
 public final class Rebuild implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Rebuild.class);
   private static final long PAUSE_MILLIS_MIN = 500;
   private static final long PAUSE_MILLIS_MAX = 30_000;
 
-  /** How often it looks whether the log has come far enough. */
+  /**
+   * The poll interval while waiting for the local log to reach the index of the downloaded
+   * database.
+   */
   private static final long LOOK_MILLIS = 20;
 
   private static final String REPLACING = "replacing the state";
@@ -35,44 +38,58 @@ public final class Rebuild implements AutoCloseable {
   private volatile String doing = "";
   private volatile String last = "";
 
-  /** Guarded by this object, as are {@link #closed} and {@link #next}. */
+  /**
+   * The rebuild thread, or null. Guarded by this object's lock, as are {@link #closed} and {@link
+   * #next}.
+   */
   private Thread thread;
 
   private boolean closed;
 
-  /** Why the state that is just being installed is condemned as well; null if it is not. */
+  /**
+   * The reason for another rebuild, queued because the database being installed was also found to
+   * be wrong; otherwise null.
+   */
   private String next;
 
-  /** Makes a received state the node's. */
+  /** Installs a database downloaded from another node as this node's database. */
   public interface Installation {
     /**
-     * @param reason why the present state is condemned
+     * Replaces this node's database with the downloaded copy.
+     *
+     * @param reason why the current database is considered wrong
      */
     void install(StateCopy copy, String reason) throws IOException;
   }
 
-  /** Where a state comes from. All but {@link #receive} is for any thread. */
+  /**
+   * Downloads a copy of the database from another node. All methods except {@link #receive} may be
+   * called by any thread.
+   */
   public interface Source extends AutoCloseable {
     /**
-     * Fetches a state that is newer than everything this node has applied, or has a snapshot of.
+     * Downloads a copy of the database that is newer than both this node's applied index and its
+     * snapshot.
      *
-     * @throws IOException if no node gives one now
+     * @throws IOException if no node can provide a copy now
      */
     StateCopy receive() throws IOException, SQLException;
 
     /** Describes the download's progress; empty if there is no download. */
     String progress();
 
-    /** Removes what was received and not used. */
+    /** Deletes downloaded files that were not installed. */
     void discard();
 
-    /** Makes {@link #receive} end soon, now and in the future. */
+    /** Makes any running or future call of {@link #receive} end promptly. */
     @Override
     void close();
   }
 
   /**
-   * @param isAlone whether there is no other node that a state could come from
+   * Creates an idle instance; {@link #begin} starts a rebuild.
+   *
+   * @param isAlone whether there is no other node to copy the database from
    */
   public Rebuild(
       NodeConfig config,
@@ -111,12 +128,15 @@ public final class Rebuild implements AutoCloseable {
     return receiving.isEmpty() ? doing : receiving;
   }
 
-  /** States replaced since the process started. */
+  /** Returns the number of rebuilds completed since the process started. */
   public int count() {
     return count.get();
   }
 
-  /** Why the last state was replaced; empty if none was since the process started. */
+  /**
+   * Returns the reason for the last completed rebuild, or an empty string if there was none since
+   * the process started.
+   */
   public String last() {
     return last;
   }
@@ -136,15 +156,18 @@ public final class Rebuild implements AutoCloseable {
     }
   }
 
-  /** Whether another thread may have begun with the next state. For the rebuilding thread. */
+  /**
+   * Whether the calling rebuild thread has already been marked as finished, in which case another
+   * thread may have started a new rebuild.
+   */
   private synchronized boolean isEnded() {
     return thread != Thread.currentThread();
   }
 
   /**
-   * Tries until the state is replaced.
+   * Downloads and installs a new database, retrying with exponential backoff.
    *
-   * @return false if it was closed before
+   * @return true on success, or false if this object was closed first
    */
   private boolean replace(String reason) {
     long pauseMillis = PAUSE_MILLIS_MIN;
@@ -205,7 +228,7 @@ public final class Rebuild implements AutoCloseable {
     doing = REPLACING;
   }
 
-  /** Waits a little, or until it is closed. */
+  /** Sleeps briefly before a retry. Returns early if this object is closed. */
   public void pause() {
     pause(PAUSE_MILLIS_MIN);
   }
@@ -217,12 +240,15 @@ public final class Rebuild implements AutoCloseable {
         wait(left);
       }
     } catch (InterruptedException e) {
-      // Nobody interrupts this thread but the JVM's end.
+      // This thread is interrupted only at JVM shutdown, so abandon the rebuild.
       closed = true;
     }
   }
 
-  /** Gives up, and waits for the thread. A mark that was written stays. Idempotent. */
+  /**
+   * Aborts any rebuild and waits for its thread. The {@link RebuildMark} file is kept if it has
+   * been written. Idempotent.
+   */
   @Override
   public void close() {
     boolean interrupted = false;

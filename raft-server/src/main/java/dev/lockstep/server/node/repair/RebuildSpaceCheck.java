@@ -52,7 +52,7 @@ final class RebuildSpaceCheck {
     }
   }
 
-  /** Bytes that are free when the files below the directory are gone. */
+  /** Returns the total size of the files under the directory, which deleting them would free. */
   private static long sizeOf(Path directory) throws IOException {
     long bytes = 0;
     try (Stream<Path> walk = Files.walk(directory)) {

@@ -50,8 +50,10 @@ public final class StateReceiver implements Rebuild.Source {
   private boolean closed;
 
   /**
-   * @param directory where the state is collected; nothing else is in it
-   * @param log where the node keeps its log
+   * Creates a receiver without starting a download.
+   *
+   * @param directory a directory used only for the download
+   * @param log the node's log directory
    */
   public StateReceiver(
       NodeConfig config,
@@ -74,8 +76,9 @@ public final class StateReceiver implements Rebuild.Source {
   }
 
   /**
-   * Fetches a state that is newer than everything this node has applied, or has a snapshot of: an
-   * entry is added to the log for that.
+   * Downloads a copy of the database that is newer than both this node's applied index and its
+   * snapshot. To ensure that, first has the leader append a new log entry, which the copy must
+   * include.
    */
   @Override
   public StateCopy receive() throws IOException, SQLException {
@@ -104,7 +107,10 @@ public final class StateReceiver implements Rebuild.Source {
 
   private record Entry(String leader, long index) {}
 
-  /** Adds an entry to the log: a session that is opened and closed. */
+  /**
+   * Advances the log by opening and closing a session on the leader. Returns the leader's id and
+   * the index reached.
+   */
   private Entry addEntry() throws IOException {
     IOException failure = null;
     for (Member member : others()) {
@@ -208,7 +214,7 @@ public final class StateReceiver implements Rebuild.Source {
     }
   }
 
-  /** Removes what was received. */
+  /** Deletes the downloaded files. */
   @Override
   public void discard() {
     try {

@@ -5,7 +5,10 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Resources that are closed in reverse order. One that fails does not keep the others open. */
+/**
+ * Closes resources in reverse order of registration. If closing one resource fails, the others are
+ * still closed.
+ */
 final class CloseStack implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CloseStack.class);
 

@@ -61,7 +61,8 @@ public final class Database {
   private final NodePools pools;
   private final PeerStatuses statuses;
 
-  // Three layers, closed from the last to the first.
+  // The lowest of three layers of resources, which are closed in the order {@link #serving}, {@link
+  // #replication}, storage.
   private final CloseStack storage = new CloseStack();
   private final CloseStack replication = new CloseStack();
   private final CloseStack serving = new CloseStack();
@@ -77,7 +78,7 @@ public final class Database {
   private NodeDescription description;
   private DatabaseService service;
 
-  /** Null if the node does not archive. */
+  /** The log archive, or null if archiving is off. */
   private Archive archive;
 
   Database(NodeContext context, ServiceOptions options, NodePools pools) {
@@ -229,7 +230,10 @@ public final class Database {
         ProductVersion.get());
   }
 
-  /** A state that was copied here from another cluster is not to be mixed with this one's. */
+  /**
+   * Throws if the stored database belongs to another cluster than the data directory, as happens
+   * when its files were copied from there.
+   */
   private void checkCluster(MemberList stored) {
     if (!members.identity().accepts(stored.clusterId())) {
       throw new StateException(
@@ -260,7 +264,10 @@ public final class Database {
     return NodeHealth.of(log, replica, lagMillisMax);
   }
 
-  /** A membership change in progress needs the leadership, so it ends before the transfer. */
+  /**
+   * Stops the membership reconciler. Call before transferring leadership, because a running
+   * membership change needs this node to be the leader.
+   */
   private void stopReconciler() {
     try {
       reconciler.close();
@@ -294,7 +301,7 @@ public final class Database {
     while (service.openRequests() > 0 && System.nanoTime() - deadline < 0) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
     }
-    // Fails the remaining writes while their clients are still connected.
+    // Closing the log fails the remaining writes while their clients are still connected.
     log.close();
   }
 

@@ -31,21 +31,21 @@ public final class NewCluster {
 
   private NewCluster() {}
 
-  /** Where the content comes from. */
+  /** Provides the initial database of the new cluster. */
   public interface Content {
     /**
      * Writes a database file, with or without Lockstep's own tables.
      *
-     * @param file must be made; other files beside it must be gone afterwards
+     * @param file the file to create; no other files may remain in its directory afterwards
      */
     void write(Path file) throws IOException, SQLException;
   }
 
   /**
-   * Makes the directory; on failure it is as empty as it was. After a crash it holds something, but
-   * no node starts in it.
+   * Creates the data directory. A failure leaves the directory empty. A crash may leave files, but
+   * no node will start from them.
    *
-   * @param config of the node, which is its only member
+   * @param config the configuration of the node, which must be the cluster's only member
    * @return the state that the node will start with
    * @throws NodeStartException if the directory cannot be used
    */

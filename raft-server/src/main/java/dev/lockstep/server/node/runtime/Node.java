@@ -80,7 +80,8 @@ public final class Node {
             context.config(), context.members(), context.directory(), SqliteVersion.requireSafe());
     NodePools pools = NodePools.open(options.limits());
     database = new Database(context, options, pools);
-    // Closed in reverse: each pool stops before the layer of the database that its tasks use.
+    // Resources are closed in reverse order, so each thread pool stops before the database layer
+    // that its tasks use.
     resources.push(database::closeStorage);
     resources.push(pools::stopTimer);
     resources.push(database::closeLog);

@@ -32,9 +32,10 @@ public final class QuorumLossRecovery {
   /**
    * The state of a stopped node.
    *
-   * @param node its id
-   * @param appliedIndex last entry of the log in its state; the log may have more
-   * @param unfinishedIndex the entry that it was applying when its process ended; 0 if none
+   * @param node the node's id
+   * @param appliedIndex the last log index applied to the database; the log may have later entries
+   * @param unfinishedIndex the index of the entry that was being applied when the process ended; 0
+   *     if none
    */
   public record Survivor(
       String node, String cluster, long appliedIndex, long appliedTerm, long unfinishedIndex) {}
@@ -60,11 +61,11 @@ public final class QuorumLossRecovery {
   }
 
   /**
-   * Has a stopped node record an entry of the log as failed, without running it. All nodes must be
-   * told the same before any of them starts, or they differ.
+   * Marks a log entry so that a stopped node will record it as failed instead of executing it. The
+   * same entry must be marked on all nodes before any node starts, or the replicas diverge.
    *
-   * @throws NodeStartException if the directory is not that of a stopped node, or it has applied
-   *     the entry
+   * @throws NodeStartException if the directory does not belong to a stopped node, or the node has
+   *     already applied the entry
    */
   public static void skipEntry(Path data, long index) throws NodeStartException {
     Survivor survivor = look(data);
@@ -87,12 +88,12 @@ public final class QuorumLossRecovery {
   }
 
   /**
-   * Makes a stopped node the only member of its cluster, which gets another id: the others, should
-   * they come back, do not belong to it, and are not heard. It takes effect when the node starts.
+   * Makes a stopped node the only member of its cluster, effective at its next start. The cluster
+   * gets a new id, so that former members are rejected if they return.
    *
-   * @param login who asks the others
-   * @throws NodeStartException if the directory is not that of a stopped node, or the others have a
-   *     leader: then nothing is lost
+   * @param login the credentials for asking the other members whether they have a leader
+   * @throws NodeStartException if the directory does not belong to a stopped node, or the other
+   *     members have a leader and so no recovery is needed
    */
   public static void goOnAlone(PeerLogin login, Path data) throws NodeStartException {
     NodeConfig config = stored(data);
@@ -117,7 +118,10 @@ public final class QuorumLossRecovery {
     }
   }
 
-  /** Takes a snapshot behind an entry that is skipped, so that no new member ever runs it. */
+  /**
+   * Takes a snapshot once the replica has passed a skipped entry, so that new members start after
+   * that entry and never execute it.
+   */
   static void snapshotAfter(long skipped, Replica replica, ReplicatedLog log) {
     replica.whenApplied(
         skipped,
@@ -144,7 +148,10 @@ public final class QuorumLossRecovery {
     return config;
   }
 
-  /** The empty text if the node does not answer, or knows no leader. */
+  /**
+   * Asks a member for the leader's id. Returns an empty string if the member does not respond or
+   * knows no leader.
+   */
   private static String leaderBy(PeerLogin login, Member member) throws NodeStartException {
     try (AdminClient client =
         AdminClient.open(login, member.host(), member.clientPort(), "", ANSWER_MILLIS).client()) {

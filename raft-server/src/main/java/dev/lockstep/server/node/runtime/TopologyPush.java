@@ -32,7 +32,8 @@ final class TopologyPush implements ReplicaListener {
 
   @Override
   public void fileReplaced(Path file) {
-    // Waits for analyses in progress, which the applying thread must not do.
+    // Reopen in the background: reopening waits for running analyses, and the apply thread must not
+    // wait for them.
     background.execute(
         () -> {
           try {

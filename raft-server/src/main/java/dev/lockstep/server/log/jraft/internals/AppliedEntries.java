@@ -6,9 +6,10 @@ import com.alipay.sofa.jraft.core.IteratorWrapper;
 import java.lang.invoke.VarHandle;
 
 /**
- * Moves the engine's iterator past the entries that the stored state has applied. The engine takes
- * the state for lost at each start, and would read every entry since the last snapshot again: as
- * many bytes as half of the database. It offers no way to seek, so its position is set.
+ * Moves SOFAJRaft's iterator past the entries that the database has already applied. SOFAJRaft
+ * assumes that the state is lost at each restart, and would reread every entry since the last
+ * snapshot, which can amount to half the database's size. The iterator cannot seek, so this class
+ * sets its private position field.
  */
 public final class AppliedEntries {
   private static final VarHandle IMPL =
@@ -22,7 +23,7 @@ public final class AppliedEntries {
 
   /**
    * Advances the iterator to the applied index, or to its last entry if that is earlier. The
-   * skipped entries have no pending proposals: they were applied before the engine started.
+   * skipped entries have no pending proposals: they were applied before SOFAJRaft started.
    */
   public static void skip(Iterator engine, long appliedIndex) {
     if (appliedIndex > engine.getIndex()) {

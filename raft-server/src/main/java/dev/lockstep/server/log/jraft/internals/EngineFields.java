@@ -4,7 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 
-/** Gives reflective access to the engine's private fields. A missing field fails at startup. */
+/** Gives reflective access to SOFAJRaft's private fields. A missing field fails at startup. */
 public final class EngineFields {
   private EngineFields() {}
 

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the version of SOFAJRaft, because an application's build may choose another one than
- * Lockstep's. Older ones are unsafe: 1.4.0 asks for votes before it has stored its own.
+ * Checks the SOFAJRaft version on the class path, which an application's build may have overridden.
+ * Older versions are unsafe: 1.4.0 requests votes before it has stored its own vote.
  */
 public final class EngineVersion {
   private static final Logger LOG = LoggerFactory.getLogger(EngineVersion.class);
@@ -26,9 +26,9 @@ public final class EngineVersion {
   private EngineVersion() {}
 
   /**
-   * Refuses an older engine, and warns of a newer one.
+   * Rejects a SOFAJRaft version older than {@link #TESTED}, and logs a warning for a newer version.
    *
-   * @throws IOException with the remedy, if the engine is older than {@link #TESTED}
+   * @throws IOException if the version is older; the message explains the remedy
    */
   public static void check() throws IOException {
     String found = onClassPath();
@@ -48,7 +48,10 @@ public final class EngineVersion {
     LOG.warn("the class path has SOFAJRaft {}; Lockstep is tested with {} only", found, TESTED);
   }
 
-  /** Returns null if the engine was repackaged without its Maven properties. */
+  /**
+   * Returns the SOFAJRaft version on the class path, or null if the library was repackaged without
+   * its Maven properties.
+   */
   static String onClassPath() throws IOException {
     try (InputStream in = Node.class.getResourceAsStream(PROPERTIES)) {
       if (in == null) {

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The engine's executor for one Raft group. Tasks that send new entries run on the peer
- * connections' event loop, which saves a thread switch. Other tasks may block, and run in a pool.
+ * SOFAJRaft's executor for one Raft group. Tasks that send new entries run on the peer connections'
+ * event loop, which saves a thread switch. Other tasks may block, and run in a pool.
  */
 public final class GroupThreads extends ThreadPoolExecutor {
   private static final Logger LOG = LoggerFactory.getLogger(GroupThreads.class);
@@ -26,11 +26,14 @@ public final class GroupThreads extends ThreadPoolExecutor {
   private static final int THREADS_MAX = 64;
   private static final long THREAD_IDLE_SECONDS = 30;
 
-  /** Identifies tasks that send entries. The log manager's only other task stops its own thread. */
+  /**
+   * The class name prefix of SOFAJRaft's tasks that send entries. The only other task with this
+   * prefix stops the log manager's thread.
+   */
   private static final String SENDS_ENTRIES =
       "com.alipay.sofa.jraft.storage.impl.LogManagerImpl$$Lambda";
 
-  /** The executors by group name. The engine keeps them for the life of the JVM. */
+  /** The executors by group name. SOFAJRaft keeps them for the life of the JVM. */
   private static final Map<String, GroupThreads> OF_GROUP = new ConcurrentHashMap<>();
 
   /** The event loops of the group's members in this process. Only tests have more than one. */
@@ -46,7 +49,7 @@ public final class GroupThreads extends ThreadPoolExecutor {
         new NamedThreadFactory("JRaft-Group-Executor-", true));
   }
 
-  /** Returns the group's executor, and registers it with the engine on first use. */
+  /** Returns the group's executor, and registers it with SOFAJRaft on first use. */
   public static GroupThreads of(String group) {
     return OF_GROUP.computeIfAbsent(
         group,

@@ -7,7 +7,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Caches the terms of large entries. To learn a term, the engine fetches the whole entry, on every
+ * Caches the terms of large entries. To learn a term, SOFAJRaft fetches the whole entry, on every
  * heartbeat and under locks that heartbeats need. Without this cache it would reread up to 32 MiB
  * each time a follower's log ends with such an entry. Thread-safe.
  */
@@ -17,15 +17,21 @@ public final class LargeTerms {
   /** The terms by log index. */
   private final NavigableMap<Long, Long> terms = new TreeMap<>();
 
-  /** How often entries were replaced. */
+  /** Incremented whenever the cache is cleared because log entries may have been replaced. */
   private long version;
 
-  /** To be taken before an entry is read, and given to {@link #add}. */
+  /**
+   * Returns the cache's version. Call this before reading an entry, and pass the result to {@link
+   * #add}.
+   */
   public synchronized long version() {
     return version;
   }
 
-  /** Notes the term of an entry, unless it is small or may have been replaced since. */
+  /**
+   * Caches the term of a large entry, unless the cache has been cleared since {@code versionBefore}
+   * was obtained.
+   */
   public void add(LogEntry entry, long versionBefore) {
     if (entry.getType() == EntryType.ENTRY_TYPE_DATA && entry.estimatedSize() >= LARGE_BYTES) {
       add(entry.getId(), versionBefore);
@@ -48,7 +54,7 @@ public final class LargeTerms {
     terms.headMap(firstKept).clear();
   }
 
-  /** To be called after entries were dropped whose indexes may be used again. */
+  /** Empties the cache. Call this after a truncation that allows log indexes to be reused. */
   public synchronized void clear() {
     terms.clear();
     version++;

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.function.LongFunction;
 
 /**
- * A data entry that is read from the log only when its data is needed. The engine fetches a whole
+ * A data entry that is read from the log only when its data is needed. SOFAJRaft fetches a whole
  * entry even if it wants only the term; see {@link LargeTerms}.
  */
 public final class LazyEntry extends LogEntry {
@@ -53,7 +53,10 @@ public final class LazyEntry extends LogEntry {
     return super.checksum();
   }
 
-  /** By Raft's log matching property, an entry with the same index and term has the same data. */
+  /**
+   * Reads the data from the log on first use. Comparing the id is enough to verify the entry: in
+   * Raft, entries with the same index and term have the same data.
+   */
   private synchronized void load() {
     if (loaded) {
       return;

@@ -36,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Extends the engine's node with non-blocking appends, the rules of the {@link ReadLease}, and a
+ * Extends SOFAJRaft's node with non-blocking appends, the rules of the {@link ReadLease}, and a
  * guard against voting after the loss of acknowledged entries.
  */
 public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine {
@@ -45,7 +45,10 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   /** The spin limit for a lock that is normally held for less than a microsecond. */
   private static final int LOOKS_MAX = 200;
 
-  /** An apply backlog above this limit might fill the engine's queue. */
+  /**
+   * The most committed but unapplied entries with which an append still counts as non-blocking. A
+   * larger backlog might fill SOFAJRaft's queue.
+   */
   private static final int BEHIND_MAX = 512;
 
   /** The index of the first leader's initial entry, which holds no client data. */
@@ -56,7 +59,10 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
 
   private static final byte[] NO_CONTEXT = new byte[0];
 
-  /** Knows what is committed; the engine's own {@code getLastCommittedIndex} lags. */
+  /**
+   * Accesses SOFAJRaft's ballot box, which has the current commit index. The node's public {@code
+   * getLastCommittedIndex} lags behind that index.
+   */
   private static final VarHandle BALLOT_BOX =
       EngineFields.find(NodeImpl.class, "ballotBox", BallotBox.class);
 
@@ -72,18 +78,24 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
 
   private volatile long settledTerm = -1;
 
-  /** The term handed to this member by a leadership transfer. The old leader gave up its lease. */
+  /**
+   * The term that this member was offered by a leadership transfer, or -1. Votes in this term are
+   * counted without delay, because the old leader has given up its read lease.
+   */
   private volatile long inheritedTerm = -1;
 
-  /** The term of the append request that holds the engine's lock, or -1. */
+  /** The term of the append request that holds SOFAJRaft's lock, or -1. */
   private volatile long appendingTerm = -1;
 
   /** Whether the current append request is large, and so holds the lock for long. */
   private volatile boolean appendsLarge;
 
   /**
-   * @param storedTerm the term that this member is in; must not wait for the engine
-   * @param acknowledgedIndex see {@link dev.lockstep.server.log.LogOptions}
+   * Creates a Raft node.
+   *
+   * @param storedTerm supplies this member's current term; must not block on SOFAJRaft
+   * @param acknowledgedIndex the last index that this member has acknowledged, according to its
+   *     peers; 0 if unknown
    */
   public RaftNode(String group, PeerId self, LongSupplier storedTerm, long acknowledgedIndex) {
     super(group, self);
@@ -122,7 +134,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     try {
       last = getLastLogIndex();
     } catch (IllegalStateException e) {
-      // The engine has stopped, and its response will say so.
+      // SOFAJRaft has stopped, and its response will say so.
       return false;
     }
     if (last > 0 && (last >= acknowledgedIndex || offered >= acknowledgedIndex)) {
@@ -146,13 +158,13 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     try {
       return acknowledgedIndex > 0 && getLastLogIndex() < acknowledgedIndex;
     } catch (IllegalStateException e) {
-      // A stopped engine does not stand for election.
+      // SOFAJRaft has stopped, so this member cannot stand for election anyway.
       return false;
     }
   }
 
   /**
-   * Takes the engine's lock if the request can be handled without blocking. A new term needs a disk
+   * Takes SOFAJRaft's lock if the request can be handled without blocking. A new term needs a disk
    * write, and an election may hold the lock for long.
    *
    * @return false if the request must be handled on a thread that may block
@@ -178,7 +190,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     try {
       return committedIndex - getLastAppliedLogIndex() > BEHIND_MAX;
     } catch (IllegalStateException e) {
-      // The engine has stopped, and its response will say so.
+      // SOFAJRaft has stopped, and its response will say so.
       return true;
     }
   }
@@ -199,7 +211,7 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     return appendingTerm == term && storedTerm.getAsLong() == term && appendingTerm == term;
   }
 
-  /** Releases the engine's lock. */
+  /** Releases SOFAJRaft's lock. */
   public void endAppend() {
     appendsLarge = false;
     appendingTerm = -1;
@@ -248,12 +260,15 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     try {
       return getLastAppliedLogIndex();
     } catch (IllegalStateException e) {
-      // The engine has stopped. Pending reads fail when the log is closed.
+      // SOFAJRaft has stopped. Pending reads fail when the log is closed.
       return 0;
     }
   }
 
-  /** See {@link dev.lockstep.server.log.ReplicatedLog#committedCommand}. */
+  /**
+   * Returns the command of a committed entry, or null if it is unavailable. See {@link
+   * dev.lockstep.server.log.ReplicatedLog#committedCommand}.
+   */
   public ByteBuffer committedCommand(long index) {
     // Beyond its own commit index, a follower may hold entries that the leader will replace.
     if (index > ((BallotBox) BALLOT_BOX.get((NodeImpl) this)).getLastCommittedIndex()) {
@@ -268,7 +283,8 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
           ? entry.getData().asReadOnlyBuffer()
           : ByteBuffer.allocate(0);
     } catch (IllegalStateException e) {
-      // The log has dropped a LazyEntry since getEntry, or has failed.
+      // The entry's data is loaded lazily, and the log has dropped the entry or failed since
+      // getEntry returned.
       return null;
     }
   }
@@ -288,12 +304,15 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
     }
   }
 
-  /** A leader's request was handled: this member is in its term, or in a later one. */
+  /**
+   * Records that an append request of this term has been handled, so that later requests of the
+   * term need no disk write to store the term.
+   */
   public void settled(long term) {
     settledTerm = term;
   }
 
-  // ---- the lease
+  // ---- Methods that maintain the leader's read lease
 
   public ReadLease lease() {
     return lease;
@@ -336,7 +355,8 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
   public void handleRequestVoteResponse(PeerId voter, long term, RequestVoteResponse response) {
     Runnable count = () -> super.handleRequestVoteResponse(voter, term, response);
     if (response.getGranted() && term != inheritedTerm) {
-      // Not on the timer's thread: a new leader waits for connections.
+      // Count the vote on a pool thread instead of the timer thread, because becoming leader blocks
+      // while connecting to the followers.
       getTimerManager()
           .schedule(
               () -> ThreadPoolsFactory.runInThread(getGroupId(), count),
@@ -349,7 +369,8 @@ public final class RaftNode extends NodeImpl implements ReadIndexBatcher.Engine 
 
   @Override
   public Message handleTimeoutNowRequest(TimeoutNowRequest request, RpcRequestClosure done) {
-    // A member sends this to itself, too, when it believes that the leader is dead.
+    // Only a TimeoutNow request from another member is a leadership transfer. A member also sends
+    // this request to itself when it believes that the leader is dead.
     if (!request.getServerId().equals(getServerId().toString())) {
       inheritedTerm = request.getTerm() + 1;
     }

@@ -4,13 +4,13 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import io.netty.util.concurrent.FastThreadLocal;
 
 /**
- * Limits the bytes in flight to one follower. The engine limits only the number of requests, and
+ * Limits the bytes in flight to one follower. SOFAJRaft limits only the number of requests, and
  * builds them all at once for a lagging follower. With large entries that takes hundreds of
  * megabytes, under a lock that heartbeats need.
  *
- * <p>The engine reads the limit before each further request, on the thread that sent the previous
+ * <p>SOFAJRaft reads the limit before each further request, on the thread that sent the previous
  * one, so a thread-local identifies the connection. Call {@link #forget} before delivering a
- * response, because the engine then uses the limit for a different check.
+ * response, because SOFAJRaft then uses the limit for a different check.
  */
 public final class SendWindow extends RaftOptions {
   private static final FastThreadLocal<Connection> LAST = new FastThreadLocal<>();
@@ -21,7 +21,7 @@ public final class SendWindow extends RaftOptions {
     boolean isFull();
   }
 
-  /** Entries have just been given to this connection by the present thread. */
+  /** Records that the current thread has just sent entries on the connection. */
   public static void sent(Connection connection) {
     LAST.set(connection);
   }

@@ -15,7 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
 /**
- * Enqueues a group of proposals in the engine atomically. If they were enqueued singly, the first
+ * Enqueues a group of proposals in SOFAJRaft atomically. If they were enqueued singly, the first
  * would often be processed alone, with its own fsync, message and SQLite commit.
  */
 public final class TaskQueue {
@@ -49,20 +49,24 @@ public final class TaskQueue {
         node.apply(new Task(ByteBuffer.wrap(open.command), open, open.term));
       }
     } catch (RuntimeException | Error e) {
-      // The engine throws before it queues a task, when it is being stopped or its pool rejects.
+      // SOFAJRaft throws when it is stopping or its pool rejects work. The task is not queued in
+      // that case, so the remaining proposals never enter the log.
       for (PendingProposal open : group.subList(given, group.size())) {
         open.fail(EngineFailures.stopped("the engine takes no command: " + e));
       }
     }
   }
 
-  /** Returns false, having done nothing, if the engine stops or has no room for all. */
+  /**
+   * Adds all proposals to SOFAJRaft's queue at once. Returns false and adds none if SOFAJRaft is
+   * stopping or the queue lacks space.
+   */
   private static boolean offer(NodeImpl node, List<PendingProposal> group) {
     RingBuffer<?> queue = (RingBuffer<?>) QUEUE.get(node);
     if (STOPPING.getVolatile(node) != null || group.size() > queue.getBufferSize()) {
       return false;
     }
-    // Allocate before claiming slots: the engine would wait forever for unpublished slots.
+    // Allocate before claiming slots: SOFAJRaft would wait forever for unpublished slots.
     LogEntry[] entries = new LogEntry[group.size()];
     for (int i = 0; i < entries.length; i++) {
       entries[i] = new LogEntry();

@@ -1,4 +1,5 @@
 /**
- * Everything that relies on private details of SOFAJRaft; read it before an upgrade of the engine.
+ * Code that relies on SOFAJRaft's implementation details. Review this package before upgrading
+ * SOFAJRaft.
  */
 package dev.lockstep.server.log.jraft.internals;

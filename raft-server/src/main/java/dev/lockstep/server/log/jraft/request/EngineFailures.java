@@ -5,14 +5,14 @@ import com.alipay.sofa.jraft.error.RaftError;
 import dev.lockstep.server.log.LogFailure;
 import dev.lockstep.server.log.LogFailure.Kind;
 
-/** Translates the engine's status codes to {@link LogFailure}. */
+/** Translates SOFAJRaft's status codes to {@link LogFailure}. */
 public final class EngineFailures {
   private EngineFailures() {}
 
   /**
-   * The engine has one code, EPERM, for a command that it refused to append and for one that it
-   * appended before it lost its leadership. Only the texts of the first kind are known here, so
-   * that any other is taken for an unknown outcome.
+   * Translates the status of a failed proposal. SOFAJRaft uses EPERM both for a command that it
+   * refused to append and for a command appended before leadership was lost. Refusals are
+   * recognized by their messages; any other EPERM counts as an unknown outcome.
    */
   static LogFailure ofProposal(Status status) {
     String message = String.valueOf(status.getErrorMsg());
@@ -32,7 +32,8 @@ public final class EngineFailures {
 
   static LogFailure ofRead(Status status) {
     return switch (status.getRaftError()) {
-      // EAGAIN: the leader has not committed an entry of its term yet; soon it has.
+      // EAGAIN means that the leader has not yet committed an entry in its term, which is
+      // temporary.
       case EBUSY, EAGAIN, ETIMEDOUT -> new LogFailure(Kind.BUSY, describe(status));
       case ENODESHUTDOWN, ESTATEMACHINE -> new LogFailure(Kind.STOPPED, describe(status));
       default -> new LogFailure(Kind.NOT_LEADER, describe(status));

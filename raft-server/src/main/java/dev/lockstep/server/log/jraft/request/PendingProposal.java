@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A proposal in progress. It completes once, when the state machine takes it, the engine rejects
- * it, or the log is closed. Thread-safe.
+ * A proposal in progress. It completes once, when the state machine takes it, SOFAJRaft rejects it,
+ * or the log is closed. Thread-safe.
  */
 public final class PendingProposal implements Closure {
   private static final Logger LOG = LoggerFactory.getLogger(PendingProposal.class);
@@ -28,7 +28,7 @@ public final class PendingProposal implements Closure {
   public final byte[] command;
   final CommitDelay delay;
 
-  /** Guarded by the {@link ProposalBatcher}. */
+  /** How far this proposal has progressed. Guarded by the lock of the {@link ProposalBatcher}. */
   Place place = Place.NEW;
 
   private final AtomicReference<Proposal> proposal;
@@ -43,9 +43,9 @@ public final class PendingProposal implements Closure {
   }
 
   /**
-   * Hands the proposal over to the state machine.
+   * Removes and returns the proposal, which the caller must then complete.
    *
-   * @return null if it has been ended already
+   * @return null if the proposal has already been taken or failed
    */
   public Proposal take() {
     Proposal taken = proposal.getAndSet(null);
@@ -67,7 +67,7 @@ public final class PendingProposal implements Closure {
     }
   }
 
-  /** Called by the engine on failure. On success the entry goes to the state machine instead. */
+  /** Called by SOFAJRaft on failure. On success the entry goes to the state machine instead. */
   @Override
   public void run(Status status) {
     fail(EngineFailures.ofProposal(status));

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Tracks pending proposals so that closing can fail any that the engine drops. Thread-safe. */
+/** Tracks pending proposals so that closing can fail any that SOFAJRaft drops. Thread-safe. */
 public final class PendingProposals {
   private final Set<PendingProposal> open = ConcurrentHashMap.newKeySet();
   private final AtomicInteger count = new AtomicInteger();
@@ -19,9 +19,7 @@ public final class PendingProposals {
     this.gate = gate;
   }
 
-  /**
-   * @return null if too many are open
-   */
+  /** Starts tracking a proposal. Returns null if too many proposals are pending. */
   public PendingProposal add(long term, Proposal proposal) {
     if (count.incrementAndGet() > max) {
       count.decrementAndGet();
@@ -39,7 +37,7 @@ public final class PendingProposals {
     }
   }
 
-  /** Submits the proposal to the engine through the batcher. */
+  /** Submits the proposal to SOFAJRaft through the batcher. */
   public void pass(PendingProposal proposal) {
     gate.pass(proposal);
   }

@@ -12,13 +12,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks pending read-index requests and times them out by polling. This avoids the engine's own
+ * Tracks pending read-index requests and times them out by polling. This avoids SOFAJRaft's own
  * timer, which ticks every millisecond. Thread-safe.
  */
 public final class PendingReads {
   private static final Logger LOG = LoggerFactory.getLogger(PendingReads.class);
 
-  /** After this a read has waited too long for the leader or for this member to catch up. */
+  /** How long a read may wait for the leader's response and for this member to catch up. */
   static final long TIMEOUT_MILLIS = 5_000;
 
   private final Set<OpenRead> open = ConcurrentHashMap.newKeySet();
@@ -64,7 +64,7 @@ public final class PendingReads {
       }
     }
 
-    /** Tells the read its index, which is not applied yet. */
+    /** Notifies the waiting callback of the read index, which this member has not applied yet. */
     void found(long index) {
       ReadIndexCompletion waiting = completion.get();
       if (waiting != null) {

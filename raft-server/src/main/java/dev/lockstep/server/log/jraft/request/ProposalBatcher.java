@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Batches proposals so that they share an fsync, a message and a SQLite transaction. Proposals are
- * queued while fewer are queued than in flight, so a lone proposal is sent at once. Under load a
- * batch grows to about half of the pending proposals, and is replicated while the previous batch is
- * applied. Proposals with a {@link CommitDelay} instead wait until the earliest deadline in the
- * batch. Thread-safe; preserves the order of {@link #pass}.
+ * Batches proposals so that they share an fsync, a message and a SQLite transaction. The queue is
+ * sent once it holds at least as many proposals as are in flight, so a lone proposal is sent at
+ * once. Under load a batch grows to about half of the pending proposals, and is replicated while
+ * the previous batch is applied. Proposals with a {@link CommitDelay} instead wait until the
+ * earliest deadline in the batch. Thread-safe; preserves the order of {@link #pass}.
  */
 public final class ProposalBatcher {
   /** Receives batches. May complete proposals synchronously, and must not throw. */
@@ -39,7 +39,9 @@ public final class ProposalBatcher {
   /** Whether the alarm is set for {@link #dueNanos}. */
   private boolean alarmSet;
 
-  /** The number of sweeps that have seen the current queue. */
+  /**
+   * How many calls of {@link #sweep} have found proposals waiting since the last batch was sent.
+   */
   private int sweeps;
 
   /** Whether a thread is submitting a batch. That thread also handles new arrivals. */
@@ -83,7 +85,7 @@ public final class ProposalBatcher {
 
   /**
    * Submits proposals that have been queued for two sweeps. Call periodically, so that a proposal
-   * dropped by the engine cannot block the queue forever.
+   * dropped by SOFAJRaft cannot block the queue forever.
    */
   void sweep() {
     synchronized (this) {
@@ -98,7 +100,7 @@ public final class ProposalBatcher {
   private void release(boolean regardless) {
     List<PendingProposal> group = begin(regardless);
     while (group != null) {
-      // Submit outside the lock: the engine may run callbacks that take other locks.
+      // Submit outside the lock: SOFAJRaft may run callbacks that take other locks.
       engine.accept(group);
       group = next();
     }
@@ -146,7 +148,8 @@ public final class ProposalBatcher {
 
   private void delayEnded(long due) {
     synchronized (this) {
-      // An alarm that comes early is set again.
+      // If this alarm was for the current deadline, clear the flag so that an alarm that fired too
+      // early is scheduled again.
       alarmSet &= due != dueNanos;
     }
     release(false);

@@ -30,12 +30,15 @@ public final class ReadIndexBatcher {
   /** The target interval between rounds, which balances batching against latency. */
   private static final long APART_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
-  /** After this time a round counts as dropped by the engine, and no longer delays later rounds. */
+  /** After this time a round counts as dropped by SOFAJRaft, and no longer delays later rounds. */
   private static final long FORGOTTEN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final long LOOK_MILLIS = 1;
 
-  /** The era of reads on a sole voter, which need no shared round. */
+  /**
+   * A special value of {@link #era} for reads on a cluster's only voter. Such reads need no shared
+   * heartbeat round.
+   */
   private static final int ALONE = -1;
 
   private final Engine engine;
@@ -51,16 +54,22 @@ public final class ReadIndexBatcher {
   private List<OpenRead> waiting = new ArrayList<>();
   private boolean scheduled;
 
-  /** The number of unanswered rounds in this era. Giving up on dropped rounds starts a new era. */
+  /**
+   * The number of heartbeat rounds that await a response. When overdue rounds are abandoned, this
+   * count is reset and {@link #era} is incremented, so that late responses do not change the count.
+   */
   private int open;
 
   private int era;
   private long lastBegunNanos;
 
-  /** About how long a round takes when no member is busy; 0 before the first. */
+  /**
+   * The approximate duration of a heartbeat round when no member is busy; 0 until a round has
+   * completed.
+   */
   private long shortestNanos;
 
-  /** Reads that know their index, which is not applied yet. */
+  /** The reads that wait for this member to apply their read index, keyed by that index. */
   private final NavigableMap<Long, List<OpenRead>> behind = new TreeMap<>();
 
   private boolean looking;
@@ -72,16 +81,18 @@ public final class ReadIndexBatcher {
     boolean isAlone();
 
     /**
-     * Begins a round.
+     * Starts a read-index request, which the leader confirms with a round of heartbeats.
      *
-     * @return false if that would block: nothing is done then
+     * @return false if the request was not started because that would block
      */
     boolean ask(RpcResponseClosure<ReadIndexResponse> answer);
 
-    /** Has the engine find the index of one read as soon as it can. */
+    /** Queues a single read-index request in SOFAJRaft, to be handled as soon as possible. */
     void askInTurn(OpenRead read);
 
-    /** The last entry that is applied here, those of the engine included. */
+    /**
+     * Returns the index of the last entry applied on this member, including internal Raft entries.
+     */
     long appliedIndex();
   }
 
@@ -160,7 +171,10 @@ public final class ReadIndexBatcher {
     }
   }
 
-  /** All commands up to this index are applied. */
+  /**
+   * Records that all entries up to the index are applied, and completes the reads that were waiting
+   * for them.
+   */
   public void applied(long index) {
     Map<Long, List<OpenRead>> ready;
     synchronized (this) {
@@ -194,7 +208,7 @@ public final class ReadIndexBatcher {
     reads.forEach(read -> read.end(index, null));
   }
 
-  /** Schedules a poll, because the engine applies its internal entries without notification. */
+  /** Schedules a poll, because SOFAJRaft applies its internal entries without notification. */
   private void lookSoon() {
     if (!looking) {
       looking = true;
@@ -246,6 +260,8 @@ public final class ReadIndexBatcher {
     }
 
     /**
+     * Marks this heartbeat round as finished, and starts the next round if it is due.
+     *
      * @param answered whether the round succeeded, so that its duration is a valid sample
      */
     private void end(boolean answered) {

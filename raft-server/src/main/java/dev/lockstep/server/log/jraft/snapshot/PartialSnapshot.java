@@ -112,7 +112,7 @@ public final class PartialSnapshot {
     return bytesComplete + bytesOfPresent;
   }
 
-  /** Bytes of the whole snapshot; 0 if the other member does not tell. */
+  /** Returns the total size of the snapshot, or 0 if the sender does not report it. */
   long bytesExpected() {
     return bytesExpected;
   }
@@ -127,7 +127,10 @@ public final class PartialSnapshot {
     return new Part(file);
   }
 
-  /** Moves the files into the place of a new snapshot, and describes them there. */
+  /**
+   * Moves the downloaded files into the writer's directory, and registers them and the snapshot's
+   * metadata with the writer.
+   */
   void moveTo(SnapshotWriter writer) throws IOException {
     for (String name : names()) {
       Path target = Path.of(writer.getPath()).resolve(name);
@@ -168,7 +171,7 @@ public final class PartialSnapshot {
       this.forced = Files.exists(mark) ? Long.parseLong(Files.readString(mark)) : 0;
       this.channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       this.length = Math.min(forced, channel.size());
-      // Data that was not synced may have holes.
+      // Discard the data after the last fsync, because a crash may have left holes in it.
       channel.truncate(length);
       channel.position(length);
       bytesOfPresent = length;
@@ -201,7 +204,7 @@ public final class PartialSnapshot {
     /** Syncs the file and counts it as complete. */
     void complete() throws IOException {
       force();
-      // Only this thread writes the field.
+      // The update need not be atomic, because only this thread writes bytesComplete.
       long before = bytesComplete;
       bytesComplete = before + length;
       bytesOfPresent = 0;

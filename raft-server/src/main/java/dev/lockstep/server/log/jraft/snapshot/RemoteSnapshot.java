@@ -8,7 +8,7 @@ import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import com.alipay.sofa.jraft.util.Endpoint;
 import java.util.concurrent.CompletableFuture;
 
-/** A snapshot that another member holds open for this one. Safe for use by several threads. */
+/** A snapshot that this member can download from another member. Thread-safe. */
 final class RemoteSnapshot {
   /** The pseudo file name under which the snapshot's file list is requested. */
   static final String MANIFEST = "__raft_snapshot_meta";
@@ -33,8 +33,10 @@ final class RemoteSnapshot {
   }
 
   /**
-   * @param uri {@code remote://HOST:PORT/NUMBER}
-   * @throws IllegalArgumentException if it is something else
+   * Parses the address of a remote snapshot.
+   *
+   * @param uri an address of the form {@code remote://HOST:PORT/NUMBER}
+   * @throws IllegalArgumentException if the address is malformed
    */
   RemoteSnapshot(String uri, RaftClientService members) {
     int slash = uri.lastIndexOf('/');
@@ -50,7 +52,10 @@ final class RemoteSnapshot {
     this.number = Long.parseLong(uri.substring(slash + 1));
   }
 
-  /** Requests a chunk of a file. The response may be shorter, and marks the end of the file. */
+  /**
+   * Requests a chunk of a file. The response may have fewer than {@code bytesMax} bytes, and tells
+   * whether the end of the file was reached.
+   */
   CompletableFuture<GetFileResponse> ask(String file, long offset, int bytesMax) {
     CompletableFuture<GetFileResponse> answer = new CompletableFuture<>();
     GetFileRequest request =

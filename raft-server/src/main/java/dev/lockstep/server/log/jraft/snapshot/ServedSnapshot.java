@@ -19,8 +19,7 @@ import org.slf4j.LoggerFactory;
  * An open snapshot that other members can download. Downloads stop if this member finds that its
  * state is wrong, because the snapshot may be wrong too.
  *
- * <p>The engine serves the snapshots of all groups in the process through one service, by reader
- * id.
+ * <p>SOFAJRaft serves the snapshots of all groups in the process through one service, by reader id.
  */
 public final class ServedSnapshot extends LocalSnapshotReader {
   private static final Logger LOG = LoggerFactory.getLogger(ServedSnapshot.class);
@@ -28,7 +27,7 @@ public final class ServedSnapshot extends LocalSnapshotReader {
   private static final Map<Long, ServedSnapshot> OPEN = new ConcurrentHashMap<>();
 
   /**
-   * How long a closed snapshot stays available after the last request. The engine closes it on
+   * How long a closed snapshot stays available after the last request. SOFAJRaft closes it on
    * losing leadership, although a follower may still be downloading.
    */
   private static final long IDLE_SECONDS = 5;
@@ -40,7 +39,9 @@ public final class ServedSnapshot extends LocalSnapshotReader {
   private volatile long askedNanos = System.nanoTime();
 
   /**
-   * @param trusted whether the state is right, as far as this member knows
+   * Creates a reader for the snapshot at the path.
+   *
+   * @param trusted returns false once this member's database is known to be wrong
    */
   ServedSnapshot(
       LocalSnapshotStorage storage,
@@ -54,7 +55,10 @@ public final class ServedSnapshot extends LocalSnapshotReader {
     this.trusted = trusted;
   }
 
-  /** Whether files of the snapshot with this number may be sent, if it is open. */
+  /**
+   * Records a download request for the snapshot with this reader id. Returns false only if the
+   * snapshot is open and its member's database is known to be wrong.
+   */
   static boolean mayBeSent(long number) {
     ServedSnapshot given = OPEN.get(number);
     if (given == null) {
@@ -69,7 +73,10 @@ public final class ServedSnapshot extends LocalSnapshotReader {
     return OPEN.size();
   }
 
-  /** {@code remote://host:port/number}. */
+  /**
+   * Makes this snapshot available for download, and returns its address as {@code
+   * remote://host:port/number}.
+   */
   @Override
   public String generateURIForCopy() {
     String uri = super.generateURIForCopy();

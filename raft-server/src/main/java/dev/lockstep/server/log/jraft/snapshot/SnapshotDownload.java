@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Downloads a snapshot on its own thread. Replaces the engine's copier (1.4.1), which starts over
+ * Downloads a snapshot on its own thread. Replaces SOFAJRaft's copier (1.4.1), which starts over
  * whenever the leader is briefly silent, and may still use its files when the next download starts.
  *
- * <p>The engine cancels a download when the term or leader changes. A snapshot holds only committed
+ * <p>SOFAJRaft cancels a download when the term or leader changes. A snapshot holds only committed
  * entries and stays valid, so this class ignores cancellation while chunks keep arriving.
  */
 final class SnapshotDownload extends SnapshotCopier {
@@ -32,7 +32,10 @@ final class SnapshotDownload extends SnapshotCopier {
   private static final int PIECES_ASKED_MAX = 8;
   private static final int PAUSE_MILLIS = 250;
 
-  /** The idle timeout. It outlasts a pause of the leader; afterwards a new download can start. */
+  /**
+   * How long a download may receive nothing before it fails, so that a new download can start. The
+   * timeout is longer than a temporary pause of the leader.
+   */
   private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(15);
 
   private final RemoteSnapshot source;
@@ -44,7 +47,9 @@ final class SnapshotDownload extends SnapshotCopier {
   private volatile boolean cancelled;
 
   /**
-   * @param throttle null for none
+   * Prepares a download without starting it.
+   *
+   * @param throttle limits the download rate; null for no limit
    */
   SnapshotDownload(
       RemoteSnapshot source,
@@ -74,7 +79,8 @@ final class SnapshotDownload extends SnapshotCopier {
       }
       target.install(partial);
     } catch (Exception | Error e) {
-      // Never EIO, for which the engine stops the member: the leader makes another offer.
+      // Avoid the code EIO, on which SOFAJRaft would stop this member. The leader will offer the
+      // snapshot again.
       LOG.warn("the snapshot of {} is not received: {}", source, e.toString());
       setError(RaftError.EINTERNAL, "the snapshot is not received: %s", e);
     } finally {
@@ -114,7 +120,8 @@ final class SnapshotDownload extends SnapshotCopier {
           }
         }
         if (piece == null || piece.getData().size() != PIECE_BYTES) {
-          // The pipelined requests now have the wrong offsets.
+          // After a failed or short chunk, the requests already sent have the wrong offsets. Resume
+          // from the end of the received data.
           asked.clear();
           next = part.length();
         }
@@ -142,7 +149,7 @@ final class SnapshotDownload extends SnapshotCopier {
       } catch (TimeoutException e) {
         // Loop to check for cancellation.
       } catch (InterruptedException e) {
-        // Nobody interrupts this thread but to end it.
+        // This thread is interrupted only to stop it, so abort the download.
         throw new IOException("it was interrupted", e);
       } catch (ExecutionException e) {
         if (e.getCause() instanceof RemoteSnapshot.Refused refused
@@ -164,7 +171,7 @@ final class SnapshotDownload extends SnapshotCopier {
     }
   }
 
-  /** Ignores the cancellation while chunks keep arriving, unless this member is closing. */
+  /** Cancels the download only if it has stalled or this member is closing. */
   @Override
   public void cancel() {
     boolean moves = System.nanoTime() - movedNanos < SILENCE_NANOS_MAX;
@@ -173,7 +180,7 @@ final class SnapshotDownload extends SnapshotCopier {
     }
   }
 
-  /** Waits until nothing touches the files any more. */
+  /** Waits until the download has ended and no longer uses its files. */
   @Override
   public void join() throws InterruptedException {
     ended.await();
@@ -186,6 +193,6 @@ final class SnapshotDownload extends SnapshotCopier {
 
   @Override
   public void close() {
-    // Nothing is open.
+    // There are no resources to release.
   }
 }

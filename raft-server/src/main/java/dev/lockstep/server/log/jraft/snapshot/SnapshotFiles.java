@@ -9,10 +9,13 @@ import java.util.stream.Stream;
 
 /** The files of a snapshot. */
 public final class SnapshotFiles {
-  /** The state machine's part of the snapshot directory; the rest is the engine's. */
+  /**
+   * The subdirectory of a snapshot that holds the state machine's files. All other files belong to
+   * SOFAJRaft.
+   */
   public static final String STATE_DIRECTORY = "state";
 
-  /** The prefix of the engine's snapshot directories, which is followed by the log index. */
+  /** The prefix of SOFAJRaft's snapshot directories, which is followed by the log index. */
   private static final String NAME = "snapshot_";
 
   private SnapshotFiles() {}
@@ -33,7 +36,7 @@ public final class SnapshotFiles {
     }
   }
 
-  /** Index of the latest snapshot in the engine's directory of them, 0 if there is none. */
+  /** Returns the log index of the latest snapshot in the directory, or 0 if there is none. */
   public static long lastIndexIn(Path snapshots) throws IOException {
     if (!Files.exists(snapshots)) {
       return 0;

@@ -5,12 +5,15 @@ import dev.lockstep.server.disk.TransferThrottle;
 import java.io.IOException;
 
 /**
- * Limits the rate of snapshot transfers by delaying each chunk, on both sender and receiver. The
- * engine's own throttle rejects chunks, which are retried a second later; it reached only a tenth
- * of a 64 MiB/s limit.
+ * Limits the rate of snapshot transfers by delaying each chunk, on both sender and receiver.
+ * SOFAJRaft's own throttle rejects chunks, which are retried a second later; it reached only a
+ * tenth of a 64 MiB/s limit.
  */
 public final class SnapshotRateLimiter implements SnapshotThrottle {
-  /** The engine asks for pieces of this size, and with no size for the list of files. */
+  /**
+   * The most bytes charged for one request. SOFAJRaft requests chunks of this size, but requests
+   * the snapshot's file list without a size limit.
+   */
   private static final long PIECE_BYTES_MAX = 128 << 10;
 
   private final TransferThrottle pace;

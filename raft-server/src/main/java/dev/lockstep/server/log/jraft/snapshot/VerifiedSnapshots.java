@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
  * A member's snapshot storage. A received snapshot is verified and fsynced before it replaces the
  * previous one. Snapshots of a state that is known to be wrong are not served.
  *
- * <p>The engine's own storage does not verify. If its replacement fails, for example on a full
- * disk, it mistakes the previous snapshot for the received one.
+ * <p>SOFAJRaft's own storage does not verify. If its replacement fails, for example on a full disk,
+ * it mistakes the previous snapshot for the received one.
  */
 public final class VerifiedSnapshots extends LocalSnapshotStorage {
   private static final Logger LOG = LoggerFactory.getLogger(VerifiedSnapshots.class);
@@ -100,7 +100,7 @@ public final class VerifiedSnapshots extends LocalSnapshotStorage {
     closing = true;
   }
 
-  /** Stops serving snapshots, after the engine has stopped. */
+  /** Stops serving snapshots, after SOFAJRaft has stopped. */
   public void closed() {
     ServedSnapshot.endAll(this);
   }
@@ -145,7 +145,7 @@ public final class VerifiedSnapshots extends LocalSnapshotStorage {
     return open();
   }
 
-  /** Tells how much of another member's snapshot is here, while it is received. */
+  /** Adds the progress of the current snapshot download, if any, to the status values. */
   public void describe(Map<String, String> values) {
     PartialSnapshot present = partial;
     if (present != null) {

@@ -1,2 +1,2 @@
-/** Stores snapshots for the engine, and downloads them from other members. */
+/** Stores snapshots for SOFAJRaft, and downloads them from other members. */
 package dev.lockstep.server.log.jraft.snapshot;

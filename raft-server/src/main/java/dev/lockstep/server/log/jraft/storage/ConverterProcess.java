@@ -14,12 +14,14 @@ import java.security.CodeSource;
 import java.util.Set;
 
 /**
- * Runs {@link LogConverter} where RocksDB is. The program {@code lockstep} keeps RocksDB off its
- * class path, and starts a process for it. An application that has RocksDB converts in its own JVM.
+ * Runs {@link LogConverter} in a JVM that has RocksDB on its class path. The {@code lockstep}
+ * command omits RocksDB from its own class path, and so starts a child process. An application that
+ * includes RocksDB converts in its own JVM.
  */
 final class ConverterProcess {
   /**
-   * Variables hidden from the converter: their agents, ports and heap sizes are meant for the node.
+   * Environment variables that the child process must not inherit, because the agents, ports and
+   * heap sizes they set are meant for the node.
    */
   private static final Set<String> JAVA_VARIABLES =
       Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
@@ -35,7 +37,10 @@ final class ConverterProcess {
     }
   }
 
-  /** The archive has the jar in {@code upgrade}, beside the directory of this class's jar. */
+  /**
+   * Finds the RocksDB jar of an installation. It is in the directory {@code upgrade}, next to the
+   * directory that holds this class's jar.
+   */
   private static Path installedRocksDb() throws IOException {
     CodeSource own = ConverterProcess.class.getProtectionDomain().getCodeSource();
     try (DirectoryStream<Path> jars =
@@ -94,7 +99,7 @@ final class ConverterProcess {
     }
   }
 
-  /** Standard input ends when the node's process does. */
+  /** Halts this JVM when standard input ends, which happens when the parent process exits. */
   private static void endWithParent() {
     try {
       System.in.transferTo(OutputStream.nullOutputStream());

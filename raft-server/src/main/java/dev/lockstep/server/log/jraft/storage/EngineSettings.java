@@ -11,17 +11,17 @@ public final class EngineSettings {
 
   private EngineSettings() {}
 
-  /** Applies the settings. Call before using any class of the engine. */
+  /** Applies the settings. Call before using any class of SOFAJRaft. */
   public static void apply() {
-    // Silence protobuf's warnings about the engine's old generated classes.
+    // Silence protobuf's warnings about SOFAJRaft's old generated classes.
     System.getProperties().putIfAbsent("com.google.protobuf.use_unsafe_pre22_gencode", "");
     disableSignalHandler();
   }
 
   /**
-   * Keeps the engine from taking SIGUSR2, with which the JVM suspends a thread for a sample of
-   * Flight Recorder. The engine has no setting for this. It installs no handler if a constant of
-   * {@link SignalHelper} is null, and only {@code Unsafe} can clear a constant.
+   * Prevents SOFAJRaft from handling SIGUSR2, which the JVM needs to suspend threads for Flight
+   * Recorder samples. SOFAJRaft has no setting for this, but installs no handler if a static final
+   * field of {@link SignalHelper} is null. Only {@code Unsafe} can clear such a field.
    */
   private static void disableSignalHandler() {
     if (!SignalHelper.supportSignal()) {

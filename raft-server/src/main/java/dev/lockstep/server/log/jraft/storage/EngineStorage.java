@@ -31,8 +31,8 @@ public final class EngineStorage implements JRaftServiceFactory {
       "do not start the node from it: see \"A node has lost its log\" in OPERATIONS.md";
 
   /**
-   * A failed write is blamed on a full disk if less is free, as some space may have been freed
-   * since.
+   * A failed write is attributed to a full disk if fewer than this many bytes are free. The margin
+   * allows for space freed since the failure.
    */
   private static final long WRITTEN_AT_ONCE_BYTES_MAX = 64 << 20;
 
@@ -149,7 +149,7 @@ public final class EngineStorage implements JRaftServiceFactory {
     return snapshots;
   }
 
-  /** Closes the log store, which the engine leaks after a failed start. Idempotent. */
+  /** Closes the log store, which SOFAJRaft leaks after a failed start. Idempotent. */
   public void close() {
     if (log != null) {
       log.shutdown();

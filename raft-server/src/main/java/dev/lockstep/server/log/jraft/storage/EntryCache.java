@@ -5,7 +5,7 @@ import com.alipay.sofa.jraft.entity.LogId;
 import java.util.List;
 
 /**
- * Caches the last log entry, and earlier ones up to a size limit. The engine fetches the last entry
+ * Caches the last log entry, and earlier ones up to a size limit. SOFAJRaft fetches the last entry
  * for every heartbeat and read, to learn its term. Without the cache, an idle cluster used a third
  * of a core after a 12 MB write. Thread-safe.
  */
@@ -22,7 +22,7 @@ final class EntryCache {
   private long last;
   private long bytes;
 
-  /** Copies an entry, because the engine modifies the id of an entry after appending it. */
+  /** Copies an entry, because SOFAJRaft modifies the id of an entry after appending it. */
   private static LogEntry copyOf(LogEntry entry) {
     LogEntry copy = new LogEntry(entry.getType());
     copy.setId(new LogId(entry.getId().getIndex(), entry.getId().getTerm()));
@@ -64,9 +64,7 @@ final class EntryCache {
     return (int) (index % COUNT_MAX);
   }
 
-  /**
-   * @return null if it is not kept here
-   */
+  /** Returns the cached entry at the index, or null if it is not cached. */
   synchronized LogEntry get(long index) {
     return index >= first && index <= last ? entries[place(index)] : null;
   }

@@ -28,9 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adapts an {@link EntryLog} to the engine's storage interface. The engine's disk thread writes,
- * and any thread may read. A failure notifies the member, wakes all waiters and rejects further
- * writes.
+ * Adapts an {@link EntryLog} to SOFAJRaft's storage interface. SOFAJRaft's disk thread writes, and
+ * any thread may read. A failure notifies the member, wakes all waiters and rejects further writes.
  */
 public final class EntryStorage implements LogStorage {
   private static final Logger LOG = LoggerFactory.getLogger(EntryStorage.class);
@@ -45,12 +44,12 @@ public final class EntryStorage implements LogStorage {
   private final EngineStorage owner;
   private final Opening opening;
 
-  /** Null until the log is opened, like the next field. */
+  /** The underlying log. This field and {@link #maintenance} are null until the log is opened. */
   private volatile EntryLog log;
 
   private volatile LogMaintenance maintenance;
 
-  /** The engine's configuration history, guarded by the engine's locks until it has stopped. */
+  /** SOFAJRaft's configuration history, guarded by SOFAJRaft's locks until it has stopped. */
   private ConfigurationManager configurations;
 
   /** Last entry that this member has on its disk. */
@@ -65,7 +64,7 @@ public final class EntryStorage implements LogStorage {
 
   /**
    * Why the log has failed, or null. Set under this object's lock, like {@link #whenBroken}.
-   * Waiters must check it: the engine writes nothing after a failure, and needs the waiting thread
+   * Waiters must check it: SOFAJRaft writes nothing after a failure, and needs the waiting thread
    * to stop the member.
    */
   private volatile String broken;
@@ -96,7 +95,8 @@ public final class EntryStorage implements LogStorage {
       for (long index : log.configurations()) {
         configurations.add(StoredEntries.toConfiguration(log.read(index)));
       }
-      // The engine would take a last entry that it cannot read for one of term 0.
+      // Read and cache the last entry now. If SOFAJRaft failed to read it later, it would assume
+      // that the entry's term is 0.
       Entry last = log.read(log.lastIndex());
       if (last != null) {
         newest.add(List.of(StoredEntries.toEngine(last)));
@@ -133,7 +133,10 @@ public final class EntryStorage implements LogStorage {
     return large == null ? read(index) : new LazyEntry(large, this::read);
   }
 
-  /** Returns null if the entry is absent or unreadable; the latter stops this member. */
+  /**
+   * Reads an entry from disk. Returns null if the entry is absent or unreadable. An unreadable
+   * entry also stops this member.
+   */
   private LogEntry read(long index) {
     try {
       long version = largeTerms.version();
@@ -151,7 +154,7 @@ public final class EntryStorage implements LogStorage {
   }
 
   @Override
-  @SuppressWarnings("deprecation") // The interface has it, and the engine never calls it.
+  @SuppressWarnings("deprecation") // Required by LogStorage; SOFAJRaft never calls it.
   public long getTerm(long index) {
     LogEntry entry = getEntry(index);
     return entry == null ? 0 : entry.getId().getTerm();
@@ -208,9 +211,9 @@ public final class EntryStorage implements LogStorage {
   }
 
   /**
-   * The members as of an entry. To be called when the engine has stopped.
+   * Returns the Raft configuration at a log index. Call only after SOFAJRaft has stopped.
    *
-   * @throws IOException if they were being changed there
+   * @throws IOException if a membership change was in progress at that index
    */
   public LogMembers membersAt(long index) throws IOException {
     ConfigurationEntry entry = configurations.get(index);
@@ -282,7 +285,7 @@ public final class EntryStorage implements LogStorage {
     try {
       change.run();
     } catch (IOException | RuntimeException | Error e) {
-      // If this threw, the engine would never complete the pending proposals.
+      // Do not rethrow: SOFAJRaft would then never complete the pending proposals.
       notWritten(what, e);
       return false;
     }

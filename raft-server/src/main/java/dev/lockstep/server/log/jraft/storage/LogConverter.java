@@ -26,7 +26,9 @@ final class LogConverter {
   private LogConverter() {}
 
   /**
-   * @param target does not exist. Its parent is for temporary files
+   * Converts the log in {@code source} and verifies the result.
+   *
+   * @param target the directory to create; its parent is used for temporary files
    */
   static void run(Direction direction, Path source, Path target) throws IOException {
     EngineSettings.apply();
@@ -92,7 +94,10 @@ final class LogConverter {
     }
   }
 
-  /** Leaves out the placeholder of term 0 that the engine stores when a snapshot replaces a log. */
+  /**
+   * Returns the last index of a RocksDB log. Ignores the placeholder entry of term 0 that SOFAJRaft
+   * stores when a snapshot replaces the log.
+   */
   private static long lastIndexOf(RocksDbLog old) throws IOException {
     long last = old.lastIndex();
     if (last < old.firstIndex()) {

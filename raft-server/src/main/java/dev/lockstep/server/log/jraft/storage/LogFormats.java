@@ -16,14 +16,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes the format of a closed member's log. One rule covers a crash between any two steps,
- * whichever version starts next: as long as a log of format 1 exists, it is the member's log.
+ * Converts a closed member's log between format 1 (RocksDB) and format 2 (segment files). As long
+ * as a format 1 log exists, it is the authoritative copy. This rule makes a crash at any step safe,
+ * whichever Lockstep version starts next.
  */
 public final class LogFormats {
   private static final Logger LOG = LoggerFactory.getLogger(LogFormats.class);
 
   /**
-   * Each attempt has a directory of its own: a killed node's converter may live a moment longer.
+   * The name prefix of temporary conversion directories. Each attempt gets its own directory,
+   * because a converter process may briefly outlive a killed node.
    */
   private static final String WORK_PREFIX = "converting-";
 
@@ -31,14 +33,19 @@ public final class LogFormats {
   private final Path segments;
   private final Path rocksDb;
 
-  /** Every RocksDB has this file. */
+  /** The {@code CURRENT} file, whose presence shows that a RocksDB database exists. */
   private final Path current;
 
-  /** Marks a log of format 1 that was being replaced by a snapshot. It counts as empty. */
+  /**
+   * A marker file which shows that a RocksDB log was being replaced by a snapshot. Such a log
+   * counts as empty.
+   */
   private final Path resetting;
 
   /**
-   * @param directory of the member, as in its options
+   * Creates a converter for one member's log.
+   *
+   * @param directory the directory that holds the member's log, vote and snapshots
    */
   public LogFormats(Path directory) {
     this.directory = directory;
@@ -52,7 +59,10 @@ public final class LogFormats {
     return Files.exists(current) || Files.exists(resetting);
   }
 
-  /** Converts a log of format 1, if there is one, and deletes what is left of it. */
+  /**
+   * Converts a format 1 (RocksDB) log to segment files, if there is such a log, and deletes the old
+   * files.
+   */
   public void upgrade() throws IOException {
     deleteLeftovers(WORK_PREFIX + "*");
     if (isFormat1()) {
@@ -66,7 +76,8 @@ public final class LogFormats {
       Files.deleteIfExists(current);
     }
     if (FileDisk.hasLog(segments)) {
-      // Format 1 must be gone for good before the segments get an entry.
+      // Make the removal of the RocksDB log durable before any new entry is written to the segment
+      // files.
       if (Files.exists(rocksDb)) {
         Fsync.force(rocksDb);
       }

@@ -10,11 +10,14 @@ import dev.lockstep.server.log.entries.Entry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Translates between the engine's entries and those of the store. */
+/** Converts between SOFAJRaft's {@link LogEntry} and the {@link Entry} stored in segment files. */
 final class StoredEntries {
   private StoredEntries() {}
 
-  /** The result shares the data. A configuration is stored in the engine's own encoding. */
+  /**
+   * Converts a SOFAJRaft entry to its stored form without copying the data. A configuration entry
+   * is stored in SOFAJRaft's own encoding.
+   */
   static Entry of(LogEntry entry) {
     Entry.Type type =
         switch (entry.getType()) {
@@ -65,7 +68,9 @@ final class StoredEntries {
   }
 
   /**
-   * @param bytes in the engine's encoding; null if the entry is missing
+   * Decodes an entry, and throws if it is missing, corrupt or has another index.
+   *
+   * @param bytes the entry in SOFAJRaft's encoding; null if the entry is missing
    */
   static LogEntry decode(long index, byte[] bytes) throws IOException {
     LogEntry entry = LogEntryV2CodecFactory.getInstance().decoder().decode(bytes);

@@ -19,10 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The term and the vote of a member, in a file with a checksum that is replaced as a whole. A
- * member that has forgotten, or misread, its vote could vote twice in a term: two leaders.
+ * Stores a member's term and vote in a checksummed file that is replaced atomically. A member that
+ * lost or misread its vote could vote twice in a term, which could elect two leaders.
  *
- * <p>In place of the engine's own file, which has no checksum. Guarded by the engine's lock.
+ * <p>This class replaces SOFAJRaft's own storage, which has no checksum. Guarded by SOFAJRaft's
+ * lock.
  */
 final class VoteFile implements RaftMetaStorage {
   private static final Logger LOG = LoggerFactory.getLogger(VoteFile.class);
@@ -35,7 +36,7 @@ final class VoteFile implements RaftMetaStorage {
   private final EngineStorage owner;
   private Node node;
 
-  /** Volatile because it is also read without the engine's lock. */
+  /** The current term. Volatile because it is also read without SOFAJRaft's lock. */
   private volatile long term;
 
   private PeerId vote = PeerId.emptyPeer();
@@ -109,8 +110,8 @@ final class VoteFile implements RaftMetaStorage {
   }
 
   /**
-   * Stores the term and vote, or returns false. After one failure all calls fail, because the
-   * engine may request another vote before it notices that the member is stopping.
+   * Stores the term and vote, or returns false. After one failure all calls fail, because SOFAJRaft
+   * may request another vote before it notices that the member is stopping.
    */
   private boolean store(long newTerm, PeerId newVote) {
     if (broken) {
@@ -160,7 +161,7 @@ final class VoteFile implements RaftMetaStorage {
 
   /**
    * Whether this member voted for itself but is no longer a candidate, because the election timed
-   * out during a slow disk write. The engine would still count the vote, which makes a single node
+   * out during a slow disk write. SOFAJRaft would still count the vote, which makes a single node
    * fail to start.
    */
   private boolean isWithdrawn(PeerId newVote) {
@@ -170,6 +171,6 @@ final class VoteFile implements RaftMetaStorage {
 
   @Override
   public void shutdown() {
-    // Nothing is open.
+    // There is nothing to close, because the file is open only while it is read or written.
   }
 }

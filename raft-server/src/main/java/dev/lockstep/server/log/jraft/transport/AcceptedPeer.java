@@ -13,7 +13,7 @@ import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A connection that another member has made to this one. Lives on its event loop. */
+/** An incoming connection from another member. Confined to the connection's event loop. */
 final class AcceptedPeer extends PeerFrames {
   private static final Logger LOG = LoggerFactory.getLogger(AcceptedPeer.class);
 
@@ -28,7 +28,9 @@ final class AcceptedPeer extends PeerFrames {
   /** The caller's greeting; null until the handshake succeeds. */
   private volatile PeerGreeting caller;
 
-  /** Whether the caller knows which cluster this member is of. */
+  /**
+   * Whether the peer has been sent this member's lineage, the string that identifies its cluster.
+   */
   private volatile boolean toldLineage;
 
   /** The greeting of a caller that was challenged to prove the cluster secret, or null. */
@@ -94,7 +96,10 @@ final class AcceptedPeer extends PeerFrames {
     }
   }
 
-  /** Forces a reconnect if the caller has yet to learn this member's lineage. Thread-safe. */
+  /**
+   * Closes the connection if the handshake lacked this member's cluster identity (lineage) and that
+   * identity is now known. The peer receives it on reconnecting. Thread-safe.
+   */
   void introduceAnew() {
     PeerGreeting known = caller;
     if (known != null && !toldLineage && !server.lineage(known).isEmpty()) {

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Extends Raft timeouts while a large entry is in flight. The engine copies an entry for each
+ * Extends Raft timeouts while a large entry is in flight. SOFAJRaft copies an entry for each
  * follower under a lock that heartbeats need, and JVM safepoints wait for the copy too. On a busy
  * machine, 32 MiB can outlast the election timeout. The leader therefore announces large entries,
  * and all members extend their timeouts in proportion to the size.
@@ -26,7 +26,10 @@ final class AdaptiveTimeout {
   /** When each extension expires, indexed by entry size in MiB. */
   private final long[] untilNanos = new long[(PeerMessage.FRAME_BYTES_MAX >> 20) + 1];
 
-  /** The latest expiry, which lets the common case avoid the lock. */
+  /**
+   * When the last timeout extension expires. Checking this field avoids the lock in the common case
+   * that no extension is active.
+   */
   private volatile long lastUntilNanos;
 
   AdaptiveTimeout(LongSupplier nanoTime) {
@@ -39,7 +42,10 @@ final class AdaptiveTimeout {
     return bytes >= LARGE_BYTES;
   }
 
-  /** A ping with the negated size in place of the time, which former versions just answer. */
+  /**
+   * Creates the message that announces a large entry: a ping whose timestamp field holds the
+   * negated size. Older versions answer it as an ordinary ping.
+   */
   static PingRequest announcement(int bytes) {
     return PingRequest.newBuilder().setSendTimestamp(-bytes).build();
   }

@@ -13,7 +13,7 @@ import com.google.protobuf.Message;
 /**
  * Handles entries and heartbeats from leaders; {@link AppendQueue} keeps them in order.
  *
- * <p>Replaces the engine's processor (1.4.1), whose response ordering deadlocks a follower for 15
+ * <p>Replaces SOFAJRaft's processor (1.4.1), whose response ordering deadlocks a follower for 15
  * seconds when the leader dies under load. Responses need no ordering, because the leader sorts
  * them by sequence number.
  */

@@ -3,7 +3,7 @@ package dev.lockstep.server.log.jraft.transport;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import java.util.function.BooleanSupplier;
 
-/** The engine's options of one member, with what its connections to other members need. */
+/** Extends SOFAJRaft's node options with the settings for connections to other members. */
 public final class MemberOptions extends NodeOptions {
   private final String group;
   private final PeerServer server;
@@ -11,16 +11,18 @@ public final class MemberOptions extends NodeOptions {
 
   private final BooleanSupplier mayStand;
 
-  /** Null until the engine has made it. */
+  /** The RPC client; null until SOFAJRaft has created it. */
   private volatile RaftRpcClient client;
 
   private volatile boolean started;
 
   /**
-   * @param group as the engine knows it
-   * @param server whose threads the connections use
-   * @param greeting how this member presents itself
-   * @param mayStand whether others may be asked to vote for this member
+   * Creates the options of one member.
+   *
+   * @param group the Raft group's name in SOFAJRaft
+   * @param server provides the threads for the connections
+   * @param greeting identifies this member to its peers
+   * @param mayStand whether this member may request votes
    */
   public MemberOptions(
       String group, PeerServer server, PeerGreeting greeting, BooleanSupplier mayStand) {
@@ -30,19 +32,25 @@ public final class MemberOptions extends NodeOptions {
     this.mayStand = mayStand;
   }
 
-  /** How long a follower waits for its leader. The engine asks each time. */
+  /**
+   * Returns the election timeout, which is extended while a large entry is in flight. SOFAJRaft
+   * calls this method for every check.
+   */
   @Override
   public int getElectionTimeoutMs() {
     return super.getElectionTimeoutMs() + extraMillis();
   }
 
-  /** How long a leader stays in office without hearing from a majority. Reads do not rely on it. */
+  /**
+   * Returns how long a leader may go without responses from a majority before it steps down. Reads
+   * do not rely on this timeout.
+   */
   @Override
   public int getLeaderLeaseTimeoutMs() {
     return super.getLeaderLeaseTimeoutMs() + extraMillis();
   }
 
-  /** Enables timeout extensions. Call after the engine has fixed the periods of its timers. */
+  /** Enables timeout extensions. Call after SOFAJRaft has fixed the periods of its timers. */
   public void started() {
     started = true;
   }

@@ -5,7 +5,7 @@ import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.google.protobuf.Message;
 import io.netty.buffer.ByteBufAllocator;
 
-/** Sends the response to a peer's request. The engine may call it from any thread. */
+/** Sends the response to a peer's request. SOFAJRaft may call it from any thread. */
 final class PeerAnswer implements RpcContext {
   private final PeerOutbox outbox;
   private final int number;
@@ -28,7 +28,7 @@ final class PeerAnswer implements RpcContext {
     }
   }
 
-  /** Returns null: only engine classes that this package replaces use the connection. */
+  /** Returns null. The connection is used only by SOFAJRaft classes that this package replaces. */
   @Override
   public Connection getConnection() {
     return null;

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A pending request to another member. It completes once, and never on the sending thread, where
- * the engine holds a lock and has not yet recorded the request. Thread-safe.
+ * SOFAJRaft holds a lock and has not yet recorded the request. Thread-safe.
  */
 final class PeerCall {
   private final InvokeCallback callback;
@@ -60,7 +60,7 @@ final class PeerCall {
 
   /**
    * Delivers the response; called on the event loop. A successful append is processed inline, as it
-   * takes microseconds. Other responses may block or write to disk, and go to the engine's threads.
+   * takes microseconds. Other responses may block or write to disk, and go to SOFAJRaft's threads.
    */
   void answered(Message answer) {
     if (!ended.compareAndSet(false, true)) {
@@ -98,7 +98,7 @@ final class PeerCall {
     try {
       executor.execute(() -> complete(answer, cause));
     } catch (RejectedExecutionException e) {
-      // The engine is closed or its queue is full, but the callback must still run.
+      // SOFAJRaft is closed or its queue is full, but the callback must still run.
       CompletableFuture.runAsync(() -> complete(answer, cause));
     }
   }

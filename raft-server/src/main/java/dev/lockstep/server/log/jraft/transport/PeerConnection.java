@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLException;
 
 /**
- * A connection to another member, from the moment it is begun until it is lost. Requests may be
- * given to it before it is open; if it does not open they fail. Safe for use by several threads.
+ * An outgoing connection to another member. Requests may be submitted while it is still connecting,
+ * and fail if the connection cannot be opened. Thread-safe.
  */
 final class PeerConnection extends PeerFrames implements SendWindow.Connection {
   /** The kind of traffic that a connection carries. */
@@ -31,18 +31,20 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     BULK
   }
 
-  /** Bytes without an answer beyond which no further request with entries is made. */
+  /** The limit on unacknowledged request bytes, above which no more entries are sent. */
   static final int UNANSWERED_BYTES_MAX = 4 << 20;
 
   private static final String FORMER =
       "has the data of another cluster, which had the same name and members";
 
-  /** Silence after which a connection is given up, if requests were not answered either. */
+  /**
+   * The connection is closed if a request times out and nothing has been received for this long.
+   */
   private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
   /**
-   * The handshake timeout. It exceeds the engine's connect timeout, so that the connection to a
-   * slow, freshly started peer is ready when the engine retries.
+   * The handshake timeout. It exceeds SOFAJRaft's connect timeout, so that the connection to a
+   * slow, freshly started peer is ready when SOFAJRaft retries.
    */
   private static final int GREETING_MILLIS_MAX = 5_000;
 
@@ -73,23 +75,28 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
 
   private long toTakeBytes;
 
-  /** The handshake data that both proofs sign; null until the peer sends a challenge. */
+  /**
+   * The handshake data that both sides sign to prove the cluster secret; null until the peer sends
+   * a challenge.
+   */
   private PeerSecret.Meeting meeting;
 
-  /** Whether the other member reads checksums; not known before it has greeted. */
+  /** Whether the peer supports message checksums. False until the handshake completes. */
   private volatile boolean checked;
 
-  /** The peer's lineage; see {@link ClusterIdentityCheck}. */
+  /** The string that identifies the peer's cluster; see {@link ClusterIdentityCheck}. */
   private volatile String lineage = "";
 
-  /** Why it is closed, or null while it is not. */
+  /** Why the connection was closed, or null if it has not been closed. */
   private volatile String end;
 
   /**
-   * @param access what both sides must prove to know, and who is of this cluster
-   * @param address of the other member, as it knows itself
-   * @param encrypted whether it begins with a handshake of TLS
-   * @param whenOpen run on the event loop
+   * Creates a connection that is not open yet.
+   *
+   * @param access provides the cluster secret and the check of the peer's cluster identity
+   * @param address the peer's advertised address
+   * @param encrypted whether the connection uses TLS
+   * @param whenOpen runs on the event loop after the handshake succeeds
    */
   PeerConnection(
       Use use,
@@ -130,9 +137,10 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
   }
 
   /**
-   * Sends a request. The call is ended, whatever happens, unless this throws.
+   * Sends a request. Unless this method throws, the call is guaranteed to complete or fail. Running
+   * out of memory causes an Error.
    *
-   * @throws RuntimeException if the request cannot be sent; an Error if memory is missing
+   * @throws RuntimeException if the request cannot be sent
    */
   void send(Message request, PeerCall call) {
     send(request, call, 0);
@@ -233,7 +241,7 @@ final class PeerConnection extends PeerFrames implements SendWindow.Connection {
     }
   }
 
-  // ---- on the event loop
+  // ---- Methods that run on the event loop
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {

@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledFuture;
 
 /**
- * One connection to each other member, made when it is first needed and made anew when it is lost;
- * all on one event loop. Safe for use by several threads.
+ * Keeps one connection to each other member, opening it on first use and reopening it after a loss.
+ * All connections share one event loop. Thread-safe.
  */
 final class PeerConnectionPool {
   private final MemberOptions options;
@@ -54,7 +54,10 @@ final class PeerConnectionPool {
     return connections.get(to);
   }
 
-  /** The connection, which may not be open yet. */
+  /**
+   * Returns the connection to a member, and starts connecting if necessary. The connection may not
+   * be open yet.
+   */
   PeerConnection to(Endpoint to) {
     PeerConnection known = connections.get(to);
     if (known != null && !known.isClosed()) {
@@ -85,7 +88,10 @@ final class PeerConnectionPool {
     return connections.values().stream().filter(PeerConnection::isOpen).toList();
   }
 
-  /** Rechecks every peer's lineage after this member's own lineage has changed. */
+  /**
+   * Closes the connections to peers of another cluster. Called when this member's cluster identity
+   * (lineage) has changed.
+   */
   void recognize() {
     connections.values().forEach(PeerConnection::recognize);
   }

@@ -9,8 +9,10 @@ public interface PeerFilter {
   PeerFilter ALL = (host, port) -> true;
 
   /**
-   * @param host address of the member that sent the request
-   * @param port its port for other members
+   * Whether to accept a request from the given member.
+   *
+   * @param host the sender's host
+   * @param port the sender's Raft port
    */
   boolean accepts(String host, int port);
 }

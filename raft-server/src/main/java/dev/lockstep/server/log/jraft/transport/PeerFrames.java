@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Cuts what arrives on a connection between members into frames: first those of the greeting, then
- * messages. Memory is taken for bytes that have arrived, never for those that are announced.
+ * Splits the bytes received from a peer into frames: first the handshake frames, then messages.
+ * Memory is allocated only for bytes that have arrived, never for a frame's declared length.
  */
 abstract class PeerFrames extends ByteToMessageDecoder {
   /** The first two bytes of a TLS handshake and alert, with which no valid frame length starts. */
@@ -18,19 +18,21 @@ abstract class PeerFrames extends ByteToMessageDecoder {
   private boolean greeted;
 
   /**
-   * A frame of the greeting, without its length.
+   * Handles a handshake frame, whose length prefix has been removed.
    *
-   * @return whether it was the last one
+   * @return whether this was the last frame of the handshake
    */
   abstract boolean greeting(ChannelHandlerContext context, ByteBuf content)
       throws PeerProtocolException;
 
-  /** A message that came after the greeting. */
+  /** Handles a message received after the handshake. */
   abstract void message(
       ChannelHandlerContext context, PeerMessage type, int number, Message message)
       throws PeerProtocolException;
 
-  /** A further part of a frame of this length has arrived, and more is to come. */
+  /**
+   * Called each time more bytes of a still incomplete frame arrive, with the frame's total length.
+   */
   void arriving(int length) {}
 
   @Override

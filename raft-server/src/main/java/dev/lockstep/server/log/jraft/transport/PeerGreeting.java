@@ -19,13 +19,13 @@ import io.netty.buffer.ByteBufAllocator;
  * @param port the caller's advertised port
  */
 public record PeerGreeting(String cluster, String group, String host, int port) {
-  /** "LSPR", and the version of the protocol. */
+  /** The magic number that starts a greeting: "LSPR" in ASCII. The protocol version follows it. */
   private static final int MAGIC = 0x4C535052;
 
   private static final int VERSION = 1;
   private static final int TEXT_BYTES_MAX = 1_024;
 
-  /** Largest frame before the caller is known. */
+  /** The maximum frame size during the handshake. */
   static final int FRAME_BYTES_MAX = 4_096;
 
   ByteBuf encode(ByteBufAllocator allocator) {
@@ -38,8 +38,10 @@ public record PeerGreeting(String cluster, String group, String host, int port) 
   }
 
   /**
-   * @param in the frame's content, all of it
-   * @throws PeerProtocolException if it is something else, or of another version
+   * Decodes a greeting.
+   *
+   * @param in the complete content of the frame
+   * @throws PeerProtocolException if the frame is not a greeting, or has another protocol version
    */
   static PeerGreeting decode(ByteBuf in) throws PeerProtocolException {
     if (in.readableBytes() < Integer.BYTES + 1 || in.readInt() != MAGIC) {
@@ -59,12 +61,13 @@ public record PeerGreeting(String cluster, String group, String host, int port) 
   }
 
   /**
-   * A handshake frame after the greeting.
+   * A handshake frame that follows the greeting.
    *
-   * @param first the refusal or the empty text; of the caller, its nonce
-   * @param second a challenge or a proof; empty where there is no secret
-   * @param third what the called side can do, and what it knows of its cluster; former versions
-   *     neither send nor read it
+   * @param first from the accepting side, the reason for a refusal or an empty string; from the
+   *     connecting side, its nonce
+   * @param second a challenge or a proof of the cluster secret; empty if there is no secret
+   * @param third the accepting side's capabilities and cluster identity, which older versions
+   *     neither send nor read
    */
   record Reply(String first, String second, String third) {
     /** The capability flag for message checksums. */
@@ -83,7 +86,9 @@ public record PeerGreeting(String cluster, String group, String host, int port) 
       return third.startsWith(CHECKS);
     }
 
-    /** See {@link ClusterIdentityCheck}. */
+    /**
+     * Returns the string that identifies the sender's cluster; see {@link ClusterIdentityCheck}.
+     */
     String lineage() {
       return checks() ? third.substring(CHECKS.length()).strip() : third;
     }

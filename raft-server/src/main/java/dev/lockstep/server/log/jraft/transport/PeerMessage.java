@@ -26,9 +26,9 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 
 /**
- * The engine's messages that members exchange, and no others. A frame is its length (4 bytes, of
- * what follows), the code of its message (1), the number of the request that it is or answers (4),
- * and the message as protobuf.
+ * The SOFAJRaft message types that members may exchange. A frame consists of the length of the
+ * remainder (4 bytes), the type code (1 byte), a number that matches responses to requests (4
+ * bytes), and the protobuf-encoded message.
  */
 enum PeerMessage {
   APPEND(1, true, AppendEntriesRequest.getDefaultInstance()),
@@ -57,8 +57,8 @@ enum PeerMessage {
   static final int HEAD_BYTES = 5;
 
   /**
-   * Largest frame. The engine ends a request with the entry that takes it over half a MiB, and an
-   * entry has 35 MiB at most.
+   * The maximum frame size. SOFAJRaft stops adding entries to a request once it exceeds half a MiB,
+   * and the last entry can have up to 35 MiB.
    */
   static final int FRAME_BYTES_MAX = 40 << 20;
 
@@ -91,7 +91,9 @@ enum PeerMessage {
   }
 
   /**
-   * @throws PeerProtocolException if there is no such message
+   * Returns the message type with the given code.
+   *
+   * @throws PeerProtocolException if the code is unknown
    */
   static PeerMessage of(int code) throws PeerProtocolException {
     if (code <= 0 || code >= OF_CODE.length) {
@@ -100,7 +102,7 @@ enum PeerMessage {
     return OF_CODE[code];
   }
 
-  /** Encodes a frame. Copies the data, because the engine reuses its buffers after the response. */
+  /** Encodes a frame. Copies the data, because SOFAJRaft reuses its buffers after the response. */
   static ByteBuf encode(ByteBufAllocator allocator, int number, Message message) {
     return encode(allocator, number, message, false);
   }
@@ -143,9 +145,9 @@ enum PeerMessage {
   }
 
   /**
-   * Compares the message at the reader's place with the checksum behind it.
+   * Verifies the message at the buffer's reader index against the checksum that follows it.
    *
-   * @throws PeerProtocolException if they do not fit
+   * @throws PeerProtocolException if the checksum does not match
    */
   static void check(ByteBuf in, int length) throws PeerProtocolException {
     if (length < 0

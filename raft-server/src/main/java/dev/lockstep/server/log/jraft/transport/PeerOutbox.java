@@ -26,7 +26,7 @@ final class PeerOutbox {
     schedule();
   }
 
-  /** Releases the frames, those that wait and all later ones. */
+  /** Discards all queued frames, and any frames added later. */
   void close() {
     closed = true;
     releaseAll();

@@ -6,9 +6,7 @@ import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.SPI;
 
-/**
- * Makes the engine use {@link RaftRpcClient}. The engine loads this class as a service provider.
- */
+/** Makes SOFAJRaft use {@link RaftRpcClient}. SOFAJRaft loads this class as a service provider. */
 @SPI(name = "lockstep", priority = 1)
 public final class PeerRpcFactory implements RaftRpcFactory {
   @Override

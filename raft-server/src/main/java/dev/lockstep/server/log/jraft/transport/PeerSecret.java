@@ -28,7 +28,9 @@ public final class PeerSecret {
   }
 
   /**
-   * @param text the same for all members of the cluster; not empty
+   * Creates a secret from a string.
+   *
+   * @param text a non-empty string that all members of the cluster share
    */
   public static PeerSecret of(String text) {
     return new PeerSecret(new SecretKeySpec(text.getBytes(UTF_8), ALGORITHM));
@@ -39,19 +41,23 @@ public final class PeerSecret {
     return of(newNonce());
   }
 
-  /** The side that gives a proof. Signing it prevents reflection attacks. */
+  /**
+   * The side of a connection that proves the secret. The side is part of the signed data, which
+   * prevents reflection attacks.
+   */
   enum Side {
     CALLER,
     CALLED
   }
 
   /**
-   * The handshake data that the proofs sign, which prevents replay on another connection.
+   * The handshake data that both sides sign, so that a proof cannot be replayed on another
+   * connection.
    *
-   * @param greeting the caller, as it presents itself
-   * @param called address of the member that is called, as the members know it
-   * @param challenge made by the called side for this connection
-   * @param nonce made by the caller for this connection
+   * @param greeting the connecting member's identity
+   * @param called the accepting member's advertised address
+   * @param challenge a random value chosen by the accepting member for this connection
+   * @param nonce a random value chosen by the connecting member for this connection
    */
   record Meeting(PeerGreeting greeting, String called, String challenge, String nonce) {}
 

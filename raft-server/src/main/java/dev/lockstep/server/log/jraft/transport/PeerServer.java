@@ -47,17 +47,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The port at which the other members reach this process, and the threads of all connections
- * between members, those that this process makes too. All groups of the process that have the same
- * address share it: the first opens it, the last closes it. Safe for use by several threads.
+ * Listens on the Raft port, and provides the threads for incoming and outgoing peer connections.
+ * Raft groups with the same address in one process share a server, which the first group starts and
+ * the last group stops. Thread-safe.
  *
- * <p>Unlike the engine's own server it listens on the member's address only, and has no commands
- * for administration: members are changed by the leader itself, not by whoever can reach the port.
+ * <p>Unlike SOFAJRaft's own server, this server binds only to the member's address and has no
+ * administrative commands, so access to the port does not allow membership changes.
  */
 public final class PeerServer {
   private static final Logger LOG = LoggerFactory.getLogger(PeerServer.class);
 
-  /** A snapshot that is being received keeps a thread, so there must be more than votes need. */
+  /**
+   * The maximum number of request threads. Each incoming snapshot occupies a thread, so the pool
+   * must be larger than vote requests alone would need.
+   */
   private static final int THREADS_MAX = 64;
 
   private static final long THREAD_IDLE_SECONDS = 30;
@@ -76,7 +79,7 @@ public final class PeerServer {
 
   private final Endpoint address;
 
-  /** Null for plain text. */
+  /** The TLS settings, or null if connections are unencrypted. */
   private final NodeTls tls;
 
   private final ThreadPoolExecutor executor;
@@ -89,7 +92,7 @@ public final class PeerServer {
   private final List<Runnable> whenClosed = new CopyOnWriteArrayList<>();
   private Channel acceptor;
 
-  /** A group with a member here. */
+  /** The cluster id and access settings of a Raft group that uses this server. */
   private record Group(String cluster, PeerAccess access) {
     PeerSecret secret() {
       return access.secret();
@@ -153,7 +156,9 @@ public final class PeerServer {
   }
 
   /**
-   * @param listener null for the address itself
+   * Binds the port and starts accepting connections.
+   *
+   * @param listener the bind address, or null to use the advertised address
    */
   private void start(InetSocketAddress listener) throws IOException {
     InetSocketAddress own =
@@ -194,12 +199,12 @@ public final class PeerServer {
     acceptor = bound.channel();
   }
 
-  /** Waits until the port is free and the event loops have ended. */
+  /** Stops the server, and waits until the port is free and the event loops have ended. */
   private void stop() {
     if (acceptor != null) {
       acceptor.close().awaitUninterruptibly(CLOSE_MILLIS);
     }
-    // Closes those too that are accepted from now on.
+    // The channel group stays closed, and so also closes any connection accepted after this call.
     accepted.close().awaitUninterruptibly(CLOSE_MILLIS);
     eventLoops.shutdownGracefully(0, CLOSE_MILLIS, TimeUnit.MILLISECONDS);
     eventLoops.terminationFuture().awaitUninterruptibly(2 * CLOSE_MILLIS);
@@ -213,18 +218,18 @@ public final class PeerServer {
     }
     accepted.add(channel);
     if (tls != null) {
-      // Asked for each time: the certificate may have been renewed.
+      // Fetch the TLS context for each connection, because the certificate may have been renewed.
       channel.pipeline().addLast(tls.forNodes().newHandler(channel.alloc(), executor));
     }
     channel.pipeline().addLast(new AcceptedPeer(this));
   }
 
   /**
-   * Begins a connection to another member.
+   * Starts connecting to another member, without blocking.
    *
-   * @param eventLoop that it lives on
-   * @param timeoutMillis until the other machine has answered
-   * @param whenOpen run on the event loop
+   * @param eventLoop the event loop that serves the connection
+   * @param timeoutMillis the TCP connect timeout
+   * @param whenOpen runs on the event loop after the handshake succeeds
    */
   PeerConnection connect(
       EventLoop eventLoop,
@@ -297,7 +302,7 @@ public final class PeerServer {
     return eventLoops.next();
   }
 
-  /** Whether the caller is on a thread that must not wait for other members. */
+  /** Whether the current thread is one of this server's event loops, which must not block. */
   boolean isEventLoop() {
     for (EventExecutor eventLoop : eventLoops) {
       if (eventLoop.inEventLoop()) {
@@ -316,7 +321,10 @@ public final class PeerServer {
     return new AppendQueue(appends, eventLoop, executor, whenRoomChanges);
   }
 
-  /** Why the caller is not let in, or the empty text. */
+  /**
+   * Returns why the connecting peer is rejected, or an empty string if its group and cluster id
+   * match.
+   */
   String refusalOf(PeerGreeting greeting) {
     Group group = groups.get(greeting.group());
     if (group == null) {
@@ -346,14 +354,15 @@ public final class PeerServer {
         : "";
   }
 
-  /** Returns the lineage to send to the caller. */
+  /** Returns this member's lineage, the string that identifies its cluster to a connecting peer. */
   String lineage(PeerGreeting greeting) {
     Group group = groups.get(greeting.group());
     return group == null ? "" : group.access.kin().own();
   }
 
   /**
-   * Disconnects peers accepted before this member knew its lineage. They learn it on reconnecting.
+   * Disconnects the peers that were accepted before this member knew its cluster identity
+   * (lineage). They receive that identity when they reconnect.
    */
   public void introduceAnew() {
     for (Channel channel : accepted) {
@@ -370,7 +379,9 @@ public final class PeerServer {
     return group != null && group.access.filter().accepts(caller.host(), caller.port());
   }
 
-  /** Handles a request: a ping here, all others on a thread that may wait. */
+  /**
+   * Handles a ping on the calling thread, and any other request on a pool thread that may block.
+   */
   @SuppressWarnings("unchecked")
   void handle(PeerMessage type, Message request, PeerAnswer answer) {
     RpcProcessor<Message> processor = (RpcProcessor<Message>) processors.get(type);
@@ -386,7 +397,7 @@ public final class PeerServer {
     }
   }
 
-  /** The connection of a member to this one has ended. */
+  /** Notifies the listeners that an incoming peer connection has closed. */
   void lost(PeerGreeting caller) {
     LOG.debug("the connection of {} was closed", caller);
     whenClosed.forEach(Runnable::run);

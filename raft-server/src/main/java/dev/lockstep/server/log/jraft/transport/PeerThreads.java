@@ -14,7 +14,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The event loops of the connections between members: on epoll where there is epoll. */
+/** Creates the Netty event loops for peer connections, using epoll if it is available. */
 final class PeerThreads {
   private static final int COUNT =
       Integer.getInteger(

@@ -29,7 +29,9 @@ final class PeerWarnings {
   }
 
   /**
-   * @param who the peer, without a caller's ephemeral port
+   * Logs a rate-limited warning about a failed connection.
+   *
+   * @param who describes the peer; must not include an ephemeral port
    */
   static void warn(String who, Throwable cause) {
     if (cause instanceof PeerProtocolException) {

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Maps between member ids and the addresses by which the engine knows members. Thread-safe. */
+/** Maps between member ids and the addresses by which SOFAJRaft knows members. Thread-safe. */
 public final class Peers {
   private final PeerId self;
   private final String member;
 
-  /** Replaced as a whole. */
+  /** The current mapping between member ids and addresses. It is replaced, never modified. */
   private volatile Names names;
 
   /** An immutable version of the mapping. */
@@ -71,9 +71,7 @@ public final class Peers {
     return new Configuration(names.memberOfPeer.keySet());
   }
 
-  /**
-   * @return null if there is no such member
-   */
+  /** Returns the address of the member with this id, or null if there is no such member. */
   public PeerId peerOf(String id) {
     return id.equals(member) ? self : names.peerOfMember.get(id);
   }
@@ -105,7 +103,10 @@ public final class Peers {
     return addresses.stream().map(address -> peer(address.host(), address.port())).toList();
   }
 
-  /** The engine writes addresses as texts, and reads an IPv6 address in brackets only. */
+  /**
+   * Creates a peer id. An IPv6 host is put in brackets, because SOFAJRaft stores addresses as
+   * strings and cannot parse it otherwise.
+   */
   private static PeerId peer(String host, int port) {
     return new PeerId(host.indexOf(':') < 0 ? host : "[" + host + "]", port);
   }

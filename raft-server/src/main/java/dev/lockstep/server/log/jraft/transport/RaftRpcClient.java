@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Sends the engine's requests to other members. Entries and snapshot chunks use a separate
+ * Sends SOFAJRaft's requests to other members. Entries and snapshot chunks use a separate
  * connection, so that megabytes of data cannot delay a heartbeat and cause an election.
  * Thread-safe.
  */
@@ -55,7 +55,7 @@ public final class RaftRpcClient implements RpcClient {
     return true;
   }
 
-  /** Must not block, because the engine holds its lock during this call. */
+  /** Closes all connections. Must not block, because SOFAJRaft holds its lock during this call. */
   @Override
   public void shutdown() {
     GroupThreads.of(options.group()).remove(bulk.eventLoop());
@@ -86,13 +86,13 @@ public final class RaftRpcClient implements RpcClient {
     bulk.recognize();
   }
 
-  /** Whether a member that can be reached has nothing to answer but heartbeats. */
+  /** Whether the member is connected and has no unanswered requests for entries or snapshots. */
   public boolean isIdle(Endpoint to) {
     PeerConnection entries = bulk.known(to);
     return checkConnection(to) && (entries == null || entries.isIdle());
   }
 
-  /** Whether a connection is open. If not, the engine connects and waits. */
+  /** Whether a connection is open. If not, SOFAJRaft connects and waits. */
   @Override
   public boolean checkConnection(Endpoint to) {
     return isOpen(urgent.known(to));
@@ -115,8 +115,8 @@ public final class RaftRpcClient implements RpcClient {
   }
 
   /**
-   * Never throws: the engine has already counted the request as in flight, and would stop
-   * replicating to this member.
+   * Sends a request, and reports any failure to the callback. Never throws, because SOFAJRaft has
+   * already counted the request as in flight and would stop replicating to the target member.
    */
   @Override
   public void invokeAsync(
@@ -125,7 +125,8 @@ public final class RaftRpcClient implements RpcClient {
       InvokeContext context,
       InvokeCallback callback,
       long timeoutMillis) {
-    // Extend this timeout too: a late response does not count towards the leader's quorum.
+    // While a large entry is in flight, extend the request timeout as well as the election timeout:
+    // a response that times out does not count towards the leader's quorum.
     int extraMillis = options.server().patience().extraMillis();
     PeerCall call = new PeerCall(callback, timeoutMillis + extraMillis);
     if (request instanceof RequestVoteRequest && !options.mayStand()) {
@@ -147,14 +148,18 @@ public final class RaftRpcClient implements RpcClient {
   }
 
   private void sendEntries(PeerConnection connection, AppendEntriesRequest request, PeerCall call) {
-    // A member that catches up is sent entries that were announced long ago.
+    // Ask for longer timeouts again if the request is large. A lagging follower receives entries
+    // long after their original announcement.
     announce(request.getData().size());
     call.firstIndex(request.getPrevLogIndex() + 1);
     connection.send(request, call, spare.delayNanos(request, connection::owesAnswerFor));
     SendWindow.sent(connection);
   }
 
-  /** Asks all members to extend their timeouts if this size is large. Does not block. */
+  /**
+   * Asks all members to extend their Raft timeouts if an entry of this size counts as large. Does
+   * not block.
+   */
   public void announce(int bytes) {
     if (!AdaptiveTimeout.isLarge(bytes)) {
       return;
@@ -171,7 +176,7 @@ public final class RaftRpcClient implements RpcClient {
   public Object invokeSync(Endpoint to, Object request, InvokeContext context, long timeoutMillis)
       throws InterruptedException, RemotingException {
     if (options.server().isEventLoop()) {
-      // Waiting would deadlock the event loop. Start connecting; the engine retries.
+      // Waiting would deadlock the event loop. Start connecting; SOFAJRaft retries.
       urgent.to(to);
       throw new RemotingException("not connected to " + to + " yet");
     }
@@ -195,7 +200,10 @@ public final class RaftRpcClient implements RpcClient {
     }
   }
 
-  /** A leader that could not reach the member when it was elected begins to replicate to it. */
+  /**
+   * Starts replication to a newly connected member, in case the member was unreachable when this
+   * leader was elected.
+   */
   private void connected(Endpoint to) {
     ReplicatorGroup group = replicators;
     if (group != null) {

@@ -13,7 +13,10 @@ import java.util.function.LongSupplier;
 final class SpareMember {
   static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(8);
 
-  /** Smaller requests indicate light load, where the faster of two responses matters more. */
+  /**
+   * The fewest entries that a request must have to start a delay. Smaller requests indicate light
+   * load, where it is better to send to all followers and commit on the fastest response.
+   */
   static final int ENTRIES_MIN = 2;
 
   private final LongSupplier nanoTime;
@@ -26,9 +29,10 @@ final class SpareMember {
   }
 
   /**
-   * How long a request may wait before it is sent; 0 if not at all.
+   * Returns how long the request may be delayed, or 0 to send it at once.
    *
-   * @param owesAnswerFor whether its member has not yet answered for all entries up to an index
+   * @param owesAnswerFor tests whether the target follower has unacknowledged entries up to a given
+   *     index
    */
   synchronized long delayNanos(AppendEntriesRequest request, LongPredicate owesAnswerFor) {
     long committed = request.getCommittedIndex();

@@ -1,2 +1,2 @@
-/** Carries the engine's messages between members over Netty. */
+/** Carries SOFAJRaft's messages between members over Netty. */
 package dev.lockstep.server.log.jraft.transport;
